@@ -357,7 +357,7 @@ public class Server {
         ClientLimits limits = new ClientLimits(settings, clients, security::isOpen, security::isRequired,
                 transactions::queuedBytes, replication.module()::backlogSize);
         return new ClientServices(
-                clients, clientEviction, lifecycle, limits, requests(), shutdown, settings, clock, statistics);
+                clients, clientEviction, lifecycle, limits, requests(), shutdown::isStopping, settings, clock, statistics);
     }
 
     public Configuration configuration() {
@@ -366,6 +366,10 @@ public class Server {
 
     Optional<ServerSentinel> sentinel() {
         return subsystems.stream().filter(ServerSentinel.class::isInstance).map(ServerSentinel.class::cast).findFirst();
+    }
+
+    Shutdown shutdown() {
+        return shutdown;
     }
 
     ServerCluster cluster() {

@@ -67,7 +67,7 @@ public final class ServerLoop implements Runnable {
         this.server = server;
         this.lastReplies = lastReplies;
         housekeeping = server.housekeeping();
-        shutdown = services.shutdown();
+        shutdown = server.shutdown();
         statistics = services.statistics();
         rounds = statistics.loop();
         loop = new EventLoop();

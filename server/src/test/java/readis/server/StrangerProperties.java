@@ -68,7 +68,7 @@ class StrangerProperties {
         }
         assertThat(stranger.isAuthenticated()).isFalse();
         assertThat(house.keyspace().effects().changes()).isZero();
-        assertThat(house.clientServices().shutdown().isStopping()).isFalse();
+        assertThat(house.shutdown().isStopping()).isFalse();
     }
 
     /// A request for `command` with as many words as it needs at least.

@@ -1,20 +1,22 @@
 package readis.server.network;
 
+import java.util.function.BooleanSupplier;
 import readis.server.client.ClientEviction;
 import readis.server.client.ClientLifecycle;
 import readis.server.client.Clients;
 import readis.server.config.ServerSettings;
 import readis.server.execution.ClientRequests;
 import readis.server.process.LoopClock;
-import readis.server.shutdown.Shutdown;
 import readis.server.statistics.Statistics;
 
-/// What the connections of clients need of the server.
+/// The parts of the server that client connections use.
+///
+/// @param stopping whether the server is shutting down, in which case no further request runs
 public record ClientServices(Clients clients, ClientEviction eviction, ClientLifecycle lifecycle, ClientLimits limits,
-        ClientRequests requests, Shutdown shutdown, ServerSettings settings, LoopClock clock, Statistics statistics) {
+        ClientRequests requests, BooleanSupplier stopping, ServerSettings settings, LoopClock clock, Statistics statistics) {
 
-    /// The same, but `others` answer the requests.
+    /// Returns a copy whose requests are handled by `others`.
     public ClientServices answeredBy(ClientRequests others) {
-        return new ClientServices(clients, eviction, lifecycle, limits, others, shutdown, settings, clock, statistics);
+        return new ClientServices(clients, eviction, lifecycle, limits, others, stopping, settings, clock, statistics);
     }
 }

@@ -103,7 +103,7 @@ public final class RequestPipeline {
     }
 
     private boolean mayRun() {
-        return !overLimit && !session.isClosing() && !services.shutdown().isStopping() && !waits()
+        return !overLimit && !session.isClosing() && !services.stopping().getAsBoolean() && !waits()
                 && answered < TURN;
     }
 
