@@ -105,19 +105,6 @@ public final class Contents {
         }
     }
 
-    /// Writes `value` over `old`, which `key` has held. Returns what it holds now.
-    Value overwrite(Bytes key, Value old, Value value, FreeLists freeLists) {
-        long before = old.weight();
-        Value kept = old.overwrittenBy(value, freeLists);
-        if (kept == old) {
-            ledger.grow(kept.weight() - before);
-        } else {
-            values.put(key, kept);
-            ledger.replace(old, kept);
-        }
-        return kept;
-    }
-
     /// Takes `key` out, with its deadlines. The ledger still has to learn of it.
     Optional<Value> take(Bytes key) {
         deadlines.remove(key);

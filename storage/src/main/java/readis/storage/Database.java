@@ -219,15 +219,15 @@ public final class Database {
         beforeChange(key);
         AccessClock accessClock = keyspace.accessClock();
         Value value = accessClock.own(wanted);
-        Optional<Value> old = contents.values.find(key);
-        if (old.isEmpty()) {
-            contents.values.put(key, value);
+        int before = contents.values.size();
+        Value old = contents.values.exchange(key, value);
+        if (contents.values.size() > before) {
             accessClock.welcome(value);
             contents.ledger.add(value);
             announce(KeyspaceEvent.Kind.NEW, "new", key);
-        } else if (old.get() != value) {
-            Value kept = contents.overwrite(key, old.get(), value, keyspace.freeLists());
-            accessClock.inherit(kept, old.get(), used);
+        } else if (old != value) {
+            accessClock.inherit(value, old, used);
+            contents.ledger.replace(old, value);
         }
         notePartDeadlines(key, value);
     }

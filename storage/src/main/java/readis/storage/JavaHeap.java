@@ -34,11 +34,6 @@ public final class JavaHeap {
         return rounded(HEADER + Integer.BYTES + (long) length);
     }
 
-    /// How many bytes the longest array can hold that takes `bytes` itself.
-    static int longestArray(int bytes) {
-        return bytes - HEADER - Integer.BYTES;
-    }
-
     /// An array of so many references, or of so many numbers of 4 bytes.
     public static long references(int length) {
         return rounded(HEADER + Integer.BYTES + (long) REFERENCE * length);

@@ -20,7 +20,6 @@ public final class Keyspace {
     private final DeadlinePolicy policy;
     private final Effects effects = new Effects();
     private final AccessClock accessClock = new AccessClock();
-    private final FreeLists freeLists = new FreeLists();
     private final BlockedClients blockedClients;
     private final ContentsInUse contentsInUse = new ContentsInUse();
     private ChangeGuard guard = ChangeGuard.NONE;
@@ -145,11 +144,6 @@ public final class Keyspace {
     /// By which values remember their use.
     public AccessClock accessClock() {
         return accessClock;
-    }
-
-    /// Where strings that are overwritten leave and find their arrays.
-    FreeLists freeLists() {
-        return freeLists;
     }
 
     /// How long nobody has used `value`, in seconds.

@@ -38,11 +38,6 @@ final class Ledger {
         add(value);
     }
 
-    /// A value that is not [Elastic] weighs so many bytes more than before.
-    void grow(long bytes) {
-        sum += bytes;
-    }
-
     /// This value, if there is one, has gone for good. True when there is.
     boolean discard(Optional<?> value) {
         if (value.isPresent()) {

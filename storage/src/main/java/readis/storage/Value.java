@@ -26,14 +26,6 @@ public abstract class Value {
         return false;
     }
 
-    /// What the key holds when `next`, which no key holds yet, is written over this value: mostly `next`. A value that can
-    /// say the same does so, and stays: what stays where it is makes no work for the garbage collector.
-    ///
-    /// @param freeLists where it gets an array for that, and leaves the one that it has had
-    protected Value overwrittenBy(Value next, FreeLists freeLists) {
-        return next;
-    }
-
     /// The same value for another key: later changes to one do not show in the other.
     public abstract Value copy();
 

@@ -13,8 +13,7 @@
 /// of any type stand in `KeyCommands` (DEL, TYPE), `RenamingCommands` (RENAME, MOVE, COPY), `IterationCommands` (KEYS,
 /// SCAN), `DatabaseCommands` (SELECT, FLUSHALL, SWAPDB) and `ObjectCommand`; SORT, which knows several types at once, in
 /// [readis.storage.sorting]. What all this takes in the Java heap is known to a `Ledger`, as
-/// [JavaHeap][readis.storage.JavaHeap] reckons it; MEMORY USAGE tells it. Arrays of overwritten strings wait in
-/// [FreeLists][readis.storage.FreeLists]. How values are used is remembered by an
+/// [JavaHeap][readis.storage.JavaHeap] reckons it; MEMORY USAGE tells it. How values are used is remembered by an
 /// [AccessClock][readis.storage.AccessClock], as a moment or with a [FrequencyCounter][readis.storage.FrequencyCounter].
 /// How values are made that come from files is known to [Encodings][readis.storage.Encodings].
 /// [Storage][readis.storage.Storage] hangs all this into the house.
@@ -42,7 +41,7 @@
 /// - **STO-12** INCRBYFLOAT adds with 64 significant bits: both numbers and their sum are rounded to the nearest, ties
 ///   to even.
 /// - **STO-13** LCS finds a common subsequence and there is no longer one; its IDX ranges spell it in both strings.
-/// - **STO-14** A string or a field may be overwritten in place: what was written, read or copied earlier never changes.
+/// - **STO-14** Overwriting a string or a hash field never changes a value that was written, read or copied earlier.
 /// - **STO-20** A listpack is a list of strings, whichever end it is walked from; equal lists are equal bytes.
 /// - **STO-21** Bytes that are read as a listpack are one, down to the last; any others are refused.
 /// - **STO-22** A list is a list of strings, in whatever encoding and however it is cut into nodes; its copies are lists of

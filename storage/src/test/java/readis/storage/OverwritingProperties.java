@@ -23,7 +23,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
-/// Strings and fields are overwritten in place, and requests, replies and copies stay as they were.
+/// Overwriting a string or a hash field leaves earlier requests, replies, copies and `StringValue`s unchanged.
 class OverwritingProperties {
 
     /// Something that holds a string.
@@ -140,6 +140,36 @@ class OverwritingProperties {
         holdTheirOwn(strings, number -> new Key(client, "key" + number));
     }
 
+    @Property
+    @Law("STO-14")
+    void aWriteDoesNotChangeAKeyThatSharesTheValue(@ForAll("strings") List<String> strings, @ForAll("writes") String write) {
+        Conversation client = new Conversation(Rooms.STORAGE);
+        Database database = client.keyspace().databases().getFirst();
+        strings.forEach(string -> new Key(client, "c").write(Bytes.of(string)));
+        database.set(Bytes.of("d"), database.read(Bytes.of("c")).orElseThrow());
+
+        client.ask(write);
+
+        assertThat(new Key(client, "d").read()).isEqualTo(Bytes.of(strings.getLast()));
+    }
+
+    @Property
+    @Law("STO-14")
+    void twoKeysCanBeSwappedWithReadAndSet(@ForAll("strings") List<String> first, @ForAll("strings") List<String> second) {
+        Conversation client = new Conversation(Rooms.STORAGE);
+        Database database = client.keyspace().databases().getFirst();
+        first.forEach(string -> new Key(client, "a").write(Bytes.of(string)));
+        second.forEach(string -> new Key(client, "b").write(Bytes.of(string)));
+        Value a = database.read(Bytes.of("a")).orElseThrow();
+        Value b = database.read(Bytes.of("b")).orElseThrow();
+
+        database.set(Bytes.of("a"), b);
+        database.set(Bytes.of("b"), a);
+
+        assertThat(new Key(client, "a").read()).isEqualTo(Bytes.of(second.getLast()));
+        assertThat(new Key(client, "b").read()).isEqualTo(Bytes.of(first.getLast()));
+    }
+
     @Example
     @Rejects("STO-14")
     void rejectsAnArrayOfTwoKeys() {
@@ -169,7 +199,7 @@ class OverwritingProperties {
         return () -> new Shared(sharing, new byte[0]);
     }
 
-    /// Overwrites three keys in turn, so that they leave arrays to each other.
+    /// Overwrites three keys in turn.
     private static void holdTheirOwn(List<String> strings, IntFunction<Cell> cells) {
         List<Cell> keys = IntStream.range(0, 3).mapToObj(cells).toList();
         List<Bytes> expected = new ArrayList<>(Collections.nCopies(keys.size(), Bytes.of("first")));
@@ -203,12 +233,16 @@ class OverwritingProperties {
         assertThat(copied).as("what was copied").isEqualTo(asTheyWere);
     }
 
-    /// Many are as long as their neighbours. Numbers and the shortest strings have encodings of their own, and the longest
-    /// are not overwritten.
+    /// Pairs of equal length in each encoding: shared integers, other integers, embedded strings and arrays.
     @Provide
     Arbitrary<List<String>> strings() {
-        String endless = "x".repeat(16 * 1024);
-        return Arbitraries.of("", "a", "b", "4", "5", "12345", "67890", "abcde", "a longer string", "a larger string",
-                endless, endless.replace('x', 'y'), endless + "x", endless + "y").list().ofMinSize(2).ofMaxSize(12);
+        return Arbitraries.of("", "a", "b", "4", "5", "12345", "67890", "abcde", "a longer string", "a larger string")
+                .list().ofMinSize(2).ofMaxSize(12);
+    }
+
+    @Provide
+    Arbitrary<String> writes() {
+        return Arbitraries.of("SET c busy", "SET c 54321", "SET c another-string!", "GETSET c x", "MSET c y", "APPEND c x",
+                "SETRANGE c 0 x", "SETBIT c 1 0", "BITFIELD c SET u8 0 7", "INCR c", "DECRBY c 2", "INCRBYFLOAT c 1");
     }
 }

@@ -48,7 +48,7 @@ final class TableHash extends HashValue {
 
     @Override
     public Optional<Bytes> find(Bytes name) {
-        return fields.find(name).map(FieldArray::value);
+        return fields.find(name).map(Bytes::owning);
     }
 
     /// The name as it stands here: see [Dict#own].
@@ -63,11 +63,9 @@ final class TableHash extends HashValue {
 
     @Override
     void set(Bytes name, Bytes value) {
-        Optional<byte[]> old = fields.find(name);
-        if (old.isEmpty() || !FieldArray.overwrite(old.get(), value)) {
-            fields.put(name, FieldArray.of(value));
-            valueBytes += JavaHeap.bytes(value.length()) - old.map(TableHash::weight).orElse(0L);
-        }
+        int before = fields.size();
+        byte[] old = fields.exchange(name, value.lend());
+        valueBytes += JavaHeap.bytes(value.length()) - (fields.size() == before ? weight(old) : 0);
     }
 
     @Override
@@ -85,7 +83,7 @@ final class TableHash extends HashValue {
 
     @Override
     public long scan(long cursor, BiConsumer<? super Bytes, ? super Bytes> visitor) {
-        return fields.scan(cursor, (name, value) -> visitor.accept(name, FieldArray.value(value)));
+        return fields.scan(cursor, (name, value) -> visitor.accept(name, Bytes.owning(value)));
     }
 
     @Override
@@ -110,6 +108,6 @@ final class TableHash extends HashValue {
 
     @Override
     public HashValue copy() {
-        return new TableHash(fields.copy(FieldArray::copy), valueBytes);
+        return new TableHash(fields.copy(), valueBytes);
     }
 }

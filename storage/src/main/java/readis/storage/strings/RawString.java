@@ -1,7 +1,9 @@
 package readis.storage.strings;
 
 import java.util.Arrays;
+import java.util.OptionalLong;
 import readis.protocol.Bytes;
+import readis.protocol.Integers;
 import readis.storage.Elastic;
 import readis.storage.JavaHeap;
 
@@ -10,8 +12,8 @@ import readis.storage.JavaHeap;
 /// It carries spare room behind its last byte, twice what it needs, so that a long run of APPENDs copies each byte a
 /// constant number of times (Redis: `sdsMakeRoomFor`).
 ///
-/// Owned by the command thread.
-public final class RawString extends MutableString implements Elastic {
+/// Owned by the command thread; the one value of the package that is not immutable.
+public final class RawString extends StringValue implements Elastic {
 
     /// How many bytes one can have: the Java platform's longest array.
     public static final int LONGEST = Integer.MAX_VALUE - 8;
@@ -19,10 +21,13 @@ public final class RawString extends MutableString implements Elastic {
     private static final int LARGEST_SPARE = 1 << 20;
     private static final long ITSELF = JavaHeap.object(2 * Integer.BYTES + JavaHeap.REFERENCE + Long.BYTES);
 
+    private byte[] array;
+    private int length;
     private long settled;
 
     private RawString(byte[] array, int length) {
-        super(array, length);
+        this.array = array;
+        this.length = length;
     }
 
     /// A changeable string that begins as `value`, which itself stays as it is.
@@ -83,6 +88,31 @@ public final class RawString extends MutableString implements Elastic {
     /// Exchanges the byte at `index`, which is there.
     public void put(int index, byte value) {
         array[index] = value;
+    }
+
+    @Override
+    public Bytes bytes() {
+        return slice(0, length);
+    }
+
+    @Override
+    public int length() {
+        return length;
+    }
+
+    @Override
+    public Bytes slice(int from, int to) {
+        return Bytes.copyOf(array, from, to - from);
+    }
+
+    @Override
+    public byte[] lend() {
+        return array;
+    }
+
+    @Override
+    public OptionalLong asNumber() {
+        return Integers.parse(array, 0, length);
     }
 
     @Override

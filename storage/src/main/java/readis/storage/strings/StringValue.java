@@ -5,17 +5,16 @@ import java.util.OptionalLong;
 import readis.protocol.Bytes;
 import readis.protocol.Integers;
 import readis.storage.Fingerprint;
-import readis.storage.FreeLists;
 import readis.storage.JavaHeap;
 import readis.storage.Value;
 
 /// A string, in one of its encodings. What a client sees does not depend on the encoding (law STO-5).
 ///
 /// A string that spells a 64-bit number canonically is kept as that number: eight bytes instead of up to twenty, and
-/// ready for `INCR`. Up to eight bytes of any kind stand in the value itself. All others are kept as an array; once it
-/// has been overwritten as an [OverwrittenString], and once a part of it has been changed as a [RawString].
+/// ready for `INCR`. Up to eight bytes of any kind stand in the value itself. All others are kept as an array; once a part
+/// of it has been changed in place, as a [RawString], which can be changed again.
 public abstract sealed class StringValue extends Value permits StringValue.Number, StringValue.Embedded,
-        StringValue.Text, MutableString {
+        StringValue.Text, RawString {
 
     /// A string that is the decimal form of `number`. The small ones exist once and are shared by all keys.
     static final class Number extends StringValue {
@@ -27,7 +26,7 @@ public abstract sealed class StringValue extends Value permits StringValue.Numbe
             Arrays.setAll(SMALL, Number::new);
         }
 
-        private long number;
+        private final long number;
 
         Number(long number) {
             this.number = number;
@@ -41,15 +40,6 @@ public abstract sealed class StringValue extends Value permits StringValue.Numbe
         @Override
         public OptionalLong asNumber() {
             return OptionalLong.of(number);
-        }
-
-        @Override
-        protected Value overwrittenBy(Value next, FreeLists freeLists) {
-            if (isShared() || next.isShared() || !(next instanceof Number other)) {
-                return next;
-            }
-            number = other.number;
-            return this;
         }
 
         /// What all keys share weighs on none of them.
@@ -80,8 +70,8 @@ public abstract sealed class StringValue extends Value permits StringValue.Numbe
         static final int LONGEST = Long.BYTES;
         private static final long ITSELF = JavaHeap.object(2 * Integer.BYTES + Long.BYTES);
 
-        private int length;
-        private long packed;
+        private final int length;
+        private final long packed;
 
         Embedded(Bytes bytes) {
             this(bytes.length(), packed(bytes));
@@ -98,16 +88,6 @@ public abstract sealed class StringValue extends Value permits StringValue.Numbe
                 packed = packed << Byte.SIZE | bytes.at(i) & 0xff;
             }
             return packed;
-        }
-
-        @Override
-        protected Value overwrittenBy(Value next, FreeLists freeLists) {
-            if (!(next instanceof Embedded other)) {
-                return next;
-            }
-            length = other.length;
-            packed = other.packed;
-            return this;
         }
 
         @Override
@@ -158,12 +138,6 @@ public abstract sealed class StringValue extends Value permits StringValue.Numbe
             this.array = array;
         }
 
-        @Override
-        protected Value overwrittenBy(Value next, FreeLists freeLists) {
-            return next instanceof Text text && text.length() <= OverwrittenString.LONGEST
-                    ? new OverwrittenString(text, freeLists) : next;
-        }
-
         /// How it is used is remembered for each key by itself, so only the bytes are shared.
         @Override
         public StringValue copy() {
@@ -202,12 +176,7 @@ public abstract sealed class StringValue extends Value permits StringValue.Numbe
 
         @Override
         public String encoding() {
-            return encoding(array.length);
-        }
-
-        /// The name of the encoding of a text of so many bytes.
-        static String encoding(int length) {
-            return length <= LONGEST_EMBEDDED ? "embstr" : "raw";
+            return array.length <= LONGEST_EMBEDDED ? "embstr" : "raw";
         }
     }
 

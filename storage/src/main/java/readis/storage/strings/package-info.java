@@ -1,8 +1,8 @@
 /// Strings: the values of SET, GET, INCR, APPEND and their kin.
 ///
 /// [StringValue][readis.storage.strings.StringValue] is a string in one of its encodings, and hides which (law STO-5).
-/// What changes in place is a [MutableString][readis.storage.strings.MutableString]: an `OverwrittenString` after another
-/// SET (law STO-14), a [RawString][readis.storage.strings.RawString] after a change of a part (law STO-11).
+/// Two of them are immutable; [RawString][readis.storage.strings.RawString] is what a string becomes when a part of it
+/// is changed in place (law STO-11).
 ///
 /// The commands, in reading order: `StringCommands` write and read a whole string; the options of SET are read by
 /// `SetOptions`, once, before anything is changed (law STO-8), and times by `DeadlineUnit`. `GetexCommand` reads a string
