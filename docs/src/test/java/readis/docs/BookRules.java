@@ -21,9 +21,10 @@ final class BookRules {
     /// How a page ends that continues a chapter; what stands before it follows from its subject.
     static final List<String> CONTINUATION = List.of("The laws", "How Redis does it", "Check your understanding");
     static final List<String> README = List.of("In one picture", "Read in this order", "The laws", "Try it", "Break it",
-            "How Redis does it", "What we left out", "Exercises", "Next door");
+            "How Redis does it", "What we left out", "Exercises", "Next");
     /// A README's first section; it may stand in italics under the title instead.
     static final String QUESTION = "The question";
+    /// Not counting the rows that state laws.
     static final int LONGEST_README = 90;
     static final int LONGEST_LINE = 125;
 
@@ -154,7 +155,7 @@ final class BookRules {
         String name = repository.name(page.path());
         List<String> complaints = new ArrayList<>(headings(page, README));
         String title = "# %s · %s".formatted(room.number(), room.title());
-        List<String> lines = Repository.read(page.path()).lines().toList();
+        List<String> lines = Repository.read(page.path()).lines().filter(Laws.STATEMENT.asPredicate().negate()).toList();
         if (!lines.getFirst().equals(title)) {
             complaints.add(name + ": begins with '" + lines.getFirst() + "', not with '" + title + "'");
         }

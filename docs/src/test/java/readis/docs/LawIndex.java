@@ -1,6 +1,5 @@
 package readis.docs;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +30,7 @@ final class LawIndex {
     List<String> lawlessRooms() {
         return repository.rooms().stream()
                 .filter(room -> laws.laws().stream().noneMatch(law -> law.room().equals(room)))
-                .map(room -> room.title() + " has no law in its package-info.java").toList();
+                .map(room -> room.title() + " has no law in its README").toList();
     }
 
     /// Laws whose number is taken, or leaves a gap, or whose letters belong to another room. A family of laws may begin at
@@ -70,13 +69,6 @@ final class LawIndex {
     List<String> unexplained() {
         return lawsWithout(law -> repository.chapter(law.room()).stream().anyMatch(page -> mentions(page, law.id())),
                 "is not in the chapter of its room");
-    }
-
-    /// Laws that have no row in their room's README.
-    List<String> unlisted() {
-        return lawsWithout(law -> Files.exists(law.room().readme()) && Repository.read(law.room().readme()).lines()
-                .anyMatch(line -> line.startsWith("|") && ids(line).contains(law.id())),
-                "has no row in its room's README");
     }
 
     private List<String> lawsWithout(Predicate<Law> need, String complaint) {
@@ -126,22 +118,21 @@ final class LawIndex {
         StringBuilder page = new StringBuilder(GeneratedPage.NOTE + """
 
 
-                # The laws of the house
+                # Laws
 
-                Every claim has a number. A law is stated once, in the `package-info.java` of its room; the properties
-                that prove it and the mutants (planted bugs) that they reject stand beside it.
+                A law is a numbered invariant, stated in its module's README. This page lists each law with the properties
+                that check it, and with the tests that show those properties failing on a mutant (a deliberate bug).
                 """);
-        for (Repository.Room room : repository.rooms()) {
+        for (Repository.Room room : laws.laws().stream().map(Law::room).distinct().toList()) {
             page.append("\n## %s · %s\n\n".formatted(room.number(), room.title()))
-                    .append("| law | says | proven by | seen to reject |\n|---|---|---|---|\n");
+                    .append("| law | statement | checked by | mutants rejected |\n|---|---|---|---|\n");
             laws.laws().stream().filter(law -> law.room().equals(room)).forEach(law -> page.append(row(law)));
         }
         return page.toString();
     }
 
     private String row(Law law) {
-        String sentence = law.sentence().replaceAll("\\[#?([^\\]]+)](?!\\()", "`$1`").replace("|", "\\|");
-        return "| **%s** | %s | %s | %s |\n".formatted(law.id(), sentence,
+        return "| **%s** | %s | %s | %s |\n".formatted(law.id(), law.sentence(),
                 linked(laws.proofsOf(law)), linked(laws.rejectionsOf(law)));
     }
 

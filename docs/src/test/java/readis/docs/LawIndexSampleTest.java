@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Shows of each complaint of [LawIndex] that it is made where it is due.
 class LawIndexSampleTest {
 
-    private static final String STATEMENTS = "wire/src/main/java/wire/package-info.java";
+    private static final String STATEMENTS = "wire/README.md";
     private static final String TESTS = "wire/src/test/java/wire/WireProperties.java";
 
     @TempDir
@@ -30,24 +30,23 @@ class LawIndexSampleTest {
         assertThat(index.unproven()).isEmpty();
         assertThat(index.toothless()).isEmpty();
         assertThat(index.unexplained()).isEmpty();
-        assertThat(index.unlisted()).isEmpty();
         assertThat(index.unknown()).isEmpty();
         assertThat(index.page()).contains("## 01 · Wire").contains("| **WIR-1** | What was sent arrives. "
                 + "| [WireProperties.arrives](../wire/src/test/java/wire/WireProperties.java) "
                 + "| [WireProperties.rejectsALossyWire](../wire/src/test/java/wire/WireProperties.java) |")
-                .contains("does not arrive at `Wire#end`.");
+                .contains("does not arrive at `Wire.end`.");
     }
 
     @Test
     void complainsOfARoomWithoutLaws() {
-        small.write(STATEMENTS, "package wire;\n");
-        assertThat(index().lawlessRooms()).containsExactly("Wire has no law in its package-info.java");
+        small.write(STATEMENTS, "# 01 · Wire\n");
+        assertThat(index().lawlessRooms()).containsExactly("Wire has no law in its README");
     }
 
     @Test
     void complainsOfAGap() {
         small.replace(STATEMENTS, "WIR-2", "WIR-3");
-        assertThat(index().badNumbers()).containsExactly(STATEMENTS + ":5: WIR-3 where WIR-2 comes next");
+        assertThat(index().badNumbers()).containsExactly(STATEMENTS + ":6: WIR-3 where WIR-2 comes next");
     }
 
     @Test
@@ -59,31 +58,31 @@ class LawIndexSampleTest {
     @Test
     void complainsOfANumberUsedTwice() {
         small.replace(STATEMENTS, "WIR-2", "WIR-1");
-        assertThat(index().badNumbers()).containsExactly(STATEMENTS + ":5: WIR-1 where WIR-2 comes next");
+        assertThat(index().badNumbers()).containsExactly(STATEMENTS + ":6: WIR-1 where WIR-2 comes next");
     }
 
     @Test
     void complainsOfALawThatOnlyAMethodWithoutTestCites() {
         small.replace(TESTS, "@Property @Law(\"WIR-2\")", "@Law(\"WIR-2\")");
-        assertThat(index().unproven()).containsExactly(STATEMENTS + ":5: WIR-2 is proven by no @Law test");
+        assertThat(index().unproven()).containsExactly(STATEMENTS + ":6: WIR-2 is proven by no @Law test");
     }
 
     @Test
     void complainsOfALawWithoutMutant() {
         small.replace(TESTS, "@Rejects(\"WIR-1\")", "@Rejects(\"WIR-2\")");
-        assertThat(index().toothless()).containsExactly(STATEMENTS + ":3: WIR-1 rejects no mutant: no @Rejects test");
+        assertThat(index().toothless()).containsExactly(STATEMENTS + ":5: WIR-1 rejects no mutant: no @Rejects test");
     }
 
     @Test
     void complainsOfALawThatTheChapterLeavesOut() {
         small.replace("docs/01-wire.md", " and WIR-2", "");
-        assertThat(index().unexplained()).containsExactly(STATEMENTS + ":5: WIR-2 is not in the chapter of its room");
+        assertThat(index().unexplained()).containsExactly(STATEMENTS + ":6: WIR-2 is not in the chapter of its room");
     }
 
     @Test
     void complainsOfALawThatIsOnlyMentionedInTheReadme() {
         small.replace("wire/README.md", "| WIR-2 |", "WIR-2");
-        assertThat(index().unlisted()).containsExactly(STATEMENTS + ":5: WIR-2 has no row in its room's README");
+        assertThat(index().unknown()).contains(STATEMENTS + ":6: there is no law WIR-2");
     }
 
     @Test

@@ -36,11 +36,6 @@ class LawIndexTest {
     }
 
     @Test
-    void everyLawIsListedInItsReadme() {
-        assertThat(index.unlisted()).isEmpty();
-    }
-
-    @Test
     void noLawIsCitedThatDoesNotExist() {
         assertThat(index.unknown()).isEmpty();
     }

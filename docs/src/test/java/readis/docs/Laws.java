@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import readis.docs.JavaFile.Member;
@@ -20,8 +19,8 @@ import readis.docs.JavaFile.Member;
 /// @param rejections the tests annotated with `@Rejects`
 record Laws(List<Law> laws, List<Citation> proofs, List<Citation> rejections) {
 
-    private static final Pattern STATEMENT = Pattern.compile(
-            "^/// - \\*\\*([A-Z]{3}-\\d+)\\*\\* (.+(?:\\R/// {2,}\\S.*)*)", Pattern.MULTILINE);
+    /// A row of a README's table of laws: the ID, then the statement. Further columns are ignored.
+    static final Pattern STATEMENT = Pattern.compile("^\\| ([A-Z]{3}-\\d+) \\| (.+?) \\|", Pattern.MULTILINE);
     /// What makes a method one that runs.
     private static final List<String> TESTS =
             List.of("Property", "Example", "Test", "TestFactory", "ParameterizedTest");
@@ -54,8 +53,7 @@ record Laws(List<Law> laws, List<Citation> proofs, List<Citation> rejections) {
     static Laws of(Repository repository) {
         Laws laws = new Laws(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (Repository.Room room : repository.rooms()) {
-            room.mainSources().stream().filter(file -> file.endsWith("package-info.java"))
-                    .forEach(file -> laws.addStatements(repository, room, file));
+            laws.addStatements(repository, room, room.readme());
             JavaFile.parse(room.testSources()).forEach(file -> laws.addCitations(room, file));
         }
         laws.laws().sort(Comparator.comparing((Law law) -> law.room().number()).thenComparingInt(Law::number));
@@ -66,13 +64,9 @@ record Laws(List<Law> laws, List<Citation> proofs, List<Citation> rejections) {
         String text = Repository.read(file);
         Matcher statement = STATEMENT.matcher(text);
         while (statement.find()) {
-            laws.add(new Law(statement.group(1), sentence(statement), room,
+            laws.add(new Law(statement.group(1), statement.group(2), room,
                     repository.name(file) + ":" + lineOf(text, statement.start())));
         }
-    }
-
-    private static String sentence(MatchResult statement) {
-        return statement.group(2).replaceAll("\\R/// +", " ").strip();
     }
 
     static long lineOf(String text, int position) {

@@ -14,14 +14,6 @@ record SmallRepository(Path root) {
         SmallRepository small = new SmallRepository(root);
         small.write("pom.xml", "<modules>\n  <module>wire</module>\n</modules>");
         small.write("wire/pom.xml", "<name>01 Wire</name>");
-        small.write("wire/src/main/java/wire/package-info.java", """
-                /// How do they talk?
-                ///
-                /// - **WIR-1** What was sent
-                ///   arrives.
-                /// - **WIR-2** What was not sent does not arrive at [Wire#end].
-                package wire;
-                """);
         small.write("wire/src/main/java/wire/Wire.java", "package wire;\n\n/// Obeys law WIR-1.\nclass Wire {\n}\n");
         small.write("wire/src/test/java/wire/WireProperties.java", """
                 package wire;
@@ -41,7 +33,14 @@ record SmallRepository(Path root) {
                     void rejectsANoisyWire() { }
                 }
                 """);
-        small.write("wire/README.md", "# 01 · Wire\n\n| law | says |\n|---|---|\n| **WIR-1** | x |\n| WIR-2 | y |\n");
+        small.write("wire/README.md", """
+                # 01 · Wire
+
+                | law | statement |
+                |---|---|
+                | WIR-1 | What was sent arrives. |
+                | WIR-2 | What was not sent does not arrive at `Wire.end`. |
+                """);
         small.write("docs/01-wire.md", "# Wire\n\nWIR-1 and WIR-2.\n");
         return small;
     }

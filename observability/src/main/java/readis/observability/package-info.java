@@ -13,14 +13,6 @@
 /// 7. [readis.observability.Redaction] hides passwords from all of them.
 /// 8. [readis.observability.metrics] tells Prometheus what INFO tells people.
 ///
-/// # The laws
-///
-/// - **OBS-1** The log of slow commands has an entry for every command that took as long as the threshold, and for no other,
-///   and never more entries than it may have: the newest.
-/// - **OBS-2** MONITOR shows each command once, in the order in which they ran, and no password.
-/// - **OBS-3** Of the requests that HOTKEYS looks at, it never counts one too often for its key, and misses at most a fifth
-///   of those of a bucket: however many keys there are, and whatever has faded.
-///
 /// # Threads and time
 ///
 /// All runs on the command thread. Durations come in as arguments, the time of day through an

@@ -6,7 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Marks the property that proves a law. The law itself is stated once, in the `package-info.java` of its module.
+/// Marks the property that proves a law. The law itself is stated once, in the README of its top-level module.
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

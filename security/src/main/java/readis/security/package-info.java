@@ -7,15 +7,6 @@
 /// clients that lose a right; `AclCommands` has the rows, `AclFileText` the form of the file.
 /// [Security][readis.security.Security] joins them, and lets clients authenticate.
 ///
-/// **The laws.**
-///
-/// - **SEC-1** A command runs only if one selector of the user allows all of it: the command, each key in the way in which
-///   it is used, and each channel.
-/// - **SEC-2** A user that is written down and read again may do the same.
-/// - **SEC-3** ACL DRYRUN says yes exactly when the gates let the request pass, on whatever way it comes.
-/// - **SEC-4** A rule that adds a right takes none away.
-/// - **SEC-5** A list of rules is applied as a whole, or nothing changes.
-///
 /// **The form of an ACL file.** One line for each user; the rules are those of ACL SETUSER, and ACL SAVE writes them in this
 /// order:
 ///
