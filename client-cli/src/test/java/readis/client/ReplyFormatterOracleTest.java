@@ -42,7 +42,6 @@ class ReplyFormatterOracleTest {
     }
 
     private static void looksAlike(String option, ReplyFormatter form, Reply reply) throws Exception {
-        RealRedis.requireInstalled("redis-cli");
         try (ServerSocket server = new ServerSocket(0)) {
             Thread answering = Thread.ofVirtual().start(() -> serve(server, request ->
                     request.name().equalsIgnoreCase("hello") ? new Reply.Map(List.of()) : reply));

@@ -1,6 +1,7 @@
 package readis.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -71,12 +72,8 @@ class PromptOnThePageTest {
             return;
         }
         Thread reader = Thread.ofVirtual().start(() -> shell.run(Bytes.of(line)));
-        while (speaker.call("PUBLISH news \"it rains\"").toString().contains("value=0")) {
-            Thread.onSpinWait();
-        }
-        while (!screen.toString(StandardCharsets.UTF_8).contains("it rains")) {
-            Thread.onSpinWait();
-        }
+        await(() -> !speaker.call("PUBLISH news \"it rains\"").toString().contains("value=0"));
+        await(() -> screen.toString(StandardCharsets.UTF_8).contains("it rains"));
         screen.writeBytes("^C".getBytes(StandardCharsets.UTF_8));
         now = EVENING_NS;
         dialogue.interrupt();

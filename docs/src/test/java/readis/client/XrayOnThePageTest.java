@@ -1,6 +1,7 @@
 package readis.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,9 +26,7 @@ class XrayOnThePageTest {
         StringBuilder screen = new StringBuilder();
         try (TestServer server = TestServer.start("--enable-xray-command", "yes", "--appendonly", "yes", "--dir",
                 folder.toString()); WireClient client = server.connect()) {
-            while (!client.call("INFO persistence").toString().contains("aof_enabled:1")) {
-                Thread.onSpinWait();
-            }
+            await(() -> client.call("INFO persistence").toString().contains("aof_enabled:1"));
             page.group(1).lines().filter(line -> line.startsWith("> ")).forEach(line -> {
                 Reply reply = client.call(line.substring(2));
                 screen.append(line).append('\n').append(new XrayPicture(ReplyFormatter.TERMINAL).format(reply));

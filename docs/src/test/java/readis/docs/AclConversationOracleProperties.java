@@ -15,7 +15,6 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.BeforeContainer;
@@ -28,7 +27,6 @@ import readis.server.WireClient;
 
 /// The user ann talks to redis-server and to Readis while an administrator changes her rules. Requests, transactions and
 /// scripts are allowed and refused alike, in the same words; ACL LOG and INFO tell the same of it.
-@AddLifecycleHook(NeedsOracle.class)
 class AclConversationOracleProperties {
 
     private static final String ADMIN = "ADMIN ";

@@ -9,7 +9,6 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import net.jqwik.api.statistics.Statistics;
@@ -20,7 +19,6 @@ import readis.server.TestServer;
 import readis.server.WireClient;
 
 /// Random users and random commands: redis-server and Readis allow the same, and say the same where they refuse.
-@AddLifecycleHook(NeedsOracle.class)
 class AclOracleProperties {
 
     private static final List<String> RULES = List.of("+get", "-get", "+set", "+mget", "+@read", "-@read", "+@write",

@@ -1,6 +1,7 @@
 package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -34,9 +35,7 @@ class AofCommandTest {
         log = directory.resolve("appendonlydir/appendonly.aof.1.incr.aof");
         try (TestServer server = TestServer.start("--appendonly", "yes", "--dir", directory.toString());
                 WireClient client = server.connect()) {
-            while (!client.call("INFO persistence").toString().contains("aof_enabled:1")) {
-                Thread.onSpinWait();
-            }
+            await(() -> client.call("INFO persistence").toString().contains("aof_enabled:1"));
             client.call("SET greeting hello");
             for (String line : new String[] {"SET k v EX 10", "MULTI", "INCR hits", "SELECT 3", "INCR hits", "EXEC"}) {
                 client.call(line);
@@ -86,9 +85,7 @@ class AofCommandTest {
     private Reply keysAfterStart() {
         try (TestServer server = TestServer.start("--appendonly", "yes", "--dir", directory.toString());
                 WireClient client = server.connect()) {
-            while (client.call("INFO persistence").toString().contains("loading:1")) {
-                Thread.onSpinWait();
-            }
+            await(() -> !client.call("INFO persistence").toString().contains("loading:1"));
             return client.call("DBSIZE");
         }
     }

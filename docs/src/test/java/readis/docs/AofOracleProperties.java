@@ -1,6 +1,7 @@
 package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
+import readis.build.RedisPrograms;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.RequestEncoder;
@@ -24,7 +25,6 @@ import readis.server.WireClient;
 
 /// Logs that cross over: redis-server starts from ours, and we from its, and both hold the same, by the digest over all that
 /// there is.
-@AddLifecycleHook(NeedsOracle.class)
 class AofOracleProperties {
 
     private static final int DATABASES = 16;
@@ -94,9 +94,7 @@ class AofOracleProperties {
             client.untilClosed();
         }
         try (WireClient client = server.connect()) {
-            while (!client.call("INFO persistence").toString().contains("aof_rewrite_in_progress:0")) {
-                Thread.onSpinWait();
-            }
+            await(() -> client.call("INFO persistence").toString().contains("aof_rewrite_in_progress:0"));
             return digest(client);
         }
     }
@@ -114,14 +112,12 @@ class AofOracleProperties {
 
     /// The digest once all has been read.
     private static Reply loaded(WireClient client) {
-        while (client.call("INFO persistence").toString().contains("loading:1")) {
-            Thread.onSpinWait();
-        }
+        await(() -> !client.call("INFO persistence").toString().contains("loading:1"));
         return digest(client);
     }
 
     private static String check(Path directory) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(Oracle.tool("redis-check-aof"),
+        Process process = new ProcessBuilder(RedisPrograms.path("redis-check-aof"),
                 directory.resolve("appendonlydir/appendonly.aof.manifest").toString()).redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes());
         process.waitFor();

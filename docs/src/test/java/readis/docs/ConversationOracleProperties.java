@@ -9,7 +9,6 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import net.jqwik.api.statistics.Statistics;
@@ -22,7 +21,6 @@ import readis.server.TestServer;
 import readis.server.WireClient;
 
 /// Whatever is said to both, redis-server and Readis answer alike, byte for byte, in both dialects.
-@AddLifecycleHook(NeedsOracle.class)
 class ConversationOracleProperties {
 
     private static final List<Request> CLEAN = List.of(Request.of("SELECT", "0"), Request.of("FLUSHALL"),

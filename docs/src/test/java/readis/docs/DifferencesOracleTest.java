@@ -3,6 +3,7 @@ package readis.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -242,9 +243,7 @@ class DifferencesOracleTest extends OnBothServers {
     /// Waits until CLIENT LIST shows a client like this.
     private static void awaitClient(WireClient client, String pattern) {
         Pattern wanted = Pattern.compile(pattern);
-        while (!wanted.matcher(text(client.call("CLIENT LIST"))).find()) {
-            Thread.onSpinWait();
-        }
+        await(() -> wanted.matcher(text(client.call("CLIENT LIST"))).find());
     }
 
     private static String text(Reply reply) {

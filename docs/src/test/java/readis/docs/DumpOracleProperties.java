@@ -9,7 +9,6 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import net.jqwik.api.statistics.Statistics;
@@ -22,7 +21,6 @@ import readis.server.TestServer;
 import readis.server.WireClient;
 
 /// What one of the two dumps, the other restores, and then both hold the same.
-@AddLifecycleHook(NeedsOracle.class)
 class DumpOracleProperties {
 
     private static final List<String> KEYS = List.of("a", "b", "c", "d", "k", "s", "z");

@@ -1,6 +1,7 @@
 package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -66,9 +67,7 @@ class FirstHourTest {
     void theLogReadsAsShown(@TempDir Path folder) {
         try (TestServer server = TestServer.start("--appendonly", "yes", "--dir", folder.toString());
                 WireClient client = server.connect()) {
-            while (!client.call("INFO persistence").toString().contains("aof_enabled:1")) {
-                Thread.onSpinWait();
-            }
+            await(() -> client.call("INFO persistence").toString().contains("aof_enabled:1"));
             fence("transcript", "> SET greeting hi").lines().filter(line -> line.startsWith("> "))
                     .forEach(line -> client.call(line.substring(2)));
         }

@@ -14,7 +14,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import net.jqwik.api.statistics.Statistics;
@@ -27,7 +26,6 @@ import readis.server.WireClient;
 
 /// Two clients load libraries of functions and call them, at redis-server and at Readis: what they hear is the same.
 /// Only the order in which libraries and functions are listed is nobody's.
-@AddLifecycleHook(NeedsOracle.class)
 class FunctionOracleProperties {
 
     private static final int PAYLOAD_END = 10;

@@ -2,6 +2,7 @@ package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static readis.build.Await.await;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import readis.server.TestServer;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -33,7 +35,6 @@ import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisNoScriptException;
 import redis.clients.jedis.params.SetParams;
-import readis.server.TestServer;
 
 /// What applications have libraries for, done with the scripts and commands of such libraries:
 /// locks, queues of jobs, fan-out.
@@ -139,9 +140,7 @@ class JedisApplicationsTest {
             thread.submit(() -> listener.subscribe(news, "news"));
             assertThat(next(heard)).isEqualTo("subscribed to news");
             news.psubscribe("n*");
-            while (speaker.pubsubNumPat() == 0) {
-                Thread.onSpinWait();
-            }
+            await(() -> speaker.pubsubNumPat() > 0);
             assertThat(speaker.publish("news", "hello")).isEqualTo(2);
             assertThat(List.of(next(heard), next(heard))).containsExactly("news: hello", "n* has news: hello");
             assertThat(speaker.pubsubChannels("*")).containsExactly("news");

@@ -1,6 +1,7 @@
 package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,9 +43,7 @@ class ListDifferencesOracleTest extends OnBothServers {
         assertThat(toReadis.call("BLPOP nothing -0.001")).isEqualTo(Reply.error("ERR timeout is negative"));
         try (WireClient other = oracle.connect()) {
             toRedis.send(Request.of("BLPOP", "nothing", "-0.001"));
-            while (!other.call("INFO clients").toString().contains("blocked_clients:1")) {
-                Thread.onSpinWait();
-            }
+            await(() -> other.call("INFO clients").toString().contains("blocked_clients:1"));
             other.call("RPUSH nothing x");
             assertThat(toRedis.reply()).isEqualTo(Reply.array(Reply.bulk("nothing"), Reply.bulk("x")));
         }

@@ -11,7 +11,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import net.jqwik.api.statistics.Statistics;
@@ -29,7 +28,6 @@ import readis.storage.lists.ListValue;
 /// kB, and elements of 100 bytes alone.
 ///
 /// The list never becomes so short that it would turn back into one listpack.
-@AddLifecycleHook(NeedsOracle.class)
 class ListNodesOracleProperties {
 
     private static final int FEW = 4;

@@ -11,7 +11,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import readis.protocol.Bytes;
@@ -23,7 +22,6 @@ import readis.storage.listpack.ListpackStep;
 import readis.storage.lists.ListNode;
 
 /// A listpack is, byte for byte, the one that redis-server makes of the same values and shows in DUMP.
-@AddLifecycleHook(NeedsOracle.class)
 class ListpackOracleProperties {
 
     private static Oracle oracle;

@@ -1,6 +1,7 @@
 package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,9 +95,7 @@ class LossTableTest {
     private static void beginSecond(WireClient client, TestServer master) {
         master.clock().advance(Duration.ofSeconds(2));
         client.call("SET early y");
-        while (!((Reply.Array) client.call("WAITAOF 0 0 0")).items().getFirst().equals(ONE)) {
-            Thread.onSpinWait();
-        }
+        await(() -> ((Reply.Array) client.call("WAITAOF 0 0 0")).items().getFirst().equals(ONE));
     }
 
     private static String lossAfter(Disaster disaster, LosingDisk disk, WireClient replica) {
@@ -106,9 +105,7 @@ class LossTableTest {
         }
         LosingDisk left = disaster == Disaster.KILLED ? disk.kill() : disk.crash(_ -> 0);
         try (TestServer again = start(left, "everysec"); WireClient client = again.connect()) {
-            while (client.call("EXISTS early") instanceof Reply.Error) {
-                Thread.onSpinWait();
-            }
+            await(() -> !(client.call("EXISTS early") instanceof Reply.Error));
             return loss(client, "the last second");
         }
     }

@@ -17,7 +17,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import net.jqwik.api.statistics.Statistics;
@@ -33,7 +32,6 @@ import readis.server.WireClient;
 /// hear the same from redis-server and from Readis, in both dialects.
 ///
 /// To know that nothing more comes, a client says PING, and listens until the answer.
-@AddLifecycleHook(NeedsOracle.class)
 class MessageOracleProperties {
 
     private static final int CLIENTS = 3;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Await;
 import readis.namespaces.Namespaces;
 import readis.protocol.Reply;
 import readis.server.TestServer;
 import readis.server.WireClient;
 import readis.server.modules.ModuleJars;
-import readis.server.replication.ReplicaServer;
 
 /// Namespaces come back from files, and are at a replica, which keeps to them when it becomes a master.
 class NamespacesInFilesTest {
@@ -70,6 +70,6 @@ class NamespacesInFilesTest {
     }
 
     private static void await(WireClient client, String question, String answer) {
-        ReplicaServer.await(() -> client.call(question).toString().contains(answer));
+        Await.await(() -> client.call(question).toString().contains(answer));
     }
 }

@@ -13,7 +13,6 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import readis.persistence.FunctionLibraries;
@@ -23,13 +22,12 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Session;
 import readis.seed.Seed;
-import readis.server.Server;
 import readis.server.Oracle;
+import readis.server.Server;
 import readis.server.WireClient;
 import readis.storage.Database;
 
 /// Files of whatever has been said go both ways.
-@AddLifecycleHook(NeedsOracle.class)
 class RdbOracleProperties {
 
     private static Path directory;

@@ -13,14 +13,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.RedisPrograms;
 import readis.persistence.FunctionLibraries;
 import readis.persistence.rdb.RdbReader;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Session;
 import readis.seed.Seed;
-import readis.server.Server;
 import readis.server.Oracle;
+import readis.server.Server;
 import readis.server.WireClient;
 
 /// Whole files: redis-server and redis-check-rdb read ours, and we read theirs. Both then hold the same,
@@ -74,8 +75,8 @@ class RdbOracleTest {
     }
 
     private static String check(Path file) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(Oracle.tool("redis-check-rdb"), file.toString()).redirectErrorStream(true)
-                .start();
+        Process process = new ProcessBuilder(RedisPrograms.path("redis-check-rdb"), file.toString())
+                .redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes());
         process.waitFor();
         return said;

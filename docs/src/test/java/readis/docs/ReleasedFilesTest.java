@@ -1,6 +1,7 @@
 package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,9 +40,7 @@ class ReleasedFilesTest {
     void anAofIsRead() {
         ReleasedFiles.copy("appendonlydir", directory.resolve("appendonlydir"));
         try (TestServer server = start("yes"); WireClient client = server.connect()) {
-            while (client.call("GET a").toString().contains("LOADING")) {
-                Thread.onSpinWait();
-            }
+            await(() -> !client.call("GET a").toString().contains("LOADING"));
             assertThat(client.call("DEBUG DIGEST")).isEqualTo(DIGEST);
         }
     }

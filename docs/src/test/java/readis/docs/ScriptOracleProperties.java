@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -13,7 +12,6 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import readis.protocol.Bytes;
@@ -24,7 +22,6 @@ import readis.server.TestServer;
 import readis.server.WireClient;
 
 /// Scripts of all kinds, run by redis-server and by Readis: their replies are the same.
-@AddLifecycleHook(NeedsOracle.class)
 class ScriptOracleProperties {
 
     private static final Differences DIFFERENCES = Differences.read(Repository.here());

@@ -20,7 +20,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import net.jqwik.api.statistics.Statistics;
@@ -36,7 +35,6 @@ import readis.server.WireClient;
 import readis.server.config.ConfigurationLine;
 
 /// All settings that both have, read and written with good and bad values: redis-server and Readis answer alike.
-@AddLifecycleHook(NeedsOracle.class)
 class SettingsOracleProperties {
 
     /// Those whose default differs: by the list of differences, or by how the two were started.

@@ -12,12 +12,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Every stage of the build-your-own-Redis challenge that our rooms cover: passed by Readis over a socket, and, where no
 /// clock is turned, by a real redis-server. And the page that lists them lists them all.
+@Tag("oracle")
 class StagesTest {
 
     /// So many stages has the challenge.

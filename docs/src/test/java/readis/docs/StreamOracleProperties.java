@@ -10,7 +10,6 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import net.jqwik.api.statistics.Statistics;
@@ -25,7 +24,6 @@ import readis.server.WireClient;
 
 /// Whatever is said about streams to both, redis-server and Readis answer alike, in both dialects. Nodes hold three entries,
 /// so that there are several, and fingerprints of values may be asked for.
-@AddLifecycleHook(NeedsOracle.class)
 class StreamOracleProperties {
 
     private static final String[] SETTINGS = {"--stream-node-max-entries", "3", "--enable-debug-command", "yes"};

@@ -13,7 +13,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import net.jqwik.api.statistics.Statistics;
@@ -27,7 +26,6 @@ import readis.server.WireClient;
 
 /// Three clients talk to each server in turns, about everything there is and with transactions of all kinds; what they
 /// hear from redis-server and from Readis is the same.
-@AddLifecycleHook(NeedsOracle.class)
 class TransactionOracleProperties {
 
     private static final int CLIENTS = 3;

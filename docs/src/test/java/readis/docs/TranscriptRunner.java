@@ -1,6 +1,7 @@
 package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +30,6 @@ import readis.tagging.Tagging;
 /// Holds the conversation of a [Transcript] with a server that has just started, and compares each reply.
 final class TranscriptRunner {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Pattern VERSION = Pattern.compile("redis_version:(\\d+)\\.(\\d+)");
 
     private TranscriptRunner() {
@@ -106,11 +106,8 @@ final class TranscriptRunner {
     /// Until the server knows of so many clients who wait: what another client says next comes after their requests.
     private static void awaitBlocked(int count, Supplier<WireClient> door) {
         try (WireClient onlooker = door.get()) {
-            long deadline = System.nanoTime() + PATIENCE.toNanos();
             Pattern blocked = Pattern.compile("blocked_clients:" + count + "\\b");
-            while (!blocked.matcher(shown(onlooker.call("INFO clients"))).find()) {
-                assertThat(System.nanoTime()).as("%d clients should wait", count).isLessThan(deadline);
-            }
+            await(() -> count + " clients are blocked", () -> blocked.matcher(shown(onlooker.call("INFO clients"))).find());
         }
     }
 

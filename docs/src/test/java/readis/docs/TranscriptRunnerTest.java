@@ -3,9 +3,11 @@ package readis.docs;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.server.Oracle;
 
+@Tag("oracle")
 class TranscriptRunnerTest {
 
     @Test

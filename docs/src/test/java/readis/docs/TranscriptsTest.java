@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /// Every conversation that the book, the READMEs and the golden files show: held with Readis and, where no clock is
 /// turned in it, with a real redis-server. Those of the stages are held by [StagesTest].
+@Tag("oracle")
 class TranscriptsTest {
 
     private final Repository repository = Repository.here();

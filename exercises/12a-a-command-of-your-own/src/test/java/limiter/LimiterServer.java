@@ -1,5 +1,7 @@
 package limiter;
 
+import static readis.build.Await.await;
+
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import readis.protocol.Reply;
@@ -12,11 +14,10 @@ record LimiterServer(TestServer server, WireClient client) implements AutoClosea
 
     static LimiterServer start(Path folder) {
         Path jar = ModuleJars.naming(folder.resolve("limiter.jar"), Limiter.class);
-        TestServer server = TestServer.start("--dir", folder.toString(), "--appendonly", "yes", "--loadmodule", jar.toString());
+        TestServer server = TestServer.start("--dir", folder.toString(), "--appendonly", "yes",
+                "--loadmodule", jar.toString());
         WireClient client = server.connect();
-        while (client.call("DBSIZE") instanceof Reply.Error) {
-            Thread.onSpinWait();     // it is still reading its files
-        }
+        await(() -> !(client.call("DBSIZE") instanceof Reply.Error));
         return new LimiterServer(server, client);
     }
 

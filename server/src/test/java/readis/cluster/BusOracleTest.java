@@ -1,6 +1,7 @@
 package readis.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.retry;
 
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -72,14 +73,8 @@ class BusOracleTest {
     }
 
     /// The port for nodes is opened a little later than the one for clients.
-    private static Socket connect(int port) throws IOException {
-        while (true) {
-            try {
-                return new Socket(InetAddress.getLoopbackAddress(), port);
-            } catch (ConnectException early) {
-                Thread.onSpinWait();
-            }
-        }
+    private static Socket connect(int port) {
+        return retry(ConnectException.class, () -> new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
     /// Only a node that it knows gets its whole answer.

@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +33,7 @@ class BusyOracleTest {
         caller.call(Request.of("FUNCTION", "LOAD",
                 "#!lua name=l\nredis.register_function('f', function() while true do end end)"));
         caller.send(Request.of(command, command.equals("EVAL") ? "while true do end" : "f", "0"));
-        while (!other.call("DBSIZE").toString().contains("BUSY")) {
-            Thread.onSpinWait();
-        }
+        await(() -> other.call("DBSIZE").toString().contains("BUSY"));
         List<Reply> heard = new ArrayList<>(LINES.stream().map(other::call).toList());
         boolean isScript = command.equals("EVAL");
         heard.add(other.call(isScript ? "FUNCTION KILL" : "SCRIPT KILL"));

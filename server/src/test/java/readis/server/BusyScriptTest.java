@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,9 +31,7 @@ class BusyScriptTest {
 
     private void untilBusy(Request endless, Reply busy) {
         client.send(endless);
-        while (!other.call("GET a").equals(busy)) {
-            Thread.onSpinWait();
-        }
+        await(() -> other.call("GET a").equals(busy));
     }
 
     private static Request eval(String script) {
@@ -72,9 +71,7 @@ class BusyScriptTest {
         other.send("SHUTDOWN NOSAVE\r\n");
         assertThat(other.untilClosed()).isEmpty();
         client.untilGone();
-        while (server.isAlive()) {
-            Thread.onSpinWait();
-        }
+        await(() -> !server.isAlive());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -29,9 +30,7 @@ class CallerContextTest {
     }
 
     private void awaitBlocked() {
-        while (!info("clients").contains("\r\nblocked_clients:1\r\n")) {
-            Thread.onSpinWait();
-        }
+        await(() -> info("clients").contains("\r\nblocked_clients:1\r\n"));
     }
 
     @Test

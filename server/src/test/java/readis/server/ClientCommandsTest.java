@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -52,9 +53,7 @@ class ClientCommandsTest {
 
     private void awaitClient(String pattern) {
         Pattern wanted = Pattern.compile(pattern);
-        while (!wanted.matcher(text("CLIENT LIST")).find()) {
-            Thread.onSpinWait();
-        }
+        await(() -> wanted.matcher(text("CLIENT LIST")).find());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -53,9 +54,7 @@ class ClientEvictionTest {
 
     private static void awaitInfo(WireClient client, String line) {
         Pattern wanted = Pattern.compile(Pattern.quote(line));
-        while (!wanted.matcher(text(client.call("INFO stats"))).find()) {
-            Thread.onSpinWait();
-        }
+        await(() -> wanted.matcher(text(client.call("INFO stats"))).find());
     }
 
     private static String text(Reply reply) {

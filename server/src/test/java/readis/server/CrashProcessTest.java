@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ import readis.seed.Seed;
 ///
 /// A kill does not prove that anything was synced, since the system survives it: what a machine loses is the business of law
 /// PER-20. It proves that the real disk, the real loop and the real files go together.
+@Tag("ci")
 class CrashProcessTest {
 
     private static final int ROUNDS = Integer.getInteger("crash.rounds", 3);

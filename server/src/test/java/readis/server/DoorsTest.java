@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.protocol.Reply;
@@ -106,20 +106,14 @@ class DoorsTest {
                 WireClient slow = server.connect(); WireClient other = server.connect()) {
             other.call(Request.of("SET", "large", "x".repeat(24 << 20)));
             slow.send("GET large\r\n");
-            awaitThat(() -> clients(other).matches("(?s).* omem=[0-9]{7,} .*"));
+            await(() -> clients(other).matches("(?s).* omem=[0-9]{7,} .*"));
             server.clock().advance(Duration.ofSeconds(12));
-            awaitThat(() -> clients(other).lines().count() == 1);
+            await(() -> clients(other).lines().count() == 1);
             assertThat(slow.untilClosed().length()).isLessThan(24 << 20);
         }
     }
 
     private static String clients(WireClient client) {
         return ((Reply.Bulk) client.call("CLIENT LIST")).value().toString();
-    }
-
-    private static void awaitThat(BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            Thread.onSpinWait();
-        }
     }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -19,6 +20,7 @@ import readis.protocol.Request;
 /// A real process under load, ended by a real signal or by SHUTDOWN: no reply that was computed is lost.
 ///
 /// All clients count the same key up. So the numbers that arrived, all clients together, must be all numbers up to some one.
+@Tag("ci")
 class FarewellProcessTest {
 
     private static final int CLIENTS = 8;

@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,9 +55,7 @@ class FarewellProperties {
             client.call(Request.of("SET", "large", "y".repeat(load.replySize())));
             String line = "SETRANGE k 0 12345678\r\nGET large\r\n";
             Thread.ofPlatform().start(() -> sendUntilNobodyListens(client, line, load.requests()));
-            while (load.allRun() && ran.get() < load.requests()) {
-                Thread.onSpinWait();
-            }
+            await(() -> !load.allRun() || ran.get() >= load.requests());
             Thread.ofPlatform().start(server::close);
             long arrived = client.untilGone().lines().filter(":8"::equals).count();
             return new Outcome(ran.get(), arrived);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import readis.protocol.Reply;
 
 /// A real process whose real file cannot grow: the system allows it files of 128 kilobytes, and later larger ones again.
 /// A full disk does the same, with other words.
+@Tag("ci")
 class FullDiskProcessTest {
 
     private static final String LIMITED = "ulimit -S -f 256 && exec \"$@\"";

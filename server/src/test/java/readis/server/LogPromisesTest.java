@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import readis.build.Await;
 import readis.persistence.BreakingDisk;
 import readis.persistence.LosingDisk;
 import readis.protocol.Reply;
@@ -39,9 +40,7 @@ class LogPromisesTest {
 
     /// Waits until the log is there.
     private static void await(WireClient client, String figure) {
-        while (!client.call("INFO persistence").toString().contains(figure)) {
-            Thread.onSpinWait();
-        }
+        Await.await(() -> client.call("INFO persistence").toString().contains(figure));
     }
 
     @Test

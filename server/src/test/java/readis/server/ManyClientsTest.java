@@ -2,6 +2,7 @@ package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static readis.build.Await.await;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.BufferedReader;
@@ -58,9 +59,7 @@ class ManyClientsTest {
     }
 
     private static void awaitAll(WireClient client) {
-        while (!((Reply.Bulk) client.call("INFO clients")).value().toString()
-                .contains("connected_clients:" + (CLIENTS + 1) + "\r\n")) {
-            Thread.onSpinWait();
-        }
+        await(() -> ((Reply.Bulk) client.call("INFO clients")).value().toString()
+                .contains("connected_clients:" + (CLIENTS + 1) + "\r\n"));
     }
 }

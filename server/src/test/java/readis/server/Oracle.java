@@ -1,5 +1,7 @@
 package readis.server;
 
+import static readis.build.Await.retry;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,23 +10,18 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
+import readis.build.RedisPrograms;
 
 /// A real redis-server, started for a test: the judge of what Redis does.
 ///
-/// `-Doracle=PATH` names the binary. Where there is none of that version, tests that ask it are skipped, or fail with
-/// `-Doracle.required=true`, as CI has it.
+/// Starting one skips the test where [RedisPrograms] finds none.
 public final class Oracle implements AutoCloseable {
-
-    private static final String VERSION = "7.2";
-    private static final String BINARY = System.getProperty("oracle", "redis-server");
 
     private static final int FIRST_PORT = 10_000;
     private static final int FIRST_PORT_OF_THE_SYSTEM = 32_768;
@@ -39,7 +36,6 @@ public final class Oracle implements AutoCloseable {
 
     /// Starts a redis-server that keeps nothing, with these directives beside: `"--requirepass", "secret"`.
     public static Oracle start(String... directives) {
-        Assumptions.assumeTrue(isThere(), "no redis-server " + VERSION + " on the PATH: the oracle is not asked");
         try {
             return launch(List.of(directives));
         } catch (IOException failed) {
@@ -50,7 +46,7 @@ public final class Oracle implements AutoCloseable {
     /// Starts a redis-server by that file, which names `port`.
     public static Oracle startFrom(Path file, int port) {
         try {
-            Process process = new ProcessBuilder(BINARY, file.toString()).redirectErrorStream(true)
+            Process process = new ProcessBuilder(binary(), file.toString()).redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
             Oracle oracle = new Oracle(process, port);
             oracle.awaitListening();
@@ -62,32 +58,18 @@ public final class Oracle implements AutoCloseable {
 
     /// Whether there is a redis-server of the version that Readis speaks; fails where one is required.
     public static boolean isThere() {
-        try {
-            Process process = new ProcessBuilder(BINARY, "--version").redirectErrorStream(true).start();
-            String told = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-            return requireIfAsked(told.contains(" v=" + VERSION + "."));
-        } catch (IOException missing) {
-            return requireIfAsked(false);
-        }
+        return RedisPrograms.areInstalled();
     }
 
-    /// The program of that name which came with the redis-server.
-    public static String tool(String name) {
-        return Path.of(BINARY).resolveSibling(name).toString();
-    }
-
-    private static boolean requireIfAsked(boolean there) {
-        if (!there && Boolean.getBoolean("oracle.required")) {
-            throw new IllegalStateException("the oracle is required, and " + BINARY + " is no redis-server " + VERSION);
-        }
-        return there;
+    private static String binary() {
+        return RedisPrograms.path("redis-server");
     }
 
     private static Oracle launch(List<String> directives) throws IOException {
         int port = freePort();
         Path directory = Files.createTempDirectory("oracle");
         directory.toFile().deleteOnExit();
-        List<String> command = new ArrayList<>(List.of(BINARY, "--port", String.valueOf(port), "--save", "",
+        List<String> command = new ArrayList<>(List.of(binary(), "--port", String.valueOf(port), "--save", "",
                 "--appendonly", "no", "--dir", directory.toString(), "--enable-debug-command", "yes"));
         command.addAll(directives);
         Process process = new ProcessBuilder(command).redirectErrorStream(true)
@@ -99,7 +81,7 @@ public final class Oracle implements AutoCloseable {
 
     /// What a redis-server says that ends at once.
     public static String startInVain(String... directives) {
-        List<String> command = new ArrayList<>(List.of(BINARY));
+        List<String> command = new ArrayList<>(List.of(binary()));
         command.addAll(List.of(directives));
         try {
             Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -129,16 +111,12 @@ public final class Oracle implements AutoCloseable {
     }
 
     private void awaitListening() throws IOException {
-        while (true) {
-            try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
-                return;
-            } catch (ConnectException notYet) {
-                if (!process.isAlive()) {
-                    throw new IllegalStateException("redis-server ended at once", notYet);
-                }
-                Thread.onSpinWait();
+        retry(ConnectException.class, () -> {
+            if (!process.isAlive()) {
+                throw new IllegalStateException("redis-server ended at once");
             }
-        }
+            return new Socket(InetAddress.getLoopbackAddress(), port);
+        }).close();
     }
 
     public int port() {

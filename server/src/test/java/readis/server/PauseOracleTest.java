@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,9 +19,7 @@ class PauseOracleTest {
                 client.call("DEBUG SET-ACTIVE-EXPIRE 0");
                 client.call("SET a x PX 1");
                 client.call("CLIENT PAUSE 1000000 WRITE");
-                while (!client.call("GET a").equals(Reply.NULL)) {
-                    Thread.onSpinWait();
-                }
+                await(() -> client.call("GET a").equals(Reply.NULL));
                 assertThat(client.call("DBSIZE")).isEqualTo(Reply.integer(1));
                 assertThat(client.call("EXISTS a")).isEqualTo(Reply.integer(0));
                 client.call("CLIENT UNPAUSE");

@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -80,9 +81,7 @@ class PauseScriptsOracleTest {
     /// Asks, makes sure that there is no answer while the pause goes on, and gives the one that comes afterwards.
     private static Reply waits(WireClient[] clients, String line) {
         clients[0].send(Request.of(InlineWords.split(Bytes.of(line)).orElseThrow()));
-        while (!clients[1].call("CLIENT LIST").toString().matches("(?s).* flags=x?b .*")) {
-            Thread.onSpinWait();
-        }
+        await(() -> clients[1].call("CLIENT LIST").toString().matches("(?s).* flags=x?b .*"));
         clients[1].call("CLIENT UNPAUSE");
         return clients[0].reply();
     }

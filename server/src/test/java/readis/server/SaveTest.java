@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,9 +58,7 @@ class SaveTest {
             client.call("BGSAVE");
             client.call("SET b 2");
             assertThat(client.call("EXEC").toString()).contains("Background saving scheduled");
-            while (!info(client).contains("rdb_saves:1")) {
-                client.call("PING");
-            }
+            await(() -> info(client).contains("rdb_saves:1"));
             persistence(client);
         }
         try (TestServer server = start(); WireClient client = server.connect()) {
@@ -88,9 +87,7 @@ class SaveTest {
         try (TestServer server = start("1", "2"); WireClient client = server.connect()) {
             client.call("HELLO 3");
             client.call("MSET a 1 b 2");
-            while (!info(client).contains("rdb_saves:1")) {
-                client.call("PING");
-            }
+            await(() -> info(client).contains("rdb_saves:1"));
             assertThat(persistence(client)).contains("rdb_last_bgsave_status:ok", "rdb_changes_since_last_save:0");
         }
     }

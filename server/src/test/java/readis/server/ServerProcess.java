@@ -8,8 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import readis.build.Await;
+import readis.build.RedisPrograms;
 import readis.protocol.Reply;
 
 /// A server in a process of its own, which can be killed at any moment and started again on the same port and files.
@@ -17,8 +18,6 @@ public final class ServerProcess implements AutoCloseable {
 
     /// Which program it is.
     public enum Kind { READIS, REDIS }
-
-    private static final long LONGEST_WAIT = TimeUnit.SECONDS.toNanos(60);
 
     private final Path directory;
     private final int port = Oracle.freePort();
@@ -39,7 +38,7 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     private static List<String> program(Kind kind) {
-        return kind == Kind.REDIS ? List.of(System.getProperty("oracle", "redis-server"))
+        return kind == Kind.REDIS ? List.of(RedisPrograms.path("redis-server"))
                 : List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
                         "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), "readis.server.Main",
                         "server");
@@ -118,13 +117,7 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     public void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + LONGEST_WAIT;
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError("it never came true that " + what + ":\n" + log());
-            }
-            Thread.onSpinWait();
-        }
+        Await.await(() -> what + ":\n" + log(), condition::getAsBoolean);
     }
 
     @Override

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
 /// A real process to which the system gives no thread any more. It cannot refuse one to its administrator.
+@Tag("ci")
 class ThreadLimitProcessTest {
 
     @TempDir

@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -65,9 +66,7 @@ class TrackingTest {
         reader.call("CLIENT TRACKING ON");
         reader.call("LRANGE b 0 -1");
         reader.send("BLMOVE a b LEFT LEFT 0\r\n");
-        while (!writer.call("INFO clients").toString().contains("blocked_clients:1")) {
-            Thread.onSpinWait();
-        }
+        await(() -> writer.call("INFO clients").toString().contains("blocked_clients:1"));
         writer.call("RPUSH a x");
         assertThat(reader.reply()).isEqualTo(Reply.bulk("x"));
         assertThat(reader.reply()).isEqualTo(invalidate("b"));
@@ -92,9 +91,7 @@ class TrackingTest {
             writer.call("CLIENT TRACKING ON REDIRECT " + id);
             gone.send("QUIT\r\n");
             assertThat(gone.untilClosed()).isEqualTo("+OK\r\n");
-            while (writer.call("CLIENT LIST ID " + id).toString().contains("id=" + id)) {
-                Thread.onSpinWait();
-            }
+            await(() -> !writer.call("CLIENT LIST ID " + id).toString().contains("id=" + id));
             writer.call("GET k");
             assertThat(writer.call("SET k v")).isEqualTo(Reply.OK);
             assertThat(writer.reply()).isEqualTo(

@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -56,9 +57,7 @@ class TransactionTest {
     @Test
     void whoWaitsIsServedWhenItIsOver() {
         client.send("BLPOP l 0\r\n");
-        while (!other.call("CLIENT LIST").toString().contains("cmd=blpop")) {
-            Thread.onSpinWait();
-        }
+        await(() -> other.call("CLIENT LIST").toString().contains("cmd=blpop"));
         assertThat(say(other, "MULTI", "RPUSH l gone", "RPUSH l here", "LPOP l", "EXEC")).isEqualTo(
                 Reply.array(Reply.integer(1), Reply.integer(2), Reply.bulk("gone")));
         assertThat(client.reply()).isEqualTo(Reply.array(Reply.bulk("l"), Reply.bulk("here")));
@@ -79,9 +78,7 @@ class TransactionTest {
         say(other, "CLIENT PAUSE 1000000 WRITE", "MULTI", "GET k");
         assertThat(other.call("EXEC")).isEqualTo(Reply.array(Reply.NULL));
         client.send("EXEC\r\n");
-        while (!other.call("CLIENT LIST").toString().contains("flags=xb")) {
-            Thread.onSpinWait();
-        }
+        await(() -> other.call("CLIENT LIST").toString().contains("flags=xb"));
         assertThat(other.call("CLIENT UNPAUSE")).isEqualTo(Reply.OK);
         assertThat(client.reply()).isEqualTo(Reply.array(Reply.OK));
     }

@@ -11,11 +11,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /// Every exercise passes its gates. With `-Dexercise=02a` only that one is looked at.
 ///
 /// Two exercises are graded at the same time, each in a process of its own.
+@Tag("ci")
 class GatesTest {
 
     private static final ExecutorService WORKERS = Executors.newFixedThreadPool(2);

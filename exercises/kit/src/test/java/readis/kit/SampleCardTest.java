@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.kit.Exercise.ExerciseTask;
 import readis.kit.ScoreCard.TaskResult;
 
 /// The card that the page of the exercises shows is one that the grader prints. With `-Dregenerate=true` it is
 /// written anew.
+@Tag("ci")
 class SampleCardTest {
 
     private static final List<String> CONVERSATION =

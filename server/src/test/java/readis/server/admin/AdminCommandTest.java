@@ -1,6 +1,7 @@
 package readis.server.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.util.concurrent.CompletableFuture;
 import org.json.JSONObject;
@@ -55,9 +56,7 @@ class AdminCommandTest {
     void aCommandMayWaitForAKey() {
         try (AdminHarness pages = new AdminHarness()) {
             CompletableFuture<JSONObject> popped = CompletableFuture.supplyAsync(() -> pages.type("BLPOP queue 0"));
-            while (!pages.call("INFO clients").toString().contains("blocked_clients:1")) {
-                Thread.onSpinWait();
-            }
+            await(() -> pages.call("INFO clients").toString().contains("blocked_clients:1"));
             pages.call("RPUSH queue job");
             assertThat(popped.join().toString()).contains("\"queue\"", "\"job\"");
         }
@@ -68,9 +67,7 @@ class AdminCommandTest {
         try (AdminHarness pages = new AdminHarness()) {
             pages.call("CLIENT PAUSE 100000 WRITE");
             CompletableFuture<JSONObject> written = CompletableFuture.supplyAsync(() -> pages.type("SET k v"));
-            while (!pages.call("CLIENT LIST").toString().contains("name=admin-page")) {
-                Thread.onSpinWait();
-            }
+            await(() -> pages.call("CLIENT LIST").toString().contains("name=admin-page"));
             assertThat(pages.call("GET k")).isEqualTo(Reply.NULL);
             pages.call("CLIENT UNPAUSE");
             assertThat(written.join().toString()).contains("OK");
@@ -82,9 +79,7 @@ class AdminCommandTest {
     void clientKillEndsSuchACommand() {
         try (AdminHarness pages = new AdminHarness()) {
             CompletableFuture<JSONObject> popped = CompletableFuture.supplyAsync(() -> pages.type("BLPOP queue 0"));
-            while (!pages.call("INFO clients").toString().contains("blocked_clients:1")) {
-                Thread.onSpinWait();
-            }
+            await(() -> pages.call("INFO clients").toString().contains("blocked_clients:1"));
             pages.call("CLIENT KILL TYPE normal");
             assertThat(popped.join().getString("error")).contains("disconnected");
         }

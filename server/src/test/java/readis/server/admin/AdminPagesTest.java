@@ -1,6 +1,7 @@
 package readis.server.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 import static readis.server.admin.AdminHarness.escaped;
 import static readis.server.admin.AdminHarness.object;
 import static readis.server.admin.AdminHarness.texts;
@@ -150,9 +151,7 @@ class AdminPagesTest {
         try (AdminHarness pages = new AdminHarness()) {
             pages.call("SET k v");
             pages.server().clock().advance(Duration.ofSeconds(100));
-            while (pages.call("OBJECT IDLETIME k").equals(Reply.integer(0))) {
-                Thread.onSpinWait();
-            }
+            await(() -> !pages.call("OBJECT IDLETIME k").equals(Reply.integer(0)));
             pages.get("/key?key=k");
             assertThat(pages.call("OBJECT IDLETIME k")).isEqualTo(Reply.integer(100));
         }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Await;
 import readis.protocol.Reply;
 import readis.server.Oracle;
 import readis.server.TestServer;
@@ -57,15 +58,12 @@ class ClusterBusTest {
     }
 
     private static void await(WireClient client, String question, String wanted) {
-        while (!client.call(question).toString().contains(wanted)) {
-            Thread.onSpinWait();
-        }
+        Await.await(() -> client.call(question).toString().contains(wanted));
     }
 
     private static void awaitOthers(WireClient client) {
-        while (client.call("CLUSTER NODES").toString().split("master - \\d+ \\d+ \\d connected", -1).length <= MASTERS + 1) {
-            Thread.onSpinWait();
-        }
+        Await.await(() -> client.call("CLUSTER NODES").toString().split("master - \\d+ \\d+ \\d connected", -1).length
+                > MASTERS + 1);
     }
 
     private String id(int node) {

@@ -1,6 +1,8 @@
 package readis.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
+import static readis.build.Await.retry;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,9 +53,7 @@ final class ClusterWrites implements AutoCloseable {
     /// Waits until it has written so much more.
     void awaitWrites(long count) {
         long end = written.get() + count;
-        while (written.get() < end && thread.isAlive()) {
-            Thread.onSpinWait();
-        }
+        await(() -> written.get() >= end || !thread.isAlive());
     }
 
     /// Ends the writes. None of them may have got an error.
@@ -74,14 +74,7 @@ final class ClusterWrites implements AutoCloseable {
     /// All that was acknowledged is there, once. A client library gives up before a new master has been elected.
     void check() {
         acknowledged.forEach((key, values) -> {
-            List<String> found = null;
-            while (found == null) {
-                try {
-                    found = lists.read(key);
-                } catch (RuntimeException notYet) {
-                    Thread.onSpinWait();
-                }
-            }
+            List<String> found = retry(RuntimeException.class, () -> lists.read(key));
             assertThat(found).as(key).isEqualTo(values);
         });
     }

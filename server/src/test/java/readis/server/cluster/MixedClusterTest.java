@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.RedisPrograms;
 import readis.protocol.Reply;
 import readis.seed.Seed;
 import readis.server.Oracle;
@@ -66,7 +67,8 @@ class MixedClusterTest {
 
     /// What `redis-cli --cluster` says to these words.
     private static void redisCli(String... words) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(Stream.concat(Stream.of("redis-cli", "--cluster"), Stream.of(words)).toList())
+        Stream<String> program = Stream.of(RedisPrograms.path("redis-cli"), "--cluster");
+        Process process = new ProcessBuilder(Stream.concat(program, Stream.of(words)).toList())
                 .redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();

@@ -1,6 +1,7 @@
 package readis.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,9 +96,7 @@ class ServerClusterTest {
     void whoWaitsForAKeyThatLeavesIsSentAfterIt() {
         try (WireClient waiting = server.connect()) {
             waiting.send("BLPOP ann 0\r\n");
-            while (!client.call("INFO clients").toString().contains("blocked_clients:1")) {
-                Thread.onSpinWait();
-            }
+            await(() -> client.call("INFO clients").toString().contains("blocked_clients:1"));
             giveAway();
             assertThat(waiting.reply()).isEqualTo(moved(SLOT_OF_ANN));
         }

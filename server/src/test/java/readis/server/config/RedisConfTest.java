@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import readis.protocol.command.Directive;
 import readis.seed.Seed;
 import readis.server.Server;
@@ -15,13 +16,12 @@ import readis.storage.HandClock;
 /// A `redis.conf` as it comes with Redis is taken as it is.
 class RedisConfTest {
 
-    private static final Path OF_DEBIAN = Path.of("/etc/redis/redis.conf");
-
+    /// `.ci/run` unpacks Debian's file. The one in /etc is not used, since its owner may have changed it.
     @Test
+    @Tag("ci")
+    @EnabledIfSystemProperty(named = "redis.conf", matches = ".+")
     void usage() {
-        boolean isThere = Files.isReadable(OF_DEBIAN);
-        Assumptions.assumeTrue(isThere || Boolean.getBoolean("oracle.required"), "no redis.conf on this machine");
-        Configuration configuration = configurationOf(OF_DEBIAN);
+        Configuration configuration = configurationOf(Path.of(System.getProperty("redis.conf")));
         assertThat(configuration.named("bind").orElseThrow().text()).isEqualTo("127.0.0.1 -::1");
         assertThat(configuration.named("daemonize").orElseThrow().text()).isEqualTo("yes");
     }

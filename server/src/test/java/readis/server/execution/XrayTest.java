@@ -1,6 +1,7 @@
 package readis.server.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -93,9 +94,7 @@ class XrayTest {
         try (WireClient other = server.connect()) {
             other.call("CLIENT PAUSE 1000000 WRITE");
             client.send("XRAY SET k v\r\n");
-            while (!other.call("INFO clients").toString().contains("blocked_clients:1")) {
-                Thread.onSpinWait();
-            }
+            await(() -> other.call("INFO clients").toString().contains("blocked_clients:1"));
             other.call("CLIENT UNPAUSE");
             assertThat(part((Reply.Map) client.reply(), "reply")).isEqualTo(Reply.OK);
         }

@@ -2,6 +2,7 @@ package readis.server.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static readis.build.Await.retry;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -11,18 +12,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.RedisClusterClient;
-import redis.clients.jedis.exceptions.JedisException;
 import readis.cluster.Cluster;
 import readis.protocol.Reply;
 import readis.server.process.ServerCommandLine;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.exceptions.JedisException;
 
 /// A cluster as a client library sees it.
 @Timeout(180)
+@Tag("ci")
 class LocalClusterTest {
 
     private static final int MASTERS = 3;
@@ -77,14 +80,8 @@ class LocalClusterTest {
     }
 
     private static void awaitListening(int port) throws IOException {
-        while (true) {
-            try {
-                tell(port, "PING");
-                return;
-            } catch (ConnectException notYet) {
-                Thread.onSpinWait();
-            }
-        }
+        retry(ConnectException.class, () -> new BlockingClient(port)).close();
+        tell(port, "PING");
     }
 
     /// With 78 masters its sum has become wrong by one.
@@ -114,13 +111,7 @@ class LocalClusterTest {
 
     /// A client library gives up before a new master has been elected.
     private static String persistent(RedisClusterClient client, String key) {
-        while (true) {
-            try {
-                return client.get(key);
-            } catch (JedisException notYet) {
-                Thread.onSpinWait();
-            }
-        }
+        return retry(JedisException.class, () -> client.get(key));
     }
 
     @Test

@@ -2,6 +2,8 @@ package readis.server.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.contentOf;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.cluster.Cluster;
@@ -20,6 +23,7 @@ import readis.server.WireClient;
 import readis.server.config.NodeSettings;
 
 /// One file, one command, two servers.
+@Tag("ci")
 class NodeGroupTest {
 
     @TempDir
@@ -68,9 +72,7 @@ class NodeGroupTest {
                 """.formatted(folder, ports.get(0), ports.get(1), ports.get(2)));
         Process cluster = start(file);
         awaitLink(ports.get(2));
-        while (!Files.readString(folder.resolve("log")).contains("The cluster serves.")) {
-            Thread.onSpinWait();
-        }
+        await(() -> Files.readString(folder.resolve("log")).contains("The cluster serves."));
         assertThat(call(ports.get(0), "GET bob")).isEqualTo(Reply.error("MOVED 8955 127.0.0.1:" + ports.get(1)));
         assertThat(call(ports.get(1), "SET bob 1")).isEqualTo(Reply.OK);
         end(cluster);
@@ -86,9 +88,10 @@ class NodeGroupTest {
         try (ServerSocket _ = new ServerSocket(ports.get(1) + Cluster.BUS_PORT_DISTANCE, 1,
                 InetAddress.getLoopbackAddress())) {
             Process cluster = start(file);
-            while (!Files.readString(folder.resolve("log")).contains("The nodes form no cluster: node " + ports.get(1))) {
+            await(() -> {
                 assertThat(cluster.isAlive()).isTrue();
-            }
+                return Files.readString(folder.resolve("log")).contains("The nodes form no cluster: node " + ports.get(1));
+            });
             end(cluster);
         }
     }
@@ -126,10 +129,7 @@ class NodeGroupTest {
     }
 
     private void awaitLink(int port) throws IOException {
-        long end = System.nanoTime() + 60_000_000_000L;
-        while (!isLinked(port)) {
-            assertThat(System.nanoTime()).as(Files.readString(folder.resolve("log"))).isLessThan(end);
-        }
+        await(() -> "the link is up:\n" + contentOf(folder.resolve("log").toFile()), () -> isLinked(port));
     }
 
     private static boolean isLinked(int port) {

@@ -1,6 +1,7 @@
 package readis.server.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,16 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import readis.server.process.ServerCommandLine;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisSentinelPool;
-import readis.server.process.ServerCommandLine;
 
 /// Sentinels as client libraries see them.
 @Timeout(60)
 @SuppressWarnings("deprecation") // people still use this pool
+@Tag("ci")
 class WatchedServersTest {
 
     @TempDir
@@ -42,11 +45,8 @@ class WatchedServersTest {
                 int first = portOf(pool);
                 assertThat(first).isEqualTo(ports.getFirst());
                 servers.kill(first);
-                int second = first;
-                while (second == first && !Thread.currentThread().isInterrupted()) {
-                    Thread.onSpinWait();
-                    second = pool.getCurrentHostMaster().getPort();
-                }
+                await(() -> pool.getCurrentHostMaster().getPort() != first);
+                int second = pool.getCurrentHostMaster().getPort();
                 assertThat(portOf(pool)).isEqualTo(second).isEqualTo(servers.master());
             }
         }

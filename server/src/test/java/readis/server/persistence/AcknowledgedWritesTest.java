@@ -23,6 +23,7 @@ import readis.server.WireClient;
 ///
 /// It syncs always. Otherwise a full disk costs the writes of the moment in which it was full, as with Redis: they have been
 /// acknowledged, wait for room, and die with the process.
+@Tag("ci")
 class AcknowledgedWritesTest {
 
     private static final int FEW = 3;

@@ -1,6 +1,7 @@
 package readis.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,12 +22,12 @@ class BrokenSnapshotTest {
                 ReplicaServer replica = new ReplicaServer(folder, "--appendonly", "yes")) {
             replica.call("SET old x");
             replica.call("REPLICAOF 127.0.0.1 " + master.port());
-            ReplicaServer.await(() -> replica.info("aof_enabled").equals("0") && replica.info("loading").equals("0"));
+            await(() -> replica.info("aof_enabled").equals("0") && replica.info("loading").equals("0"));
             assertThat(replica.call("DBSIZE")).isEqualTo(Reply.integer(0));
             replica.call("REPLICAOF NO ONE");
             assertThat(replica.info("aof_enabled")).isEqualTo("1");
             replica.call("SET new x");
-            ReplicaServer.await(() -> replica.info("aof_rewrite_in_progress").equals("0"));
+            await(() -> replica.info("aof_rewrite_in_progress").equals("0"));
             assertThat(replica.call("DEBUG LOADAOF")).isEqualTo(Reply.OK);
             assertThat(replica.call("KEYS *").toString()).contains("new").doesNotContain("old");
         }

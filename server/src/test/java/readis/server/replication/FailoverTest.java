@@ -1,6 +1,7 @@
 package readis.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class FailoverTest {
     private Path two;
 
     private static void awaitRole(ReplicaServer server, String role) {
-        ReplicaServer.await(() -> server.info("role").equals(role)
+        await(() -> server.info("role").equals(role)
                 && server.info("master_failover_state").equals("no-failover"));
     }
 
@@ -31,7 +32,7 @@ class FailoverTest {
             assertThat(master.call("FAILOVER")).isEqualTo(Reply.OK);
             awaitRole(replica, "master");
             awaitRole(master, "slave");
-            ReplicaServer.await(() -> master.info("master_link_status").equals("up"));
+            await(() -> master.info("master_link_status").equals("up"));
             assertThat(replica.call("GET greeting")).isEqualTo(Reply.bulk("hello"));
             assertThat(replica.info("sync_partial_ok")).isEqualTo("1");
             replica.call("SET greeting again");
@@ -51,7 +52,7 @@ class FailoverTest {
             assertThat(master.call("FAILOVER TIMEOUT 60000")).isEqualTo(Reply.OK);
             assertThat(master.info("master_failover_state")).isEqualTo("waiting-for-sync");
             writer.send(Request.of("SET", "greeting", "again"));
-            ReplicaServer.await(() -> master.info("blocked_clients").equals("1"));
+            await(() -> master.info("blocked_clients").equals("1"));
             assertThat(master.call("GET greeting")).isEqualTo(Reply.bulk("hello"));
             assertThat(master.call("REPLICAOF NO ONE"))
                     .isEqualTo(Reply.error("ERR REPLICAOF not allowed while failing over."));

@@ -17,6 +17,7 @@ import readis.server.ServerProcess;
 import readis.server.ServerProcess.Kind;
 
 /// Processes of Readis and of a real redis-server that replicate from each other while a client writes.
+@Tag("ci")
 class MixedServersTest {
 
     private static final int FEW = 2;

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.server.ServerProcess;
@@ -15,6 +16,7 @@ import readis.server.ServerProcess.Kind;
 
 /// Redis 7.0 cannot read the snapshots of 7.2, and does not tell its version. Its operator sees only that it connects again
 /// and again.
+@Tag("ci")
 class OldReplicaTest {
 
     @Test

@@ -1,6 +1,7 @@
 package readis.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class ReplicaGraceTest {
         try (ReplicaServer master = new ReplicaServer(one); ReplicaServer replica = lateReplica(master);
                 WireClient administrator = WireClient.to(master.port())) {
             administrator.send(Request.of("SHUTDOWN", "NOSAVE"));
-            ReplicaServer.await(() -> !master.info("shutdown_in_milliseconds").isEmpty());
+            await(() -> !master.info("shutdown_in_milliseconds").isEmpty());
             assertThat(master.info("blocked_clients")).isEqualTo("1");
             assertThat(master.info("connected_clients")).isEqualTo("2");
             replica.call("DEBUG PAUSE-CRON 0");
@@ -47,9 +48,9 @@ class ReplicaGraceTest {
                 WireClient administrator = WireClient.to(master.port()); WireClient writer = WireClient.to(master.port())) {
             assertThat(master.call("SHUTDOWN ABORT")).isEqualTo(Reply.error("ERR No shutdown in progress."));
             administrator.send(Request.of("SHUTDOWN"));
-            ReplicaServer.await(() -> !master.info("shutdown_in_milliseconds").isEmpty());
+            await(() -> !master.info("shutdown_in_milliseconds").isEmpty());
             writer.send(Request.of("SET", "greeting", "again"));
-            ReplicaServer.await(() -> master.info("blocked_clients").equals("2"));
+            await(() -> master.info("blocked_clients").equals("2"));
             assertThat(master.call("SHUTDOWN ABORT")).isEqualTo(Reply.OK);
             assertThat(administrator.reply()).isEqualTo(Reply.error("ERR Errors trying to SHUTDOWN. Check logs."));
             assertThat(writer.reply()).isEqualTo(Reply.OK);

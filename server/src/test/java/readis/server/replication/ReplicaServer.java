@@ -1,16 +1,14 @@
 package readis.server.replication;
 
+import static readis.build.Await.await;
+
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import readis.protocol.Reply;
 import readis.server.TestServer;
 import readis.server.WireClient;
 
 /// A server that replicates, in the time of everybody else, and a client of it.
 public final class ReplicaServer implements AutoCloseable {
-
-    private static final long LONGEST_WAIT = TimeUnit.SECONDS.toNanos(20);
 
     private final TestServer server;
     private final WireClient client;
@@ -48,17 +46,6 @@ public final class ReplicaServer implements AutoCloseable {
     public void follow(int port) {
         call("REPLICAOF 127.0.0.1 " + port);
         await(() -> info("master_link_status").equals("up"));
-    }
-
-    /// Waits until something has happened that needs other threads or processes.
-    public static void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + LONGEST_WAIT;
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError("it has not happened");
-            }
-            Thread.onSpinWait();
-        }
     }
 
     /// Waits until both have the same data.

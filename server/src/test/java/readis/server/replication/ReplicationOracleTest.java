@@ -1,6 +1,7 @@
 package readis.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +27,7 @@ class ReplicationOracleTest {
                 WireClient replica = redis.connect()) {
             master.call("SET before 1");
             replica.call("REPLICAOF 127.0.0.1 " + master.port());
-            ReplicaServer.await(() -> ReplicaServer.info(replica, "master_link_status").equals("up"));
+            await(() -> ReplicaServer.info(replica, "master_link_status").equals("up"));
             WRITES.forEach(master::call);
             ReplicaServer.awaitEqual(master.client(), replica);
             assertThat(master.info("slave0")).contains("state=online");
@@ -50,14 +51,14 @@ class ReplicationOracleTest {
         try (ReplicaServer master = new ReplicaServer(directory); Oracle redis = Oracle.start();
                 WireClient replica = redis.connect()) {
             replica.call("REPLICAOF 127.0.0.1 " + master.port());
-            ReplicaServer.await(() -> ReplicaServer.info(replica, "master_link_status").equals("up"));
+            await(() -> ReplicaServer.info(replica, "master_link_status").equals("up"));
             master.call("HSET h f 1");
             assertThat(master.call("HEXPIRE h 100 FIELDS 1 f").toString()).contains("no Readis");
             replica.call("REPLICAOF NO ONE");
-            ReplicaServer.await(() -> master.info("connected_slaves").equals("0"));
+            await(() -> master.info("connected_slaves").equals("0"));
             assertThat(master.call("HEXPIRE h 100 FIELDS 1 f").toString()).contains("Int[value=1]");
             replica.call("REPLICAOF 127.0.0.1 " + master.port());
-            ReplicaServer.await(() -> !ReplicaServer.info(replica, "master_link_down_since_seconds").isEmpty());
+            await(() -> !ReplicaServer.info(replica, "master_link_down_since_seconds").isEmpty());
             assertThat(master.info("connected_slaves")).isEqualTo("0");
         }
     }

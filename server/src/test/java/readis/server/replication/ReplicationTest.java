@@ -1,6 +1,7 @@
 package readis.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -97,7 +98,7 @@ class ReplicationTest {
             replica.call("SET mine x");
             master.call("CONFIG SET rdb-key-save-delay 10000");
             loseLink(master);
-            ReplicaServer.await(() -> replica.info("async_loading").equals("1"));
+            await(() -> replica.info("async_loading").equals("1"));
             assertThat(replica.info("loading")).isEqualTo("0");
             assertThat(replica.call("GET mine")).isEqualTo(Reply.bulk("x"));
             assertThat(replica.call("FCALL f 0")).isEqualTo(Reply.bulk("old"));
@@ -107,13 +108,13 @@ class ReplicationTest {
             assertThat(replica.call("REPLICAOF NO ONE")).isEqualTo(loading);
             master.call("CONFIG SET repl-diskless-sync-delay 3600");
             master.call("CLIENT KILL TYPE replica");
-            ReplicaServer.await(() -> replica.info("async_loading").equals("0"));
+            await(() -> replica.info("async_loading").equals("0"));
             assertThat(replica.call("GET mine")).isEqualTo(Reply.bulk("x"));
             assertThat(replica.call("FCALL f 0")).isEqualTo(Reply.bulk("old"));
             master.call("CONFIG SET rdb-key-save-delay 0 repl-diskless-sync-delay 0");
             master.awaitEqual(replica);
             assertThat(replica.call("FCALL f 0")).isEqualTo(Reply.bulk("new"));
-            ReplicaServer.await(() -> replica.info("aof_rewrite_in_progress").equals("0"));
+            await(() -> replica.info("aof_rewrite_in_progress").equals("0"));
             assertThat(replica.call("DEBUG LOADAOF")).isEqualTo(Reply.OK);
             master.awaitEqual(replica);
         }
@@ -186,11 +187,11 @@ class ReplicationTest {
             replica.follow(master.port());
             master.call("DEBUG SET-ACTIVE-EXPIRE 0");
             master.call("SET theirs x PX 1");
-            ReplicaServer.await(() -> replica.call("DBSIZE").equals(Reply.integer(1)));
+            await(() -> replica.call("DBSIZE").equals(Reply.integer(1)));
             replica.call("SET ours x EX 100");
             assertThat(replica.info("slave_expires_tracked_keys")).isEqualTo("1");
             replica.call("PEXPIRE ours 1");
-            ReplicaServer.await(() -> replica.info("expired_keys").equals("1"));
+            await(() -> replica.info("expired_keys").equals("1"));
             assertThat(replica.call("DBSIZE")).isEqualTo(Reply.integer(1));
             assertThat(replica.call("EXISTS ours theirs")).isEqualTo(Reply.integer(0));
             assertThat(replica.call("INCR theirs")).isEqualTo(Reply.integer(1));
@@ -198,7 +199,7 @@ class ReplicationTest {
             replica.call("SET ours x EX 100");
             assertThat(replica.info("slave_expires_tracked_keys")).isEqualTo("1");
             master.call("SET ours x EX 100");
-            ReplicaServer.await(() -> replica.info("slave_expires_tracked_keys").equals("0"));
+            await(() -> replica.info("slave_expires_tracked_keys").equals("0"));
             replica.call("SET mine x EX 100");
             replica.call("REPLICAOF NO ONE");
             assertThat(replica.info("slave_expires_tracked_keys")).isEqualTo("0");
@@ -246,11 +247,11 @@ class ReplicationTest {
             replica.follow(master.port());
             master.call("DEBUG SET-ACTIVE-EXPIRE 0");
             master.call("SET a 1 PX 1");
-            ReplicaServer.await(() -> replica.call("DBSIZE").equals(Reply.integer(1)));
-            ReplicaServer.await(() -> replica.call("GET a").equals(Reply.NULL));
+            await(() -> replica.call("DBSIZE").equals(Reply.integer(1)));
+            await(() -> replica.call("GET a").equals(Reply.NULL));
             assertThat(replica.call("DBSIZE")).isEqualTo(Reply.integer(1));
             assertThat(master.call("GET a")).isEqualTo(Reply.NULL);
-            ReplicaServer.await(() -> replica.call("DBSIZE").equals(Reply.integer(0)));
+            await(() -> replica.call("DBSIZE").equals(Reply.integer(0)));
         }
     }
 
@@ -268,7 +269,7 @@ class ReplicationTest {
             assertThat(replica.info("total_net_repl_input_bytes")).isEqualTo(streamed);
             assertThat(master.info("total_net_repl_input_bytes")).isEqualTo("0");
             assertThat(replica.info("total_net_repl_output_bytes")).isEqualTo("0");
-            ReplicaServer.await(() -> {
+            await(() -> {
                 master.call("SET a " + "x".repeat(10_000));
                 return !master.info("instantaneous_output_repl_kbps").equals("0.00")
                         && !replica.info("instantaneous_input_repl_kbps").equals("0.00");
@@ -311,10 +312,10 @@ class ReplicationTest {
                 port = master.port();
                 replica.follow(port);
             }
-            ReplicaServer.await(() -> replica.call("ROLE").toString().contains("value=connect]"));
+            await(() -> replica.call("ROLE").toString().contains("value=connect]"));
             try (ReplicaServer master = new ReplicaServer(one, "--port", String.valueOf(port))) {
                 master.call("SET a 1");
-                ReplicaServer.await(() -> replica.info("master_link_status").equals("up"));
+                await(() -> replica.info("master_link_status").equals("up"));
                 master.awaitEqual(replica);
             }
         }
@@ -330,12 +331,12 @@ class ReplicationTest {
                 master.awaitEqual(replica);
                 replica.call("CONFIG SET repl-timeout 1000");
             }
-            ReplicaServer.await(() -> replica.call("GET soon").equals(Reply.NULL));
+            await(() -> replica.call("GET soon").equals(Reply.NULL));
             try (ReplicaServer master = new ReplicaServer(one)) {
                 replica.follow(master.port());
                 assertThat(master.info("sync_partial_ok")).isEqualTo("1");
                 assertThat(master.info("sync_full")).isEqualTo("0");
-                ReplicaServer.await(() -> replica.call("DBSIZE").equals(Reply.integer(1)));
+                await(() -> replica.call("DBSIZE").equals(Reply.integer(1)));
             }
         }
     }
@@ -345,7 +346,7 @@ class ReplicationTest {
         try (ReplicaServer master = new ReplicaServer(one); ReplicaServer replica = new ReplicaServer(two);
                 WireClient waiting = WireClient.to(replica.port())) {
             waiting.send(Request.of("BLPOP", "l", "0"));
-            ReplicaServer.await(() -> replica.info("blocked_clients").equals("1"));
+            await(() -> replica.info("blocked_clients").equals("1"));
             replica.follow(master.port());
             assertThat(waiting.reply().toString()).contains("UNBLOCKED force unblock from blocking operation");
         }

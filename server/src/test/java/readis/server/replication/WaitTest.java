@@ -1,6 +1,7 @@
 package readis.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,7 @@ class WaitTest {
         try (ReplicaServer master = new ReplicaServer(one); WireClient waiting = WireClient.to(master.port())) {
             Reply id = waiting.call("CLIENT ID");
             waiting.send(Request.of("WAIT", "1", "0"));
-            ReplicaServer.await(() -> master.info("blocked_clients").equals("1"));
+            await(() -> master.info("blocked_clients").equals("1"));
             assertThat(master.call("CLIENT UNBLOCK " + ((Reply.Int) id).value())).isEqualTo(Reply.integer(1));
             assertThat(waiting.reply()).isEqualTo(Reply.integer(0));
         }
@@ -60,11 +61,11 @@ class WaitTest {
                 WireClient waiting = WireClient.to(master.port())) {
             Reply id = waiting.call("CLIENT ID");
             waiting.send(Request.of("WAIT", "1", "0"));
-            ReplicaServer.await(() -> master.info("blocked_clients").equals("1"));
+            await(() -> master.info("blocked_clients").equals("1"));
             master.call("CLIENT UNBLOCK " + ((Reply.Int) id).value() + " ERROR");
             assertThat(waiting.reply().toString()).contains("UNBLOCKED");
             waiting.send(Request.of("BLPOP", "jobs", "0"));
-            ReplicaServer.await(() -> master.info("blocked_clients").equals("1"));
+            await(() -> master.info("blocked_clients").equals("1"));
             replica.follow(master.port());
             assertThat(master.call("WAIT 1 0")).isEqualTo(Reply.integer(1));
             master.call("RPUSH jobs one");
@@ -96,7 +97,7 @@ class WaitTest {
             assertThat(master.call("GET a")).isEqualTo(Reply.NULL);
             assertThat(master.call("EVAL \"return redis.call('SET', 'a', 1)\" 0").toString()).contains("NOREPLICAS");
             replica.follow(master.port());
-            ReplicaServer.await(() -> master.info("min_slaves_good_slaves").equals("1"));
+            await(() -> master.info("min_slaves_good_slaves").equals("1"));
             assertThat(master.call("SET a 1")).isEqualTo(Reply.OK);
         }
     }

@@ -1,5 +1,7 @@
 package readis.server.replication;
 
+import static readis.build.Await.await;
+
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Random;
@@ -61,9 +63,7 @@ final class WriteLoad implements AutoCloseable {
     /// Waits until it has written so much more.
     void awaitWrites(long count) {
         long end = written.get() + count;
-        while (written.get() < end && thread.isAlive()) {
-            Thread.onSpinWait();
-        }
+        await(() -> written.get() >= end || !thread.isAlive());
     }
 
     @Override
