@@ -10,22 +10,55 @@
   <name>Readis</name>
   <description>Redis, rebuilt in Java so that it can be read.</description>
 
-  <!-- The rooms of the house. Reading order = build order = chapter order. -->
+  <!-- Each module depends only on modules listed before it. -->
   <modules>
     <module>protocol</module>
+    <module>storage/structures</module>
+    <module>storage/keyspace</module>
+    <module>storage/strings</module>
+    <module>storage/lists</module>
+    <module>storage/sets</module>
+    <module>storage/hashes</module>
+    <module>storage/sortedsets</module>
+    <module>storage/streams</module>
+    <module>storage/bitmaps</module>
+    <module>storage/hyperloglog</module>
+    <module>storage/geo</module>
     <module>storage</module>
+    <module>storage/fixtures</module>
     <module>expiration</module>
     <module>transactions</module>
     <module>pubsub</module>
     <module>scripting</module>
     <module>security</module>
     <module>observability</module>
+    <module>persistence/disk</module>
+    <module>persistence/rdb</module>
+    <module>persistence/snapshot</module>
+    <module>persistence/aof</module>
     <module>persistence</module>
     <module>replication</module>
     <module>sentinel</module>
     <module>cluster</module>
     <module>tagging</module>
     <module>namespaces</module>
+    <module>runtime/process</module>
+    <module>runtime/clients</module>
+    <module>runtime/config</module>
+    <module>runtime/dispatch</module>
+    <module>runtime/network</module>
+    <module>runtime/modules</module>
+    <module>runtime/persistence</module>
+    <module>runtime/replication</module>
+    <module>runtime/sentinel</module>
+    <module>runtime/cluster</module>
+    <module>runtime/info</module>
+    <module>runtime/debug</module>
+    <module>runtime/admin</module>
+    <module>tools/files</module>
+    <module>tools/nodes</module>
+    <module>tools/bench</module>
+    <module>tools/demos</module>
     <module>server</module>
     <module>client-cli</module>
     <module>testing</module>
@@ -82,170 +115,6 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>protocol</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>protocol</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>storage</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>storage</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>expiration</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>expiration</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>transactions</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>transactions</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>pubsub</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>pubsub</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>scripting</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>security</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>security</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>observability</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>observability</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>persistence</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>persistence</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>replication</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>replication</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>sentinel</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>sentinel</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>cluster</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>cluster</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>tagging</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>namespaces</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>server</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>server</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>readis</groupId>
-        <artifactId>client-cli</artifactId>
-        <version>${project.version}</version>
-      </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>

@@ -15,6 +15,7 @@
     <dependency>
       <groupId>readis</groupId>
       <artifactId>protocol</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jline</groupId>
@@ -27,7 +28,9 @@
     <dependency>
       <groupId>readis</groupId>
       <artifactId>protocol</artifactId>
+      <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -20,42 +20,54 @@
     <dependency>
       <groupId>readis</groupId>
       <artifactId>server</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>client-cli</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>tagging</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>namespaces</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>protocol</artifactId>
+      <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>storage</artifactId>
-      <type>test-jar</type>
+      <artifactId>storage-fixtures</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>persistence</artifactId>
+      <artifactId>persistence-disk</artifactId>
+      <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>server</artifactId>
+      <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

@@ -23,10 +23,12 @@
     <dependency>
       <groupId>readis</groupId>
       <artifactId>server</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>client-cli</artifactId>
+      <version>${project.version}</version>
     </dependency>
   </dependencies>
 

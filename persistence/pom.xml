@@ -11,25 +11,31 @@
   <name>07 Persistence</name>
   <description>How does memory survive a crash?</description>
 
+  <!-- The four persistence modules as one dependency. The code and its tests are in those modules. -->
+  <properties>
+    <failIfNoTests>false</failIfNoTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>storage</artifactId>
+      <artifactId>persistence-disk</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>expiration</artifactId>
-      <scope>test</scope>
+      <artifactId>persistence-rdb</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>protocol</artifactId>
-      <type>test-jar</type>
+      <artifactId>persistence-snapshot</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>storage</artifactId>
-      <type>test-jar</type>
+      <artifactId>persistence-aof</artifactId>
+      <version>${project.version}</version>
     </dependency>
   </dependencies>
 </project>

@@ -14,43 +14,48 @@
   <dependencies>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>expiration</artifactId>
+      <artifactId>runtime-admin</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>transactions</artifactId>
+      <artifactId>runtime-cluster</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>pubsub</artifactId>
+      <artifactId>runtime-debug</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>scripting</artifactId>
+      <artifactId>runtime-info</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>observability</artifactId>
+      <artifactId>runtime-replication</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>security</artifactId>
+      <artifactId>runtime-sentinel</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>persistence</artifactId>
+      <artifactId>tools-bench</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>replication</artifactId>
+      <artifactId>tools-demos</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>sentinel</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>readis</groupId>
-      <artifactId>cluster</artifactId>
+      <artifactId>tools-files</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <!-- Modules that come with Readis (below) are built before the server, which knows none of their classes: "pom". -->
     <dependency>
@@ -69,16 +74,8 @@
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -87,17 +84,23 @@
     <dependency>
       <groupId>readis</groupId>
       <artifactId>protocol</artifactId>
+      <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>storage</artifactId>
-      <type>test-jar</type>
+      <artifactId>storage-fixtures</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>persistence</artifactId>
+      <artifactId>persistence-disk</artifactId>
+      <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
@@ -274,10 +277,12 @@
                 <artifactItem>
                   <groupId>readis</groupId>
                   <artifactId>tagging</artifactId>
+                  <version>${project.version}</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>readis</groupId>
                   <artifactId>namespaces</artifactId>
+                  <version>${project.version}</version>
                 </artifactItem>
               </artifactItems>
               <stripVersion>true</stripVersion>

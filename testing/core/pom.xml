@@ -21,6 +21,7 @@
     <dependency>
       <groupId>readis</groupId>
       <artifactId>server</artifactId>
+      <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -31,7 +31,8 @@ class ArchitectureTest {
 
     @TestFactory
     Stream<DynamicTest> theHouseObeys() {
-        List<Path> folders = repository.rooms().stream().map(room -> room.folder().resolve("target/classes")).toList();
+        List<Path> folders = repository.rooms().stream().flatMap(room -> room.modules().stream())
+                .map(module -> module.resolve("target/classes")).toList();
         JavaClasses house = new ClassFileImporter().importPaths(folders);
         assertThat(house).hasSizeGreaterThan(50);
         return Architecture.rules().map(rule -> DynamicTest.dynamicTest(rule.getDescription(),

@@ -142,10 +142,11 @@ final class BookRules {
         return complaints;
     }
 
-    /// Lines of prose that are too long to be read in the source.
+    /// Lines of prose that are too long to be read in the source. Link targets do not count.
     List<String> longLines(Page page) {
         return page.prose().entrySet().stream()
-                .filter(line -> line.getValue().length() > LONGEST_LINE && !LONG.matcher(line.getValue()).matches())
+                .filter(line -> line.getValue().replaceAll("]\\([^)]*\\)", "]").length() > LONGEST_LINE)
+                .filter(line -> !LONG.matcher(line.getValue()).matches())
                 .map(line -> "%s:%d: %d columns".formatted(repository.name(page.path()), line.getKey(),
                         line.getValue().length())).toList();
     }

@@ -30,12 +30,24 @@ record Repository(Path root) {
 
         /// The sources of the room itself.
         List<Path> mainSources() {
-            return filesUnder(folder.resolve("src/main/java"), ".java");
+            return sources("src/main/java");
         }
 
         /// The sources of its tests.
         List<Path> testSources() {
-            return filesUnder(folder.resolve("src/test/java"), ".java");
+            return sources("src/test/java");
+        }
+
+        /// The Maven modules that the chapter covers: nested ones, and for the server also `runtime` and `tools`.
+        List<Path> modules() {
+            Stream<Path> folders = folder.endsWith("server")
+                    ? Stream.of(folder.resolveSibling("runtime"), folder.resolveSibling("tools"), folder)
+                    : Stream.of(folder);
+            return folders.flatMap(top -> filesUnder(top, "pom.xml").stream()).map(Path::getParent).toList();
+        }
+
+        private List<Path> sources(String kind) {
+            return modules().stream().flatMap(module -> filesUnder(module.resolve(kind), ".java").stream()).toList();
         }
     }
 

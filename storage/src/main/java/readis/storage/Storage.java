@@ -58,12 +58,7 @@ public final class Storage implements Subsystem {
     @Override
     public List<Command> commands() {
         return Stream.of(
-                new KeyCommands(keyspace, random).rows(),
-                new IterationCommands(keyspace).rows(),
-                new RenamingCommands(keyspace).rows(),
-                new DatabaseCommands(keyspace).rows(),
-                List.of(new ObjectCommand(keyspace).row()),
-                new MemoryCommand(keyspace, memory).rows(),
+                GenericCommands.rows(keyspace, random, memory),
                 StringRoom.rows(keyspace, clock, longestString),
                 BitmapRoom.rows(keyspace, longestString),
                 hyperLogLogs.rows(),

@@ -36,9 +36,15 @@ record Sources(Path root, Path exercise) {
 
     private Path place(String type) {
         Stream<Path> answers = Stream.of(MAIN, TEST).map(kind -> exercise.resolve(ANSWER).resolve(kind));
-        Stream<Path> rooms = children(root).stream().map(room -> room.resolve(MAIN));
+        Stream<Path> rooms = modules().map(module -> module.resolve(MAIN));
         return Stream.concat(answers, rooms).map(folder -> folder.resolve(file(type))).filter(Files::exists).findFirst()
                 .orElseThrow(() -> new KitException("there is no source of " + type));
+    }
+
+    /// Top-level and nested modules. Exercises are left out: their starters have the names of the reference classes.
+    private Stream<Path> modules() {
+        return children(root).stream().filter(top -> Files.isDirectory(top) && !top.endsWith("exercises"))
+                .flatMap(top -> Stream.concat(Stream.of(top), children(top).stream()));
     }
 
     /// The file of a class below a folder of sources.
