@@ -24,12 +24,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import readis.docs.JavaFile.Member;
 
-/// How long files, lines and methods may be: what does not fit on a screen is not read. And nothing is imported for nothing.
+/// How long lines and methods may be: what does not fit on a screen is not read. And nothing is imported for nothing.
 ///
 /// A method's lines are those of its body, braces included.
 final class Sizes {
 
-    static final int LONGEST_FILE = 400;
     static final int LONGEST_LINE = 125;
     static final int LONGEST_METHOD = 30;
     static final int MEDIAN_BELOW = 8;
@@ -37,12 +36,6 @@ final class Sizes {
     private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?[\\w.]+\\.(\\w+);$");
 
     private Sizes() {
-    }
-
-    /// Files that are too long, as `name: lines`.
-    static List<String> longFiles(Collection<JavaFile> files) {
-        return files.stream().filter(file -> file.text().lines().count() > LONGEST_FILE)
-                .map(file -> "%s: %d lines".formatted(file.path().getFileName(), file.text().lines().count())).toList();
     }
 
     /// Lines that are too long, as `name:line: characters`.

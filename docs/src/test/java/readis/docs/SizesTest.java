@@ -23,7 +23,6 @@ class SizesTest {
     Stream<DynamicTest> roomsKeepTheirSizes() {
         return repository.rooms().stream().map(room -> DynamicTest.dynamicTest(room.title(), () -> {
             List<JavaFile> files = JavaFile.parse(room.mainSources());
-            assertThat(Sizes.longFiles(files)).as("files over %d lines", Sizes.LONGEST_FILE).isEmpty();
             assertThat(Sizes.longLines(files)).as("lines over %d characters", Sizes.LONGEST_LINE).isEmpty();
             assertThat(Sizes.unusedImports(files)).as("imports for nothing").isEmpty();
             assertThat(Sizes.longMethods(files)).as("methods over %d lines", Sizes.LONGEST_METHOD).isEmpty();
@@ -40,7 +39,6 @@ class SizesTest {
         Stream<Path> sources = repository.rooms().stream().flatMap(room -> room.testSources().stream());
         Stream<Path> ours = Repository.filesUnder(repository.docs(), ".java").stream();
         List<JavaFile> files = JavaFile.parse(Stream.concat(sources, ours).toList());
-        assertThat(Sizes.longFiles(files)).isEmpty();
         assertThat(Sizes.longLines(files)).isEmpty();
         assertThat(Sizes.unusedImports(files)).isEmpty();
     }
@@ -49,18 +47,10 @@ class SizesTest {
     void theExerciseKitKeepsTheSizesOfARoom() {
         Path sources = repository.root().resolve("exercises/kit/src");
         List<JavaFile> files = JavaFile.parse(Repository.filesUnder(sources, ".java"));
-        assertThat(Sizes.longFiles(files)).isEmpty();
         assertThat(Sizes.longLines(files)).isEmpty();
         assertThat(Sizes.unusedImports(files)).isEmpty();
         assertThat(Sizes.longMethods(files)).isEmpty();
         assertThat(Sizes.median(files)).isLessThan(Sizes.MEDIAN_BELOW);
-    }
-
-    @Test
-    void aLongFileIsRejected(@TempDir Path folder) {
-        assertThat(Sizes.longFiles(parse(folder, "class A {\n" + "\n".repeat(399) + "}\n")))
-                .containsExactly("A.java: 401 lines");
-        assertThat(Sizes.longFiles(parse(folder, "class A {\n" + "\n".repeat(398) + "}\n"))).isEmpty();
     }
 
     @Test

@@ -78,12 +78,12 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
     public void enter(Keyspace keyspace) {
         keyspace.listen(this);
         keyspace.effects().listen(this);
-        keyspace.hashing().observe(Optional.of(this));
+        keyspace.tableLookups().listen(this);
     }
 
     /// Observes nothing more.
     public void leave(Keyspace keyspace) {
-        keyspace.hashing().observe(Optional.empty());
+        keyspace.tableLookups().removeListener(this);
         keyspace.effects().removeListener(this);
         keyspace.removeListener(this);
     }

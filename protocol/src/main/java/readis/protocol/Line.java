@@ -11,7 +11,6 @@ import java.util.OptionalLong;
 final class Line {
 
     private static final int INITIAL = 64;
-    private static final int SHORT = 3;
 
     /// How far a line has come.
     enum State { WHOLE, PARTIAL, TOO_LONG }
@@ -28,9 +27,6 @@ final class Line {
 
     /// Reads up to `\r` and the one byte behind it, whatever that is: Redis never looks whether it is `\n`.
     State readHeader(ByteBuffer input) {
-        if (length == 0 && !terminated && readShortHeader(input)) {
-            return State.WHOLE;
-        }
         while (input.hasRemaining()) {
             byte next = input.get();
             if (terminated) {
@@ -43,24 +39,6 @@ final class Line {
             }
         }
         return State.PARTIAL;
-    }
-
-    /// Nearly every header is as short as `$3` or `*12` and has come whole: then it is read at one go.
-    private boolean readShortHeader(ByteBuffer input) {
-        int start = input.position();
-        if (input.remaining() < SHORT + 2 || input.get(start) == '\r' || input.get(start + 1) == '\r') {
-            return false;
-        }
-        bytes[0] = input.get(start);
-        bytes[1] = input.get(start + 1);
-        bytes[2] = input.get(start + 2);
-        length = bytes[2] == '\r' ? 2 : SHORT;
-        if (input.get(start + length) != '\r') {
-            length = 0;
-            return false;
-        }
-        input.position(start + length + 2);
-        return true;
     }
 
     /// Reads up to `\n`; a `\r` before it is not part of the line.

@@ -35,18 +35,12 @@ public final class RequestDecoder {
     private static final String TOO_LARGE = "request exceeds client-query-buffer-limit";
     private static final Bytes[] NO_WORDS = new Bytes[0];
 
-    /// What comes next. These are numbers and no objects: the collector would have to hear of each change, and there are
-    /// several a word.
-    private static final int FIRST_BYTE = 0;
-    private static final int INLINE = 1;
-    private static final int COUNT = 2;
-    private static final int BULK_LENGTH = 3;
-    private static final int BULK = 4;
+    private enum Expecting { FIRST_BYTE, INLINE, COUNT, BULK_LENGTH, BULK }
 
     private final Line line = new Line(RequestLimits.LINE_LENGTH);
     private final Payload payload = new Payload();
 
-    private int expecting = FIRST_BYTE;
+    private Expecting expecting = Expecting.FIRST_BYTE;
     private Bytes[] words = NO_WORDS;
     private Bytes lastName = Bytes.EMPTY;
     private int wordCount;
@@ -64,11 +58,11 @@ public final class RequestDecoder {
         outcome = Decoded.incomplete();
         while (input.hasRemaining() && outcome instanceof Decoded.Incomplete) {
             switch (expecting) {
-                case FIRST_BYTE -> expecting = input.get(input.position()) == '*' ? COUNT : INLINE;
+                case FIRST_BYTE -> expecting = input.get(input.position()) == '*' ? Expecting.COUNT : Expecting.INLINE;
                 case INLINE -> readInline(input, limits);
                 case COUNT -> readCount(input, limits);
                 case BULK_LENGTH -> readBulkLength(input, limits);
-                default -> readBulk(input);
+                case BULK -> readBulk(input);
             }
         }
         return outcome;
@@ -101,7 +95,7 @@ public final class RequestDecoder {
         boolean tooLong = line.length() > limits.requestLength();
         Optional<List<Bytes>> typed = InlineWords.split(line.text(0));
         line.clear();
-        expecting = FIRST_BYTE;
+        expecting = Expecting.FIRST_BYTE;
         if (tooLong) {
             refuse(TOO_LARGE);
         } else if (typed.isEmpty()) {
@@ -126,13 +120,13 @@ public final class RequestDecoder {
         } else if (count.getAsLong() > RequestLimits.STRANGERS_WORDS && !limits.authenticated()) {
             refuse("unauthenticated multibulk length");
         } else if (count.getAsLong() <= 0) {
-            expecting = FIRST_BYTE;
+            expecting = Expecting.FIRST_BYTE;
         } else {
             announcedWords = (int) count.getAsLong();
             words = new Bytes[Math.min(announcedWords, FIRST_WORDS)];
             wordCount = 0;
             requestLength = 0;
-            expecting = BULK_LENGTH;
+            expecting = Expecting.BULK_LENGTH;
         }
     }
 
@@ -162,7 +156,7 @@ public final class RequestDecoder {
             add(lastName);
         } else {
             payload.begin((int) length.getAsLong());
-            expecting = BULK;
+            expecting = Expecting.BULK;
         }
     }
 
@@ -192,24 +186,18 @@ public final class RequestDecoder {
         words[wordCount++] = word;
         wordBytes += word.length();
         if (wordCount < announcedWords) {
-            expecting = BULK_LENGTH;
+            expecting = Expecting.BULK_LENGTH;
         } else {
             finishArray();
         }
     }
 
     private void finishArray() {
-        remember(words[0]);
+        lastName = words[0].length() <= LONGEST_NAME ? words[0] : Bytes.EMPTY;
         outcome = new Decoded.Complete<>(Request.owning(words));
         words = NO_WORDS;
         wordBytes = 0;
-        expecting = FIRST_BYTE;
-    }
-
-    private void remember(Bytes name) {
-        if (name != lastName) {
-            lastName = name.length() <= LONGEST_NAME ? name : Bytes.EMPTY;
-        }
+        expecting = Expecting.FIRST_BYTE;
     }
 
     private void refuse(String reason) {

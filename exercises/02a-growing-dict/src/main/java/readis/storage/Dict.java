@@ -22,7 +22,8 @@ import readis.protocol.Bytes;
 /// a cursor stays good when the table changes its size between two calls: every key that is there from the first call
 /// to the last is seen at least once (law STO-3).
 ///
-/// An entry holds the bare array of its key, which saves an object, and at each lookup a step through memory.
+/// An entry holds the bare array of its key. That saves one object per key and one pointer dereference per lookup, and
+/// cache misses are most of the cost of a lookup.
 ///
 /// Differs from Redis in (`dict.c`): an entry keeps 32 bits of its hash, for which Java leaves room, so moving a bucket
 /// hashes nothing; a table that lost most of its keys begins to shrink at that removal, and not at the next tick.
@@ -174,8 +175,8 @@ public final class Dict<V> {
 
     private int hash(Bytes key) {
         int hash = (int) hashing.hash(key);
-        if (hashing.isObserved()) {
-            hashing.tell(TableLookup.of(this, key, hash, table, newTable));
+        if (hashing instanceof TracingHash tracing && tracing.isTracing()) {
+            tracing.report(TableLookup.of(this, key, hash, table, newTable));
         }
         return hash;
     }
@@ -222,7 +223,8 @@ public final class Dict<V> {
         }
     }
 
-    /// Moves up to `steps` buckets to the new table. A step is short in a sparse table, too: a few empty buckets end it.
+    /// Moves up to `steps` buckets to the new table. A step gives up after a few empty buckets, so that it stays short
+    /// in a sparse table as well.
     public void rehash(int steps) {
         throw new UnsupportedOperationException("02a task 3: One bucket moves at a time");
     }
@@ -240,6 +242,7 @@ public final class Dict<V> {
     /// change the dict.
     ///
     /// A key that comes or goes between two calls may be seen or not; none is seen twice.
+    ///
     /// Source: Pieter Noordhuis's algorithm in `dict.c` (`dictScan`), with its reasoning. There a key may be seen twice:
     /// when the table has shrunk since the last call, the cursor may stand in the middle of a bucket.
     public long scan(long cursor, BiConsumer<Bytes, ? super V> visitor) {
@@ -288,8 +291,9 @@ public final class Dict<V> {
 
     /// A key picked at random, each as likely as any other, in constant time on average.
     ///
-    /// Picked is a *place*, a bucket and a position in its chain, until an entry stands there: a key in a long chain is no
-    /// likelier to be drawn than one that is alone. (Redis picks one of a run of entries: `dictGetFairRandomKey`.)
+    /// Picked is a *place*: a bucket, and a position in its chain. That is repeated until an entry stands there, so a key
+    /// in a long chain is not likelier to be drawn than one that is alone. (Redis samples a run of entries and picks one
+    /// of them: `dictGetFairRandomKey`.)
     public Optional<Bytes> randomKey(RandomGenerator random) {
         if (isEmpty()) {
             return Optional.empty();

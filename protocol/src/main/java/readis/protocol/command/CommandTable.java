@@ -24,8 +24,6 @@ public final class CommandTable {
     private final Map<String, Command> commands = new LinkedHashMap<>();
     private final Map<String, Command> called = new LinkedHashMap<>();
     private final Map<Bytes, Optional<Command>> spellings = new HashMap<>();
-    private Bytes latest = Bytes.EMPTY;
-    private Optional<Command> latestFound = Optional.empty();
 
     /// The table of these rows.
     ///
@@ -42,7 +40,6 @@ public final class CommandTable {
     }
 
     private void call(String name, Command command) {
-        forgetLatest();
         called.put(name, command);
         spellings.put(Bytes.ofLatin1(name), Optional.of(command));
         spellings.put(Bytes.ofLatin1(name.toUpperCase(Locale.ROOT)), Optional.of(command));
@@ -58,7 +55,6 @@ public final class CommandTable {
         if (command == null) {
             throw new IllegalArgumentException("No such command in rename-command");
         }
-        forgetLatest();
         spellings.keySet().removeIf(spelling -> spelling.toLowerCase().equals(before));
         String after = other.toLowerCase().toLatin1();
         if (called.containsKey(after)) {
@@ -96,7 +92,6 @@ public final class CommandTable {
 
     /// Removes the commands of a module.
     public void remove(List<Command> rows) {
-        forgetLatest();
         for (Command row : rows) {
             commands.remove(row.name());
             called.remove(row.name());
@@ -155,18 +150,8 @@ public final class CommandTable {
         return command;
     }
 
-    private void forgetLatest() {
-        latest = Bytes.EMPTY;
-        latestFound = Optional.empty();
-    }
-
-    /// Clients repeat themselves, and a decoder gives the same object for the same name: mostly it is the latest one.
     private Optional<Command> spelled(Bytes name) {
-        if (name != latest) {
-            Optional<Command> command = spellings.get(name);
-            latestFound = command != null ? command : spellings.getOrDefault(name.toLowerCase(), Optional.empty());
-            latest = name;
-        }
-        return latestFound;
+        Optional<Command> command = spellings.get(name);
+        return command != null ? command : spellings.getOrDefault(name.toLowerCase(), Optional.empty());
     }
 }

@@ -16,7 +16,7 @@ import readis.protocol.command.Session;
 public final class Keyspace {
 
     private final Directive<Long> count = Directive.integer("databases", 16, 1, Integer.MAX_VALUE).immutable();
-    private final SipHash hashing;
+    private final TracingHash hashing;
     private final DeadlinePolicy policy;
     private final Effects effects = new Effects();
     private final AccessClock accessClock = new AccessClock();
@@ -35,7 +35,7 @@ public final class Keyspace {
     /// @param hashing the secret with which keys are hashed
     /// @param policy decides when a key is dead
     public Keyspace(SipHash hashing, DeadlinePolicy policy) {
-        this.hashing = hashing;
+        this.hashing = new TracingHash(hashing);
         this.policy = policy;
         this.blockedClients = new BlockedClients(this);
     }
@@ -237,6 +237,11 @@ public final class Keyspace {
 
     /// The secret under which keys hash: also for those values that are tables themselves.
     public SipHash hashing() {
+        return hashing;
+    }
+
+    /// Reports the lookups in all hash tables of this keyspace.
+    public TracingHash tableLookups() {
         return hashing;
     }
 

@@ -1,6 +1,5 @@
 package readis.storage;
 
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
 
@@ -10,20 +9,17 @@ import readis.protocol.Bytes;
 /// turns every lookup into a walk through a list. SipHash makes that as hard as guessing 128 bits. This is SipHash-1-2:
 /// one round a word, two at the end, as in Redis (`siphash.c`).
 ///
-/// Most commands look for one key in several tables, one after the other, so the last hash is remembered. And since every
-/// table comes here before it searches, here is the one place where all searches can be observed.
+/// Most commands look for one key in several tables, one after the other, so the last hash is remembered.
 ///
 /// Source: Aumasson and Bernstein, "SipHash: a fast short-input PRF", 2012.
 ///
 /// Owned by one thread.
-public final class SipHash {
+public sealed class SipHash permits TracingHash {
 
     private final long key0;
     private final long key1;
     private Bytes last;
     private long lastHash;
-    private boolean observed;
-    private Optional<TableLookup.Listener> listener = Optional.empty();
 
     /// A hash with this 128-bit secret.
     public SipHash(long key0, long key1) {
@@ -31,23 +27,13 @@ public final class SipHash {
         this.key1 = key1;
     }
 
+    SipHash(SipHash sameSecret) {
+        this(sameSecret.key0, sameSecret.key1);
+    }
+
     /// A hash with a secret drawn from `random`, which should be hard to guess.
     public static SipHash seededBy(RandomGenerator random) {
         return new SipHash(random.nextLong(), random.nextLong());
-    }
-
-    /// From now on this listener is told of every search, or none when it is empty.
-    public void observe(Optional<TableLookup.Listener> lookups) {
-        listener = lookups;
-        observed = lookups.isPresent();
-    }
-
-    boolean isObserved() {
-        return observed;
-    }
-
-    void tell(TableLookup lookup) {
-        listener.ifPresent(present -> present.on(lookup));
     }
 
     /// The 64-bit hash of `bytes`.
@@ -108,5 +94,17 @@ public final class SipHash {
             v2 = Long.rotateLeft(v2, 32);
         }
         return v0 ^ v1 ^ v2 ^ v3;
+    }
+
+    /// @deprecated see [TracingHash]; existing solutions of exercise 02a still call this
+    @Deprecated
+    boolean isObserved() {
+        return this instanceof TracingHash tracing && tracing.isTracing();
+    }
+
+    /// @deprecated like [#isObserved]
+    @Deprecated
+    void tell(TableLookup lookup) {
+        ((TracingHash) this).report(lookup);
     }
 }
