@@ -1,0 +1,81 @@
+package readis.laws;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// An edit to the real source that a named test must catch within its normal number of tries.
+///
+///     @Test
+///     @Rejects("CLU-1")
+///     void anEmptyHashTagCounts() {
+///         PlantedBug.in(HashSlot.class).replace("close > open + 1", "close > open")
+///                 .assertCaughtBy(ClusterProperties.class, "aKeyHasTheSlotOfItsTag");
+///     }
+///
+/// The edited file is compiled in memory, and the test runs on it in a class loader of its own; no file changes. Other
+/// classes are not recompiled, so they keep the constants that the compiler inlined into them.
+///
+/// Call it from a JUnit Jupiter test with the tag `ci`: jqwik cannot run inside itself.
+public final class PlantedBug {
+
+    private static final Pattern WHITESPACE = Pattern.compile("\\s+");
+
+    private final Map<Path, String> sources = new HashMap<>();
+    private Path current;
+
+    private PlantedBug(String type) {
+        current = SourceTree.file(type);
+    }
+
+    /// Begins a bug in the file that declares `type`.
+    public static PlantedBug in(Class<?> type) {
+        return in(type.getNestHost().getName());
+    }
+
+    /// Begins a bug in a top-level class, given by its full name or by any unambiguous suffix of it.
+    public static PlantedBug in(String type) {
+        return new PlantedBug(type);
+    }
+
+    /// Directs the following replacements to another file.
+    public PlantedBug andIn(Class<?> type) {
+        current = SourceTree.file(type.getNestHost().getName());
+        return this;
+    }
+
+    /// Replaces `original`, which must occur exactly once. Indentation and line breaks need not match.
+    public PlantedBug replace(String original, String replacement) {
+        String source = sources.computeIfAbsent(current, SourceTree::read);
+        String pattern = WHITESPACE.splitAsStream(original.strip()).map(Pattern::quote)
+                .collect(Collectors.joining(WHITESPACE.pattern()));
+        List<MatchResult> matches = Pattern.compile(pattern).matcher(source).results().toList();
+        assertThat(matches.size()).as("occurrences in %s of: %s", current.getFileName(), original).isOne();
+        MatchResult match = matches.getFirst();
+        sources.put(current, source.substring(0, match.start()) + replacement + source.substring(match.end()));
+        return this;
+    }
+
+    /// Passes if that property or test fails on the edited code.
+    public void assertCaughtBy(Class<?> test, String method) {
+        assertCaughtBy(test.getName() + "#" + method);
+    }
+
+    /// Passes if `test`, written `Class` or `Class#method`, fails on the edited code. A missed `Statistics.coverage` does
+    /// not count. An exception other than an assertion counts only if the test passes in the same setup without the edit.
+    public void assertCaughtBy(String test) {
+        IsolatedRun run = new IsolatedRun(test);
+        Throwable failure = run.firstFailure(InMemoryCompiler.compile(sources))
+                .orElseThrow(() -> new AssertionError("the bug in " + current.getFileName() + " survived " + test));
+        if (!(failure instanceof AssertionError)) {
+            assertThat(failure).as("the edit must keep the class's signatures").isNotInstanceOf(LinkageError.class);
+            assertThat(run.firstFailure(Map.of())).as("failure of %s without the bug", test).isEmpty();
+        }
+    }
+}
