@@ -96,8 +96,8 @@
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <slf4j.version>2.0.20</slf4j.version>
 
-    <!-- Tests that take minutes carry the tag "long": -Plong runs them too. Tests that need a browser or build a package carry
-         the tag "ci": there they run, in .ci/run. -->
+    <!-- docs/CONTRIBUTING.md says which tests each profile runs. -->
+    <test.profile>quick</test.profile>
     <excluded.tags>long | ci</excluded.tags>
     <!-- A module that runs no test proves nothing: that is a failure, unless somebody names the tests to run (below). -->
     <failIfNoTests>true</failIfNoTests>
@@ -109,8 +109,10 @@
     <warnings.are>-Werror</warnings.are>
     <!-- "java" options that a module's tests need beyond those of every module. -->
     <test.jvm.options/>
-    <!-- The oracle is the redis-server on the PATH, or what -Doracle=... names. -Doracle.required=true fails the build where
-         there is none. Surefire hands both to the tests. -->
+    <!-- Most test JVMs exit before the optimizing compiler would pay for the core that it takes. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!-- Whether a missing redis-server 7.2 fails the build. Otherwise the comparisons with it are skipped. -->
+    <oracle.required>false</oracle.required>
   </properties>
 
   <dependencyManagement>
@@ -205,9 +207,10 @@
       <version>${assertj.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Mocks interfaces and non-final classes, and needs no Java agent, which would slow every test JVM's start. -->
     <dependency>
       <groupId>org.mockito</groupId>
-      <artifactId>mockito-core</artifactId>
+      <artifactId>mockito-subclass</artifactId>
       <version>${mockito.version}</version>
       <scope>test</scope>
     </dependency>
@@ -308,21 +311,11 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-this-escape</arg>
             <arg>${warnings.are}</arg>
+            <!-- When Maven runs on an older JDK, it starts javac twice per module, for about a second each. -->
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
         </configuration>
-      </plugin>
-      <!-- Mockito comes in as an agent: attaching itself to a running JVM is on its way out, and says so aloud. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>name-the-mockito-agent</id>
-            <goals>
-              <goal>properties</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -336,9 +329,11 @@
           <excludedGroups>${excluded.tags}</excludedGroups>
           <trimStackTrace>true</trimStackTrace>
           <!-- English: the digits of what the programs write, as their main methods have it. -->
-          <argLine>-javaagent:${org.mockito:mockito-core:jar} -Duser.language=en -Xshare:off --enable-native-access=ALL-UNNAMED ${test.jvm.options}</argLine>
+          <argLine>-Duser.language=en ${test.jit} --enable-native-access=ALL-UNNAMED ${test.jvm.options}</argLine>
           <systemPropertyVariables>
             <readis.seed>${seed}</readis.seed>
+            <readis.profile>${test.profile}</readis.profile>
+            <oracle.required>${oracle.required}</oracle.required>
             <org.slf4j.simpleLogger.defaultLogLevel>off</org.slf4j.simpleLogger.defaultLogLevel>
           </systemPropertyVariables>
         </configuration>
@@ -366,9 +361,21 @@
         <failIfNoTests>false</failIfNoTests>
       </properties>
     </profile>
+    <!-- What "mvn verify" leaves out: comparisons with Redis at full length, and the tests tagged "ci". -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <test.profile>ci</test.profile>
+        <excluded.tags>long</excluded.tags>
+        <oracle.required>true</oracle.required>
+        <failIfNoTests>false</failIfNoTests>
+      </properties>
+    </profile>
     <profile>
       <id>long</id>
       <properties>
+        <test.profile>long</test.profile>
+        <test.jit/>
         <excluded.tags/>
         <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
         <seed>${maven.build.timestamp}</seed>

@@ -60,5 +60,12 @@
       <version>${spring-boot-3.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>protocol</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import readis.protocol.Reply;
 
 /// A real process that is given more data than its heap can hold: it ends, and what it had acknowledged is in its AOF.
+@Tag("ci")
 class MemoryEndProcessTest {
 
     private static final int CLIENTS = 4;

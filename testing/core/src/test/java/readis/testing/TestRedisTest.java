@@ -2,6 +2,7 @@ package readis.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.net.BindException;
@@ -91,9 +92,7 @@ class TestRedisTest {
                 return waiting.blpop(3600, "queue");
             }
         });
-        while (!jedis.info("clients").contains("blocked_clients:1")) {
-            Thread.onSpinWait();
-        }
+        await(() -> jedis.info("clients").contains("blocked_clients:1"));
         redis.advance(Duration.ofHours(1));
         assertThat(nothing.orTimeout(10, TimeUnit.SECONDS).join()).isNull();
     }
