@@ -99,6 +99,7 @@
     <!-- docs/CONTRIBUTING.md says which tests each profile runs. -->
     <test.profile>quick</test.profile>
     <excluded.tags>long | ci</excluded.tags>
+    <excluded.classes>**/*OracleProperties.java</excluded.classes>
     <!-- A module that runs no test proves nothing: that is a failure, unless somebody names the tests to run (below). -->
     <failIfNoTests>true</failIfNoTests>
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -283,7 +284,8 @@
     </pluginManagement>
     <plugins>
       <!-- Finds an installed JDK 25, whatever JDK runs Maven. When there is none, Maven's message quotes the execution's
-           id: that is where it can say what to do. -->
+           id: that is where it can say what to do. The goal is not marked thread-safe, but it fills its cache of JDKs in this
+           module, which is built alone; .mvn/jvm.config silences the warning. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
@@ -314,6 +316,7 @@
             <!-- When Maven runs on an older JDK, it starts javac twice per module, for about a second each. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Xms256m</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -326,6 +329,10 @@
             <include>**/*Test.java</include>
             <include>**/*Properties.java</include>
           </includes>
+          <excludes>
+            <exclude>**/*$*</exclude>
+            <exclude>${excluded.classes}</exclude>
+          </excludes>
           <excludedGroups>${excluded.tags}</excludedGroups>
           <trimStackTrace>true</trimStackTrace>
           <!-- English: the digits of what the programs write, as their main methods have it. -->
@@ -349,7 +356,7 @@
         <module>packaging</module>
       </modules>
     </profile>
-    <!-- Whoever names a test with -Dtest= need not have it in every module. -->
+    <!-- A test named with -Dtest= need not be in every module, and runs even if it is tagged "ci". -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -358,14 +365,16 @@
         </property>
       </activation>
       <properties>
+        <excluded.tags>long</excluded.tags>
         <failIfNoTests>false</failIfNoTests>
       </properties>
     </profile>
-    <!-- What "mvn verify" leaves out: comparisons with Redis at full length, and the tests tagged "ci". -->
+    <!-- What "mvn verify" leaves out: the comparisons with Redis, and the tests tagged "ci". -->
     <profile>
       <id>ci</id>
       <properties>
         <test.profile>ci</test.profile>
+        <excluded.classes/>
         <excluded.tags>long</excluded.tags>
         <oracle.required>true</oracle.required>
         <failIfNoTests>false</failIfNoTests>
@@ -375,6 +384,7 @@
       <id>long</id>
       <properties>
         <test.profile>long</test.profile>
+        <excluded.classes/>
         <test.jit/>
         <excluded.tags/>
         <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>

@@ -11,7 +11,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import readis.server.TestServer;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -24,7 +26,6 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.HGetExParams;
 import redis.clients.jedis.params.HSetExParams;
 import redis.clients.jedis.params.SetParams;
-import readis.server.TestServer;
 
 /// A client library of the field, which knows nothing of us, takes this server for a Redis.
 class JedisTest {
@@ -109,6 +110,7 @@ class JedisTest {
     }
 
     @Test
+    @Tag("ci")
     void aPoolServesManyThreads() throws Exception {
         try (RedisClient pool = RedisClient.builder().hostAndPort("localhost", server.port()).build();
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
 import readis.protocol.RequestLimits;
@@ -18,6 +19,7 @@ import readis.server.WireClient;
 /// connections and no others, keeps nothing, and serves the next polite client.
 ///
 /// An exception in a command would cost its connection, and so an [Attacker] would miss a reply.
+@Tag("ci")
 class NoiseFuzzTest {
 
     private static final int INPUTS = 1_000_000;

@@ -6,6 +6,7 @@ import static readis.build.Await.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.protocol.Reply;
@@ -46,6 +47,7 @@ class ReleasedFilesTest {
     }
 
     @Test
+    @Tag("ci")
     void aProgramWithAServerInsideRuns() throws IOException {
         Process program = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"),

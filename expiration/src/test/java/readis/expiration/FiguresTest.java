@@ -14,12 +14,14 @@ import java.util.function.BiConsumer;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.expiration.CacheTrial.Requests;
 import readis.seed.Seed;
 
 /// The pictures of the chapter: drawn anew with `-Dregenerate=true`, and otherwise compared with new trials.
 /// Chance is another one each time, so it is the lines that must agree, within a few points, and not the bytes.
+@Tag("ci")
 class FiguresTest {
 
     private static final int REQUESTS = 80_000;

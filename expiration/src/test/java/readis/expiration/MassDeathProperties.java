@@ -10,6 +10,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
 import readis.laws.Mutants;
@@ -43,7 +44,17 @@ class MassDeathProperties {
     @Property(tries = 3)
     @Law("EXP-9")
     void noPauseIsLongerThanTheTimeOfACycle(@ForAll("disasters") Disaster disaster) {
-        Site site = new Site(disaster, MILLION);
+        keepsItsBudget(disaster, MILLION / 10);
+    }
+
+    @Property(tries = 3)
+    @Tag("ci")
+    void theSameHoldsForAMillionKeys(@ForAll("disasters") Disaster disaster) {
+        keepsItsBudget(disaster, MILLION);
+    }
+
+    private static void keepsItsBudget(Disaster disaster, int keys) {
+        Site site = new Site(disaster, keys);
         long longest = site.longestPause(() -> site.nanos);
         assertThat(longest).isLessThanOrEqualTo(disaster.budget() + LARGEST_SAMPLE * disaster.cost());
         Statistics.label("longest pause, ms").collect(longest / 1_000_000);

@@ -7,7 +7,7 @@ public enum Profile {
 
     /// `mvn verify`.
     QUICK,
-    /// `mvn verify -Pci`: the tests that the quick build leaves out or shortens.
+    /// `mvn verify -Pci`: the tests that the quick build leaves out.
     CI,
     /// `mvn verify -Plong`: every test, with a fresh seed.
     LONG;

@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.server.BytesARequest.Row;
 
 /// No command allocates more than the table says. `-Dregenerate=true` writes it anew.
+@Tag("ci")
 class BytesARequestTest {
 
     private static final Path TABLE = Path.of("src/test/resources/bytes-a-request.txt");

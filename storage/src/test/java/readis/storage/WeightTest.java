@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import readis.protocol.Reply;
 
 /// Weights beside a real heap, in a process of its own that is started as the launcher starts the server.
+@Tag("ci")
 class WeightTest {
 
     private static final List<String> FLAGS = List.of("-XX:+UseCompactObjectHeaders", "-XX:+UseParallelGC", "-Xmx1g");
