@@ -12,10 +12,6 @@
   <name>runtime/admin</name>
   <description>How is a server monitored over HTTP?</description>
 
-  <properties>
-    <failIfNoTests>false</failIfNoTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>readis</groupId>

@@ -12,10 +12,6 @@
   <name>runtime/modules</name>
   <description>How is an extension loaded?</description>
 
-  <properties>
-    <failIfNoTests>false</failIfNoTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>readis</groupId>

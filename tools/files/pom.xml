@@ -12,10 +12,6 @@
   <name>tools/files</name>
   <description>What is in an RDB or AOF file?</description>
 
-  <properties>
-    <failIfNoTests>false</failIfNoTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>readis</groupId>

@@ -30,6 +30,7 @@ public final class ClientPause {
     private final List<Long> waiting = new ArrayList<>();
     private Scope scope = Scope.WRITE;
     private long end;
+    private boolean readerWaits;
     private final Set<Holder> holders = EnumSet.noneOf(Holder.class);
 
     public ClientPause(InstantSource clock) {
@@ -95,12 +96,16 @@ public final class ClientPause {
     ///
     /// @param writes whether the request may change something, or lead to something that replicas must get
     public Gate.Verdict check(Session session, boolean writes) {
-        boolean stops = isWanted() && (scope == Scope.ALL || writes) || !holders.isEmpty() && writes;
-        if (!stops) {
+        if (!stops(writes)) {
             return Gate.Verdict.PASS;
         }
         waiting.add(session.id());
+        readerWaits |= !writes;
         return Gate.Verdict.POSTPONE;
+    }
+
+    private boolean stops(boolean writes) {
+        return writes ? isOn() : scope == Scope.ALL && isWanted();
     }
 
     /// The clients that wait. Some may be gone.
@@ -108,13 +113,15 @@ public final class ClientPause {
         return waiting;
     }
 
-    /// The clients that may go on, in the order in which they were stopped: none while a pause goes on.
+    /// The clients that should retry, in the order in which they were stopped. When only the pause of reads has ended,
+    /// the writers among them are postponed again.
     public List<Long> release() {
-        if (waiting.isEmpty() || isOn()) {
+        if (waiting.isEmpty() || stops(!readerWaits)) {
             return List.of();
         }
         List<Long> released = List.copyOf(waiting);
         waiting.clear();
+        readerWaits = false;
         return released;
     }
 }

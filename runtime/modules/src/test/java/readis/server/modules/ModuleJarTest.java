@@ -1,0 +1,58 @@
+package readis.server.modules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ModuleJarTest {
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aFileThatIsNotAJarIsRefused() throws IOException {
+        Path text = Files.writeString(folder.resolve("module.so"), "not a jar");
+        assertThatThrownBy(() -> ModuleJar.read(text)).hasMessageStartingWith("the jar cannot be read");
+    }
+
+    @Test
+    void aJarWithoutAModuleNamesTheMissingFile() throws IOException {
+        Path jar = jar("one");
+        assertThatThrownBy(() -> ModuleJar.read(jar))
+                .hasMessageContaining("META-INF/services/readis.storage.modules.LoadableModule");
+    }
+
+    @Test
+    void replacingAJarAffectsOnlyLaterLoads() throws IOException {
+        ClassLoader before = ModuleClassLoader.of(jar("one"));
+        ClassLoader after = ModuleClassLoader.of(jar("two"));
+        assertThat(before.getResourceAsStream("version")).hasContent("one");
+        assertThat(after.getResourceAsStream("version")).hasContent("two");
+    }
+
+    @Test
+    void aBundledModuleIsFoundByNameButNotByPath() throws IOException {
+        Path jar = jar("one");
+        BundledModules bundled = new BundledModules(List.of(folder));
+        assertThat(bundled.find("notes")).contains(jar);
+        assertThat(bundled.find("./notes")).isEmpty();
+        assertThat(bundled.reference(jar)).isEqualTo("notes");
+    }
+
+    private Path jar(String version) throws IOException {
+        Path jar = folder.resolve("notes.jar");
+        try (JarOutputStream output = new JarOutputStream(Files.newOutputStream(jar))) {
+            output.putNextEntry(new JarEntry("version"));
+            output.write(version.getBytes());
+        }
+        return jar;
+    }
+}
