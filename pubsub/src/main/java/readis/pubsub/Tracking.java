@@ -2,6 +2,7 @@ package readis.pubsub;
 
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +50,7 @@ public final class Tracking implements KeyspaceListener {
     private final Directive<Long> limit = Directive.integer("tracking-table-max-keys", 1_000_000, 0, Long.MAX_VALUE);
     private final Map<Bytes, Set<Long>> readers = new LinkedHashMap<>();
     private final Map<Bytes, Broadcast> broadcasts = new TreeMap<>();
-    private final Set<Session> tracking = new HashSet<>();
+    private final Set<Session> tracking = new LinkedHashSet<>();
     private Optional<Session> running = Optional.empty();
     private long items;
     private boolean flushed;

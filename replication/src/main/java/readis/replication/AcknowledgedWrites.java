@@ -1,6 +1,6 @@
 package readis.replication;
 
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import readis.protocol.Reply;
@@ -29,7 +29,7 @@ final class AcknowledgedWrites {
 
     private final ReplicationNode node;
     private final Dataset dataset;
-    private final Map<Session, Wanted> waiting = new HashMap<>();
+    private final Map<Session, Wanted> waiting = new LinkedHashMap<>();
     private boolean isNew;
 
     AcknowledgedWrites(ReplicationNode node, Dataset dataset) {

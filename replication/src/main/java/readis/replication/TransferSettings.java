@@ -8,11 +8,10 @@ import readis.protocol.command.Directive;
 ///
 /// @param load whether a replica reads a snapshot while it comes, without its disk: `swapdb` always, `on-empty-db` when it
 ///     has no data, `disabled` never
-/// @param sourceAddress from which this server connects to its master; empty for any
 /// @param savesPackets whether the system may hold back small pieces of the stream, to send fewer packets
 /// @param deletesFiles whether a file with a snapshot is deleted that only replication has needed
 /// @param ignoresDisk whether a replica goes on when it cannot write its own files
-public record TransferSettings(Directive<String> load, Directive<String> sourceAddress, Directive<Boolean> savesPackets,
+public record TransferSettings(Directive<String> load, Directive<Boolean> savesPackets,
         Directive<Boolean> deletesFiles, Directive<Boolean> ignoresDisk) {
 
     private static final String ON_EMPTY = "on-empty-db";
@@ -35,7 +34,6 @@ public record TransferSettings(Directive<String> load, Directive<String> sourceA
         return new TransferSettings(
                 Directive.form("repl-diskless-load", "disabled", TransferSettings::load, word -> word)
                         .fixedWhileLoading(),
-                Directive.text("bind-source-addr", "").absentWhenEmpty(),
                 Directive.yesOrNo("repl-disable-tcp-nodelay", false),
                 Directive.yesOrNo("rdb-del-sync-files", false),
                 Directive.yesOrNo("replica-ignore-disk-write-errors", false));
@@ -50,6 +48,6 @@ public record TransferSettings(Directive<String> load, Directive<String> sourceA
     }
 
     List<Directive<?>> directives() {
-        return List.of(load, sourceAddress, savesPackets, deletesFiles, ignoresDisk);
+        return List.of(load, savesPackets, deletesFiles, ignoresDisk);
     }
 }

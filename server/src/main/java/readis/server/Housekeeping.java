@@ -23,7 +23,6 @@ final class Housekeeping {
 
     private final LoopClock clock;
     private final List<Subsystem> subsystems;
-    private final List<Subsystem> restless;
     private final Clients clients;
     private final ServerSettings settings;
     private final ClientUnblocker unblocker;
@@ -39,7 +38,6 @@ final class Housekeeping {
             LatencyMonitor latency, Expiration expiration) {
         this.clock = clock;
         this.subsystems = subsystems;
-        this.restless = subsystems.stream().filter(Housekeeping::isRestless).toList();
         this.clients = clients;
         this.settings = settings;
         this.unblocker = unblocker;
@@ -49,16 +47,6 @@ final class Housekeeping {
         this.debug = debug;
         this.latency = latency;
         this.expiration = expiration;
-    }
-
-    /// Whether it has anything to do before replies are sent. To ask all others as well, in each round of the loop, would
-    /// take as long as a small command.
-    private static boolean isRestless(Subsystem subsystem) {
-        try {
-            return subsystem.getClass().getMethod("beforeSleep").getDeclaringClass() != Subsystem.class;
-        } catch (NoSuchMethodException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 
     /// The housekeeping of all subsystems; to be called `hz` times a second.
@@ -74,7 +62,7 @@ final class Housekeeping {
 
     private void tick(Subsystem subsystem) {
         if (subsystem == expiration) {
-            latency.measure("expire-cycle", System::nanoTime, subsystem::tick);
+            latency.measure("expire-cycle", clock::nanoTime, subsystem::tick);
         } else {
             subsystem.tick();
         }
@@ -111,9 +99,9 @@ final class Housekeeping {
     /// it keeps.
     void beforeSleep() {
         if (!files.isIncomplete()) {
-            restless.forEach(Subsystem::beforeSleep);
+            subsystems.forEach(Subsystem::beforeSleep);
         }
         unblocker.serve();
-        latency.measure(files.syncsAlways() ? "aof-fsync-always" : "aof-write", System::nanoTime, files::flush);
+        latency.measure(files.syncsAlways() ? "aof-fsync-always" : "aof-write", clock::nanoTime, files::flush);
     }
 }

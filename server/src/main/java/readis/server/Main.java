@@ -10,6 +10,7 @@ import readis.server.aof.AofCommand;
 import readis.server.bench.BenchCommand;
 import readis.server.demo.ClusterCommand;
 import readis.server.demo.FailoverDemo;
+import readis.server.network.NioTransport;
 import readis.server.process.Version;
 import readis.server.rdb.RdbCommand;
 
@@ -33,6 +34,7 @@ public final class Main implements Callable<Integer> {
     /// sentinels that are given only directives start without it.
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Locale.setDefault(Locale.ROOT);
+        NioTransport.disableNameCache();
         Optional<ServeCommand> command = ServeCommand.withoutOptions(List.of(arguments));
         System.exit(command.isPresent() ? command.get().call() : commandLine().execute(arguments));
     }

@@ -66,6 +66,8 @@ import readis.server.execution.XrayCommand;
 import readis.server.modules.Modules;
 import readis.server.network.ClientLimits;
 import readis.server.network.ClientServices;
+import readis.server.network.EventLoop;
+import readis.server.network.PeerNetwork;
 import readis.server.persistence.AofReplay;
 import readis.server.persistence.DiskAclFile;
 import readis.server.persistence.LibraryPayloads;
@@ -98,9 +100,12 @@ import readis.transactions.Transactions;
 /// Owned by the command thread.
 public class Server {
 
+    private final Environment environment;
+    private final EventLoop loop;
+    private final PeerNetwork network;
     private final LoopClock clock;
     private final ServerSettings settings = ServerSettings.defaults();
-    private final Statistics statistics = new Statistics();
+    private final Statistics statistics = new Statistics(() -> environment().clock().nanoTime());
     private final PropagationErrors propagationErrors = new PropagationErrors(settings.propagationErrors(), statistics);
     private final Clients clients = new Clients();
     private final PushSender sender = new PushSender(clients);
@@ -145,7 +150,17 @@ public class Server {
     }
 
     Server(InstantSource time, RandomGenerator random, Disk disk, ServerMode mode) {
-        clock = new LoopClock(time);
+        this(Environment.system(time, random, disk), mode);
+    }
+
+    /// A server that reaches the outside world only through `environment`.
+    public Server(Environment environment, ServerMode mode) {
+        this.environment = environment;
+        RandomGenerator random = environment.random();
+        Disk disk = environment.disk();
+        loop = new EventLoop(environment.transport());
+        network = new PeerNetwork(loop, settings);
+        clock = new LoopClock(environment.clock());
         events = new EventsWhileBlocked(clock);
         pause = new ClientPause(clock);
         Loading loading = new Loading(clock);
@@ -159,12 +174,13 @@ public class Server {
         unblocker = joinedUnblocker();
         lifecycle = joinedLifecycle();
         RandomGenerator dice = new SplittableRandom(random.nextLong());
-        expiration = new Expiration(keyspace, clock, System::nanoTime, settings.ticksPerSecond()::value);
-        eviction = new Eviction(keyspace, this::bytesBesideKeys, System::nanoTime, dice);
-        clientEviction = new ClientEviction(clients, clock, eviction::limit, Runtime.getRuntime().maxMemory());
+        expiration = new Expiration(keyspace, clock, clock::nanoTime, settings.ticksPerSecond()::value);
+        eviction = new Eviction(keyspace, this::bytesBesideKeys, clock::nanoTime, dice);
+        clientEviction = new ClientEviction(clients, clock, eviction::limit, environment.heapLimit());
         MemoryReport memory = joinedMemory();
         Storage storage = new Storage(keyspace, clock, dice, loading.lifting(settings.bulkLength()::value), memory);
-        files = new ServerPersistence(disk, storage, keyspace, clock, loading, scripting, modules, transactions, replay);
+        files = new ServerPersistence(disk, environment.background(), storage, keyspace, clock, loading, scripting, modules,
+                transactions, replay);
         replication.join(keyspace, files, lifecycle, unblocker);
         shutdown = joinedShutdown();
         debug = joinedDebugging(storage, dice);
@@ -192,7 +208,7 @@ public class Server {
                 new ServerCommands(this::table, this::configuration,
                         new ProtectedAction(settings.guardedSettings(), clients), files, () -> subsystems, clock, mode)));
         if (mode.get() == ServerMode.SENTINEL) {
-            all.add(new ServerSentinel(clock, settings, pubSub, this::configuration, random));
+            all.add(new ServerSentinel(clock, settings, pubSub, this::configuration, random, network));
         }
         return List.copyOf(all);
     }
@@ -215,7 +231,8 @@ public class Server {
                 gate("slot", cluster.module().gates()::checkScript, SCRIPT),
                 gate("slot", cluster.module().gates()::checkModule, MODULE),
                 gate("database", cluster.module().gates()::checkDatabase, TRANSACTION, SCRIPT, MODULE),
-                gate("memory", new MemoryGate(eviction, transactions, events, observability.latency()), CLIENT, UNBLOCKED),
+                gate("memory", new MemoryGate(eviction, transactions, events, observability.latency(), clock),
+                        CLIENT, UNBLOCKED),
                 gate("disk", files.writeErrors()::check, CLIENT, UNBLOCKED),
                 gate("disk", files.writeErrors()::checkScript, SCRIPT),
                 gate("read-only replica", contents::checkWrite, CLIENT, UNBLOCKED, SCRIPT, MODULE),
@@ -239,7 +256,7 @@ public class Server {
     }
 
     private Scripting joinedScripting() {
-        return new Scripting(Version.REDIS, keyspace, this::table, runner(SCRIPT), System::nanoTime, events::run,
+        return new Scripting(Version.REDIS, keyspace, this::table, runner(SCRIPT), clock::nanoTime, events::run,
                 () -> eviction.isOutOfMemory(), new ServerScriptLog(statistics::refused),
                 new LibraryPayloads(this::persistence));
     }
@@ -261,12 +278,13 @@ public class Server {
 
     private ServerReplication joinedReplication(RandomGenerator random) {
         return new ServerReplication(
-                clients, pause, this::table, runner(MASTER), clock, settings, statistics, propagationErrors, random);
+                clients, pause, this::table, runner(MASTER), clock, settings, statistics, propagationErrors, random,
+                network);
     }
 
     private ServerCluster joinedCluster(Disk disk, RandomGenerator random) {
-        return new ServerCluster(disk, settings, files, keyspace, replication.module(), transactions, scripting, pubSub,
-                modules, unblocker, pause, clock, random);
+        return new ServerCluster(disk, network, settings, files, keyspace, replication.module(), transactions, scripting,
+                pubSub, modules, unblocker, pause, clock, random);
     }
 
     private ClientUnblocker joinedUnblocker() {
@@ -282,7 +300,7 @@ public class Server {
     private DebugCommand joinedDebugging(Storage storage, RandomGenerator random) {
         return new DebugCommand(keyspace, files, expiration::activate, scripting::allowEveryCommand,
                 storage::isolateElementsFrom, replication.module()::replicateAlone, this::configuration,
-                random, new ProtectedAction(settings.debugCommand(), clients), () -> cluster().module());
+                random, new ProtectedAction(settings.debugCommand(), clients), () -> cluster().module(), clock);
     }
 
     private CommandExecutor executor(Loading loading, RandomGenerator random) {
@@ -366,6 +384,14 @@ public class Server {
 
     Optional<ServerSentinel> sentinel() {
         return subsystems.stream().filter(ServerSentinel.class::isInstance).map(ServerSentinel.class::cast).findFirst();
+    }
+
+    Environment environment() {
+        return environment;
+    }
+
+    EventLoop eventLoop() {
+        return loop;
     }
 
     Shutdown shutdown() {

@@ -13,20 +13,26 @@ import readis.server.network.ClientServices;
 import readis.server.network.EventLoop;
 import readis.server.network.ListeningSockets;
 import readis.server.network.OpenFilesLimit;
-import readis.server.process.BackgroundThread;
+import readis.server.network.Transport;
+import readis.server.process.BackgroundWorker;
 import readis.server.process.CommandThreadQueue;
 import readis.server.process.Log;
 import readis.server.process.MemoryReserve;
 import readis.server.process.Signals;
+import readis.server.process.TimeSource;
+import readis.server.sentinel.ServerSentinel;
 import readis.server.shutdown.Shutdown;
 import readis.server.statistics.EventLoopStatistics;
 import readis.server.statistics.Statistics;
 
-/// The one thread of a server, from its start to its end: it goes round and round, and each round serves the sockets that
-/// are ready, does what else is due, and sends the replies (Redis: `main`, `aeMain`).
+/// The main loop of a server. Each *round* serves the sockets that are ready, does the work that is due and sends the
+/// replies (Redis: `main`, `aeMain`).
 ///
-/// Since only this thread runs commands, no command ever sees another one half done, and the subsystems need no lock. The
-/// price: what takes long holds up all clients.
+/// Only the thread that runs this loop runs commands, so no command sees another half done and the subsystems need no locks.
+/// The cost is that a slow command delays all clients.
+///
+/// [#run] takes over a thread. A test can instead call [#start], [#round] and [#end] itself, and so interleave several
+/// servers in one thread.
 public final class ServerLoop implements Runnable {
 
     private static final Log LOG = Log.of(ServerLoop.class);
@@ -37,32 +43,35 @@ public final class ServerLoop implements Runnable {
     private final Shutdown shutdown;
     private final Statistics statistics;
     private final EventLoopStatistics rounds;
+    private final TimeSource clock;
+    private final Transport transport;
     private final EventLoop loop;
     private final ClientConnections connections;
     private final ListeningSockets sockets;
-    private final BackgroundThread background;
+    private final BackgroundWorker background;
     private final Signals signals;
     private final CommandThreadQueue adminQueue;
-    private final CommandThreadQueue errands;
+    private final CommandThreadQueue tasks;
     private final Optional<AdminServer> admin;
     private final MemoryReserve memoryReserve = new MemoryReserve();
     private final long lastReplies;
     private final CountDownLatch finished = new CountDownLatch(1);
     private volatile boolean stopRequested;
+    private long nextTick;
 
-    /// Listens where the settings of `server` say; port 0 lets the system choose one.
+    /// Listens on the configured addresses; port 0 picks a free one.
     ///
-    /// @throws IOException when an address cannot be had
+    /// @throws IOException when an address cannot be bound
     public ServerLoop(Server server) throws IOException {
         this(server, server.clientServices(), LAST_REPLIES);
     }
 
-    /// @param lastReplies how long the end waits for clients to fetch their replies, in ns
+    /// @param lastReplies how long a shutdown waits for clients to read their replies, in nanoseconds
     ServerLoop(Server server, long lastReplies) throws IOException {
         this(server, server.clientServices(), lastReplies);
     }
 
-    /// @param services what the clients of this loop meet
+    /// @param services lets an [EmbeddedServer] intercept requests
     ServerLoop(Server server, ClientServices services, long lastReplies) throws IOException {
         this.server = server;
         this.lastReplies = lastReplies;
@@ -70,25 +79,24 @@ public final class ServerLoop implements Runnable {
         shutdown = server.shutdown();
         statistics = services.statistics();
         rounds = statistics.loop();
-        loop = new EventLoop();
+        clock = services.clock();
+        loop = server.eventLoop();
+        transport = loop.transport();
         connections = new ClientConnections(loop, services);
-        background = new BackgroundThread(loop::wakeup);
-        signals = new Signals(loop::wakeup);
-        adminQueue = new CommandThreadQueue(loop::wakeup);
-        errands = new CommandThreadQueue(loop::wakeup);
-        server.files().worksIn(background);
-        server.replication().connectsThrough(loop);
-        server.cluster().connectsThrough(loop);
+        background = server.environment().background();
+        signals = new Signals(transport::wakeup);
+        adminQueue = new CommandThreadQueue(transport::wakeup, clock);
+        tasks = new CommandThreadQueue(transport::wakeup, clock);
         server.eventsWhileBlocked().servedBy(this::serveWhileBlocked);
         try {
-            OpenFilesLimit.bound(server.settings().maxClients());
-            sockets = ListeningSockets.open(server.settings(), server.files().path(), loop, connections);
+            OpenFilesLimit.bound(server.settings().maxClients(), transport.descriptorLimit());
+            sockets = ListeningSockets.open(server.settings(), server.files().path(), transport, connections);
             admin = AdminServer.open(new AdminServices(services, server.security(), adminQueue));
         } catch (IOException impossible) {
-            background.close();
-            loop.close();
+            transport.close();
             throw impossible;
         }
+        background.start(transport::wakeup);
     }
 
     /// The port that the server listens on.
@@ -96,19 +104,22 @@ public final class ServerLoop implements Runnable {
         return sockets.port();
     }
 
-    /// What the system asks of the process.
     Signals signals() {
         return signals;
     }
 
-    /// Serves until SHUTDOWN, a signal or [#stop]; then closes all sockets.
+    /// Serves until SHUTDOWN, a signal or [#stop], then closes all sockets.
     ///
-    /// @throws UnrecoverableException when it must end at once, without a reply to any client
+    /// @throws UnrecoverableException when the server must exit at once, without sending pending replies
     /// @throws OutOfMemoryError likewise; the command that was running leaves nothing in the AOF
     @Override
     public void run() {
         try {
-            serve();
+            start();
+            while (isRunning()) {
+                round(idleMillis());
+            }
+            end();
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         } catch (UnrecoverableException end) {
@@ -133,38 +144,46 @@ public final class ServerLoop implements Runnable {
         }
     }
 
-    /// Asks the loop to end, from any thread, and waits until it has. It ends in any case, even if it cannot save.
+    /// Stops [#run] from another thread and waits for it to return. The server stops even if it cannot save.
     public void stop() throws InterruptedException {
         stopRequested = true;
-        loop.wakeup();
+        transport.wakeup();
         finished.await();
     }
 
-    /// Lets the command thread run `errand`, before the replies of that round are sent. To be called from any thread; after
-    /// the end of the loop nothing runs any more.
-    void execute(Runnable errand) {
-        errands.add(errand);
+    /// Runs `task` on the command thread, before the replies of that round are sent. May be called from any thread; does
+    /// nothing once the loop has ended.
+    void execute(Runnable task) {
+        tasks.add(task);
     }
 
-    private void serve() throws IOException {
-        server.sentinel().ifPresentOrElse(sentinel -> sentinel.begin(loop), this::load);
-        long nextTick = System.nanoTime() + tickLength();
-        while (!stopRequested && !shutdown.isStopping()) {
-            loop.await(patience(nextTick - System.nanoTime()));
-            rounds.begin(statistics.commandsProcessed);
-            if (nextTick - System.nanoTime() <= 0) {
-                housekeeping.tick();
-                rounds.ticked();
-                nextTick = System.nanoTime() + tickLength();
-            }
-            loop.serveReady();
-            finishRound();
-            rounds.end(statistics.commandsProcessed);
-            if (signals.isPending()) {
-                shutdown.on(signals.take());
-            }
+    /// Starts loading the data set, or monitoring for a sentinel. To be called once, before the first [#round].
+    public void start() {
+        server.sentinel().ifPresentOrElse(ServerSentinel::begin, this::load);
+        nextTick = clock.nanoTime() + tickLength();
+    }
+
+    /// False after SHUTDOWN, a signal or [#stop]; then only [#end] remains to be called.
+    public boolean isRunning() {
+        return !stopRequested && !shutdown.isStopping();
+    }
+
+    /// Runs one round: waits up to `timeoutMillis` for a socket, runs the tick if it is due, serves the ready sockets and
+    /// sends the replies.
+    public void round(long timeoutMillis) throws IOException {
+        loop.await(timeoutMillis);
+        rounds.begin(statistics.commandsProcessed);
+        if (nextTick - clock.nanoTime() <= 0) {
+            housekeeping.tick();
+            rounds.ticked();
+            nextTick = clock.nanoTime() + tickLength();
         }
-        end();
+        loop.serveReady();
+        finishRound();
+        rounds.end(statistics.commandsProcessed);
+        if (signals.isPending()) {
+            shutdown.on(signals.take());
+        }
     }
 
     private void load() {
@@ -178,18 +197,19 @@ public final class ServerLoop implements Runnable {
         return TimeUnit.SECONDS.toNanos(1) / server.settings().ticksPerSecond().value();
     }
 
-    /// How long the loop may wait for sockets, in ms, when the next tick is due in so many ns.
-    private long patience(long untilTick) {
-        boolean isBusy = untilTick <= 0 || connections.hasWork() || adminQueue.hasWork() || errands.hasWork()
+    /// How many milliseconds the server may sleep if no socket becomes ready and no background work completes.
+    public long idleMillis() {
+        long untilTick = nextTick - clock.nanoTime();
+        boolean isBusy = untilTick <= 0 || connections.hasWork() || adminQueue.hasWork() || tasks.hasWork()
                 || housekeeping.hasWork();
         return isBusy ? 0 : Math.max(1, housekeeping.untilNextTimeout(1 + TimeUnit.NANOSECONDS.toMillis(untilTick)));
     }
 
-    /// What is to be done beside what the sockets bring. Commands run until [Housekeeping#beforeSleep], which makes sure of
-    /// what they did; only then replies are sent.
+    /// The work that no socket triggers. The order matters: everything that runs commands comes first, then
+    /// [Housekeeping#beforeSleep] writes the AOF, and only then are replicas and clients sent anything.
     private void finishRound() {
         background.deliver();
-        errands.run();
+        tasks.run();
         server.files().loader().goOn();
         housekeeping.resumeClients();
         adminQueue.run();
@@ -202,18 +222,17 @@ public final class ServerLoop implements Runnable {
         connections.sendReplies();
     }
 
-    /// Serves, in the middle of a script that takes long, the clients that are ready; not the one whose script it is. True
-    /// when the loop must end.
+    /// Serves the other clients during a slow script. Returns true if the server is to stop.
     private boolean serveWhileBlocked() {
         loop.serveNested();
         adminQueue.run();
         server.files().flush();
         server.cluster().module().flush();
         connections.sendReplies();
-        return stopRequested || shutdown.isStopping();
+        return !isRunning();
     }
 
-    /// All files have been read.
+    /// Called when the data set has been loaded.
     private void begin() {
         server.cluster().dataLoaded();
         if (sockets.areOnNetwork()) {
@@ -225,8 +244,8 @@ public final class ServerLoop implements Runnable {
         server.replication().begin();
     }
 
-    /// SHUTDOWN and signals have saved already, if they were to.
-    private void end() throws IOException {
+    /// Closes files and sockets after the last round. Saves only after [#stop]: SHUTDOWN and signals have done so already.
+    public void end() throws IOException {
         if (!shutdown.isStopping() && server.files().savesAtShutdown()) {
             server.files().save();
         }
@@ -234,14 +253,14 @@ public final class ServerLoop implements Runnable {
         server.cluster().close();
         sockets.close();
         connections.finish(lastReplies);
-        loop.close();
+        transport.close();
     }
 
     private void closeAll() {
         try {
             sockets.close();
             connections.closeAll();
-            loop.close();
+            transport.close();
         } catch (IOException failed) {
             LOG.verbose("Closing: {}", failed.getMessage());
         }

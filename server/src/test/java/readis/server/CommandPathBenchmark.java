@@ -54,10 +54,12 @@ public class CommandPathBenchmark {
 
     private final Command getting = house.table().find(get).orElseThrow();
     private final Observability observability =
-            new Observability(InstantSource.system(), (_, _) -> { }, new Clients(), new Statistics(), new SipHash(1, 2));
+            new Observability(InstantSource.system(), (_, _) -> { }, new Clients(), new Statistics(() -> 0),
+                    new SipHash(1, 2));
 
     private final Observability counting =
-            new Observability(InstantSource.system(), (_, _) -> { }, new Clients(), new Statistics(), new SipHash(1, 2));
+            new Observability(InstantSource.system(), (_, _) -> { }, new Clients(), new Statistics(() -> 0),
+                    new SipHash(1, 2));
     private final Request[] anyKey = IntStream.range(0, KEYS)
             .mapToObj(number -> Request.of("GET", "key:%012d".formatted(number))).toArray(Request[]::new);
     private int next;

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /// The one door through which this room touches files. Behind it stands a [FileDisk], or in a test something that
 /// breaks, or forgets whatever was never synced.
@@ -67,6 +68,12 @@ public interface Disk {
 
     /// Whoever may read or write `from` may do so with `to`, where files have such rights.
     default void copyPermissions(Path from, Path to) throws IOException {
+    }
+
+    /// Locks the existing `file` until the result is closed; empty if another server holds the lock. The default suits a
+    /// disk that only one server uses.
+    default Optional<Closeable> tryLock(Path file) throws IOException {
+        return Optional.of(() -> { });
     }
 
     /// Deletes the drafts in `directory` that no process is writing: those that were killed have left them.

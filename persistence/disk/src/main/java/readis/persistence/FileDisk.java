@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The files of this machine.
@@ -40,6 +42,22 @@ public final class FileDisk implements Disk {
             // some network disks have no locks: then only this protection is missing
         }
         return new ChannelOutput(channel);
+    }
+
+    @Override
+    public Optional<Closeable> tryLock(Path file) throws IOException {
+        FileChannel channel = explained(() -> FileChannel.open(file, WRITE));
+        boolean isLocked = false;
+        try {
+            isLocked = channel.tryLock() != null;
+            return isLocked ? Optional.of(channel) : Optional.empty();
+        } catch (OverlappingFileLockException heldInThisProcess) {
+            return Optional.empty();
+        } finally {
+            if (!isLocked) {
+                channel.close();
+            }
+        }
     }
 
     @Override

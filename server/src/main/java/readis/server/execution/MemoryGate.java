@@ -9,13 +9,14 @@ import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
+import readis.server.process.TimeSource;
 import readis.transactions.Transactions;
 
 /// The gate of `maxmemory`: makes room before a command runs, and refuses commands that need memory when there is none.
 ///
 /// @param events no key is evicted while a script is interrupted
 public record MemoryGate(Eviction eviction, Transactions transactions, EventsWhileBlocked events,
-        LatencyMonitor latency) implements Gate {
+        LatencyMonitor latency, TimeSource clock) implements Gate {
 
     /// What may be said inside a transaction when there is no memory left.
     private static final Set<String> ENDS_OF_TRANSACTIONS = Set.of("exec", "discard", "quit", "reset");
@@ -31,9 +32,9 @@ public record MemoryGate(Eviction eviction, Transactions transactions, EventsWhi
         if (!latency.isOn()) {
             return eviction.check(needsMemory);
         }
-        long start = System.nanoTime();
+        long start = clock.nanoTime();
         Verdict verdict = eviction.check(needsMemory);
-        latency.add("eviction-cycle", System.nanoTime() - start);
+        latency.add("eviction-cycle", clock.nanoTime() - start);
         return verdict;
     }
 }

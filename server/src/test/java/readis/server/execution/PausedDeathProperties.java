@@ -66,7 +66,7 @@ class PausedDeathProperties {
             dispatcher = new CommandExecutor(new CommandTable(rows), List.of(CommandGate.gate("p", (asking, command, _) ->
                     pause.check(asking, command.has(CommandFlag.WRITE)), CommandOrigin.CLIENT)),
                     new CommandHooks() { }, keyspace, clock,
-                    new readis.server.statistics.Statistics());
+                    new readis.server.statistics.Statistics(() -> 0));
         }
 
         Reply ask(String line) {

@@ -2,7 +2,7 @@ package readis.storage;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +36,8 @@ public final class BlockedClients implements KeyspaceListener {
     }
 
     private final Keyspace keyspace;
-    private final Map<Session, Entry> waiters = new HashMap<>();
-    private final Map<Place, BlockedClientQueue> queues = new HashMap<>();
+    private final Map<Session, Entry> waiters = new LinkedHashMap<>();
+    private final Map<Place, BlockedClientQueue> queues = new LinkedHashMap<>();
     private final TreeSet<Entry> byDeadline = new TreeSet<>(
             Comparator.<Entry>comparingLong(waiter -> waiter.wanted().deadline()).thenComparingLong(Entry::number));
     private final SequencedSet<Place> changed = new LinkedHashSet<>();
@@ -72,7 +72,7 @@ public final class BlockedClients implements KeyspaceListener {
 
     /// Who waits for what.
     public Map<Session, Wait> waiting() {
-        Map<Session, Wait> waiting = new HashMap<>();
+        Map<Session, Wait> waiting = new LinkedHashMap<>();
         waiters.forEach((session, waiter) -> waiting.put(session, waiter.wanted()));
         return waiting;
     }

@@ -2,9 +2,6 @@ package readis.server.cluster;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,12 +10,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import readis.cluster.ClusterBus;
 import readis.cluster.ClusterNetwork;
-import readis.protocol.command.Directive;
-import readis.server.config.ServerSettings;
 import readis.server.network.AddressText;
-import readis.server.network.EventLoop;
+import readis.server.network.PeerNetwork;
 import readis.server.network.ServerConnection;
 import readis.server.network.TcpListener;
+import readis.server.network.TransportSocket;
 import readis.server.process.Log;
 import readis.server.process.LoopClock;
 
@@ -32,54 +28,39 @@ final class BusSockets implements ClusterNetwork {
 
     private static final Log LOG = Log.of(BusSockets.class);
 
-    private final ServerSettings settings;
-    private final Directive<String> source;
+    private final PeerNetwork network;
     private final LoopClock clock;
     private final Supplier<ClusterBus> bus;
     private final Map<Long, ServerConnection> connections = new HashMap<>();
     private final List<Message> kept = new ArrayList<>();
-    private Optional<EventLoop> loop = Optional.empty();
     private TcpListener listener = TcpListener.NONE;
 
-    /// @param source the address to connect from; empty for any
-    BusSockets(ServerSettings settings, Directive<String> source, LoopClock clock, Supplier<ClusterBus> bus) {
-        this.settings = settings;
-        this.source = source;
+    BusSockets(PeerNetwork network, LoopClock clock, Supplier<ClusterBus> bus) {
+        this.network = network;
         this.clock = clock;
         this.bus = bus;
     }
 
-    void connectThrough(EventLoop eventLoop) {
-        loop = Optional.of(eventLoop);
-    }
-
     /// Takes the port. Who connects has to wait until this node [accepts][#accept].
     void listen(int port) throws IOException {
-        if (loop.isPresent()) {
-            listener = TcpListener.open(settings.bind().value(), port, Math.toIntExact(settings.backlog().value()));
-        }
+        listener = network.listen(port);
     }
 
     /// Lets other nodes in: this one has its data.
     void accept() {
         try {
-            for (ServerSocketChannel socket : listener.channels()) {
-                loop.orElseThrow().register(socket, SelectionKey.OP_ACCEPT, this::accept);
-            }
+            listener.accept(this::accept);
         } catch (IOException broken) {
             LOG.warning("Error accepting cluster nodes: {}", broken.getMessage());
         }
     }
 
-    private void accept(SelectionKey key, ByteBuffer input) {
+    private void accept(TransportSocket accepted) {
         try {
-            SocketChannel accepted = ((ServerSocketChannel) key.channel()).accept();
-            if (accepted != null) {
-                Link link = new Link();
-                ServerConnection connection = new ServerConnection(accepted, loop.orElseThrow(), link);
-                link.number = bus.get().accepted(connection.remoteIp(), connection.localIp());
-                connections.put(link.number, connection);
-            }
+            Link link = new Link();
+            ServerConnection connection = network.adopt(accepted, link);
+            link.number = bus.get().accepted(connection.remoteIp(), connection.localIp());
+            connections.put(link.number, connection);
         } catch (IOException gone) {
             LOG.verbose("Error accepting cluster node: {}", gone.getMessage());
         }
@@ -90,7 +71,7 @@ final class BusSockets implements ClusterNetwork {
         Link link = new Link();
         link.number = number;
         try {
-            connections.put(number, new ServerConnection(ip, port, source.value(), loop.orElseThrow(), link));
+            connections.put(number, network.connect(ip, port, link));
         } catch (IOException impossible) {
             bus.get().closed(number);
         }

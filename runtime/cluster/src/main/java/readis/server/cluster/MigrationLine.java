@@ -3,13 +3,7 @@ package readis.server.cluster;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
-import java.nio.channels.UnresolvedAddressException;
 import java.util.List;
 import readis.cluster.Courier;
 import readis.protocol.Decoded;
@@ -18,6 +12,8 @@ import readis.protocol.ReplyDecoder;
 import readis.protocol.Request;
 import readis.protocol.RequestEncoder;
 import readis.protocol.WireBuffer;
+import readis.server.network.TransportSocket;
+import readis.server.network.TransportSocket.Interest;
 
 /// A connection to another server for MIGRATE. All clients wait for it, so each step has a time limit: writing too, for
 /// which a plain socket has none.
@@ -27,26 +23,19 @@ final class MigrationLine implements Courier.Line {
 
     private static final int READ_SIZE = 16 * 1024;
 
-    private final SocketChannel channel;
-    private final Selector selector;
+    private final TransportSocket socket;
     private final ReplyDecoder decoder = new ReplyDecoder();
     private final ByteBuffer input = ByteBuffer.allocate(READ_SIZE).limit(0);
     private long database = -1;
     private int timeout;
-    private boolean isClosed;
 
-    /// Connects.
-    MigrationLine(String host, int port, int timeout) throws IOException {
+    /// Waits until the connection is established.
+    MigrationLine(TransportSocket connecting, int timeout) throws IOException {
         this.timeout = timeout;
-        channel = SocketChannel.open();
-        selector = Selector.open();
+        socket = connecting;
         try {
-            channel.configureBlocking(false);
-            channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            SelectionKey key = channel.register(selector, SelectionKey.OP_CONNECT);
-            if (!channel.connect(new InetSocketAddress(host, port))) {
-                await(key.interestOps());
-                channel.finishConnect();
+            while (!socket.finishConnect()) {
+                await(Interest.WRITE);
             }
         } catch (ConnectException refused) {
             close();
@@ -54,18 +43,13 @@ final class MigrationLine implements Courier.Line {
         } catch (IOException unreachable) {
             close();
             throw unreachable;
-        } catch (UnresolvedAddressException unknown) {
-            close();
-            throw new IOException(unknown);
         }
     }
 
-    private void await(int operation) throws IOException {
-        channel.keyFor(selector).interestOps(operation);
-        if (selector.select(timeout) == 0) {
+    private void await(Interest interest) throws IOException {
+        if (!socket.await(interest, timeout)) {
             throw new Courier.LateException();
         }
-        selector.selectedKeys().clear();
     }
 
     /// From now on each step has so many ms.
@@ -75,7 +59,7 @@ final class MigrationLine implements Courier.Line {
     }
 
     boolean isClosed() {
-        return isClosed;
+        return !socket.isOpen();
     }
 
     @Override
@@ -94,8 +78,9 @@ final class MigrationLine implements Courier.Line {
         requests.forEach(request -> RequestEncoder.encode(request, encoded));
         ByteBuffer bytes = ByteBuffer.wrap(encoded.takeAll());
         while (bytes.hasRemaining()) {
-            await(SelectionKey.OP_WRITE);
-            channel.write(bytes);
+            if (socket.write(bytes) == 0) {
+                await(Interest.WRITE);
+            }
         }
     }
 
@@ -113,9 +98,9 @@ final class MigrationLine implements Courier.Line {
     }
 
     private void read() throws IOException {
-        await(SelectionKey.OP_READ);
+        await(Interest.READ);
         input.clear();
-        int length = channel.read(input);
+        int length = socket.read(input);
         input.flip();
         if (length < 0) {
             throw new EOFException();
@@ -124,12 +109,6 @@ final class MigrationLine implements Courier.Line {
 
     @Override
     public void close() {
-        isClosed = true;
-        try {
-            selector.close();
-            channel.close();
-        } catch (IOException gone) {
-            // that is what was wanted
-        }
+        socket.close();
     }
 }

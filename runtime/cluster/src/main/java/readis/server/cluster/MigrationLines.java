@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import readis.cluster.Courier;
+import readis.server.network.PeerNetwork;
 
 /// The connections to other servers that MIGRATE has opened, kept for some seconds (Redis: `migrateGetSocket`).
 ///
@@ -17,10 +18,12 @@ final class MigrationLines implements Courier {
     private record Kept(MigrationLine line, long lastUse) {
     }
 
+    private final PeerNetwork network;
     private final InstantSource clock;
     private final SequencedMap<String, Kept> lines = new LinkedHashMap<>();
 
-    MigrationLines(InstantSource clock) {
+    MigrationLines(PeerNetwork network, InstantSource clock) {
+        this.network = network;
         this.clock = clock;
     }
 
@@ -31,8 +34,8 @@ final class MigrationLines implements Courier {
         if (kept == null && lines.size() == MOST) {
             lines.pollFirstEntry().getValue().line().close();
         }
-        MigrationLine line = kept == null || kept.line().isClosed() ? new MigrationLine(host, port, timeout)
-                : kept.line().within(timeout);
+        MigrationLine line = kept == null || kept.line().isClosed()
+                ? new MigrationLine(network.connectBlocking(host, port), timeout) : kept.line().within(timeout);
         lines.put(name, new Kept(line, clock.millis()));
         return line;
     }
@@ -46,6 +49,11 @@ final class MigrationLines implements Courier {
             }
             return isIdle;
         });
+    }
+
+    void closeAll() {
+        lines.values().forEach(kept -> kept.line().close());
+        lines.clear();
     }
 
     @Override

@@ -1,12 +1,10 @@
 package readis.server.cluster;
 
+import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import readis.persistence.Disk;
 
 /// Keeps `nodes.conf` for one server alone: two that took themselves for the same node would lose data.
 ///
@@ -15,27 +13,21 @@ import java.util.Optional;
 /// then the new one is locked.
 final class NodesFileLock {
 
-    private Optional<FileChannel> held = Optional.empty();
+    private final Disk disk;
+    private Optional<Closeable> held = Optional.empty();
 
-    /// Locks `file`, which is there. False when another process has it.
-    boolean take(Path file) throws IOException {
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
-        if (!isFree(channel)) {
-            channel.close();
-            return false;
-        }
-        release();
-        held = Optional.of(channel);
-        return true;
+    NodesFileLock(Disk disk) {
+        this.disk = disk;
     }
 
-    private static boolean isFree(FileChannel channel) throws IOException {
-        try {
-            FileLock lock = channel.tryLock();
-            return lock != null;
-        } catch (OverlappingFileLockException elsewhereInThisProcess) {
-            return false;
+    /// Locks `file`, which must exist. Returns false if another server holds the lock.
+    boolean take(Path file) throws IOException {
+        Optional<Closeable> taken = disk.tryLock(file);
+        if (taken.isPresent()) {
+            release();
+            held = taken;
         }
+        return taken.isPresent();
     }
 
     void release() throws IOException {

@@ -27,7 +27,7 @@ import readis.server.config.ConfigurationException;
 import readis.server.config.ConfigurationText;
 import readis.server.config.ServerSettings;
 import readis.server.modules.Modules;
-import readis.server.network.EventLoop;
+import readis.server.network.PeerNetwork;
 import readis.server.persistence.ServerPersistence;
 import readis.server.process.LoopClock;
 import readis.server.process.ServerMode;
@@ -52,13 +52,13 @@ public final class ServerCluster implements Cluster.Surroundings {
     private final Modules modules;
     private final ClientUnblocker unblocker;
     private final MigrationLines lines;
-    private final NodesFileLock lock = new NodesFileLock();
+    private final NodesFileLock lock;
     private final ClientPause pause;
     private final BusSockets sockets;
     private final Cluster module;
 
     /// A node that begins when the server does, if `cluster-enabled` says so.
-    public ServerCluster(Disk disk, ServerSettings settings, ServerPersistence files, Keyspace keyspace,
+    public ServerCluster(Disk disk, PeerNetwork network, ServerSettings settings, ServerPersistence files, Keyspace keyspace,
             Replication replication, Transactions transactions, Scripting scripting, PubSub messages, Modules modules,
             ClientUnblocker unblocker, ClientPause pause, LoopClock clock, RandomGenerator random) {
         this.disk = disk;
@@ -71,9 +71,10 @@ public final class ServerCluster implements Cluster.Surroundings {
         this.messages = messages;
         this.modules = modules;
         this.unblocker = unblocker;
-        lines = new MigrationLines(clock);
+        lock = new NodesFileLock(disk);
+        lines = new MigrationLines(network, clock);
         this.pause = pause;
-        sockets = new BusSockets(settings, replication.transfers().sourceAddress(), clock, () -> module().bus());
+        sockets = new BusSockets(network, clock, () -> module().bus());
         module = new Cluster(this, sockets, keyspace, clock, random, ServerPersistence.NOTICES);
     }
 
@@ -84,11 +85,6 @@ public final class ServerCluster implements Cluster.Surroundings {
 
     public Cluster module() {
         return module;
-    }
-
-    /// Names what serves the sockets to other nodes.
-    public void connectsThrough(EventLoop loop) {
-        sockets.connectThrough(loop);
     }
 
     /// Joins the cluster that `nodes.conf` names, before the data are loaded.
@@ -159,6 +155,7 @@ public final class ServerCluster implements Cluster.Surroundings {
     /// The server ends: another one may have the file.
     public void close() throws IOException {
         sockets.close();
+        lines.closeAll();
         lock.release();
     }
 

@@ -17,7 +17,7 @@ import readis.server.process.Log;
 /// The last ones name what this server does anyway; any other value for them is refused, since it cannot be served yet.
 public record ServerSettings(Directive<String> bind, Directive<Long> port, Directive<Long> backlog,
         Directive<String> unixSocket, Directive<Integer> unixSocketMode, Directive<Boolean> protectedMode,
-        Directive<Long> maxClients, Directive<Long> timeout, Directive<Long> keepAlive,
+        Directive<Long> maxClients, Directive<Long> timeout, Directive<Long> keepAlive, Directive<String> sourceAddress,
         Directive<Long> bulkLength, Directive<Long> requestLength, Directive<OutputBufferLimits> outputLimits,
         Directive<Long> ticksPerSecond, Directive<String> debugCommand, Directive<String> xrayCommand,
         Directive<String> guardedSettings,
@@ -40,6 +40,7 @@ public record ServerSettings(Directive<String> bind, Directive<Long> port, Direc
                 Directive.integer("maxclients", 10_000, 1, UNSIGNED_INT),
                 Directive.integer("timeout", 0, 0, Integer.MAX_VALUE),
                 Directive.integer("tcp-keepalive", 300, 0, Integer.MAX_VALUE),
+                Directive.text("bind-source-addr", "").absentWhenEmpty(),
                 Directive.memory("proto-max-bulk-len", RequestLimits.DEFAULT.bulkLength(), MEGABYTE, Integer.MAX_VALUE),
                 Directive.memory("client-query-buffer-limit", RequestLimits.DEFAULT.requestLength(), MEGABYTE,
                         Long.MAX_VALUE),
@@ -104,8 +105,7 @@ public record ServerSettings(Directive<String> bind, Directive<Long> port, Direc
         return Stream.of(
                 List.of(bind, port, backlog, unixSocket, unixSocketMode, protectedMode, maxClients, timeout, keepAlive,
                         bulkLength, requestLength, outputLimits, ticksPerSecond, debugCommand, xrayCommand, guardedSettings,
-                        pidFile,
-                        propagationErrors),
+                        pidFile, propagationErrors, sourceAddress),
                 admin.directives(), others).<Directive<?>>flatMap(List::stream).toList();
     }
 }

@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -38,6 +37,7 @@ import readis.server.config.Configuration;
 import readis.server.config.ConfigurationException;
 import readis.server.persistence.ServerPersistence;
 import readis.server.process.Log;
+import readis.server.process.TimeSource;
 import readis.storage.Database;
 import readis.storage.Keyspace;
 import readis.storage.strings.StringValue;
@@ -94,6 +94,7 @@ public final class DebugCommand implements Subsystem {
             new DebugSubcommand("STRINGMATCH-TEST", 2, 2, (_, _) -> matchAtRandom(),
                     "Run a fuzz tester against the stringmatchlen() function."));
     private final SortedMap<String, DebugSubcommand> byName = new TreeMap<>();
+    private final TimeSource clock;
     private final Keyspace keyspace;
     private final Consumer<Boolean> activeExpiry;
     private final Consumer<Boolean> everyCommandInScripts;
@@ -113,7 +114,8 @@ public final class DebugCommand implements Subsystem {
     public DebugCommand(Keyspace keyspace, ServerPersistence files, Consumer<Boolean> activeExpiry,
             Consumer<Boolean> everyCommandInScripts, LongConsumer isolation, Consumer<Request> replicas,
             Supplier<Configuration> configuration, RandomGenerator random, ProtectedAction permission,
-            Supplier<Cluster> cluster) {
+            Supplier<Cluster> cluster, TimeSource clock) {
+        this.clock = clock;
         this.keyspace = keyspace;
         this.activeExpiry = activeExpiry;
         this.everyCommandInScripts = everyCommandInScripts;
@@ -123,7 +125,7 @@ public final class DebugCommand implements Subsystem {
         this.random = random;
         this.permission = permission;
         Stream.of(own, new DebugStructures(keyspace, files::savedLength, System.out).subcommands(),
-                new DebugFiles(files).subcommands(), new DebugCluster(cluster).subcommands()).flatMap(List::stream)
+                new DebugFiles(files, clock).subcommands(), new DebugCluster(cluster).subcommands()).flatMap(List::stream)
                 .forEach(subcommand -> byName.put(subcommand.name(), subcommand));
     }
 
@@ -154,18 +156,11 @@ public final class DebugCommand implements Subsystem {
     }
 
     /// Nobody is served meanwhile: that is what it is for. What is no number is no time at all.
-    private static Reply sleep(Bytes seconds) {
+    private Reply sleep(Bytes seconds) {
         String text = seconds.toLatin1();
         double duration = text.matches("[0-9]+(\\.[0-9]*)?|\\.[0-9]+") ? Double.parseDouble(text) : 0;
-        sleep((long) (duration * TimeUnit.SECONDS.toNanos(1)));
+        clock.sleep((long) (duration * TimeUnit.SECONDS.toNanos(1)));
         return Reply.OK;
-    }
-
-    static void sleep(long nanos) {
-        long end = System.nanoTime() + nanos;
-        for (long left = nanos; left > 0; left = end - System.nanoTime()) {
-            LockSupport.parkNanos(left);
-        }
     }
 
     private static Reply log(Bytes message) {

@@ -13,6 +13,7 @@ import readis.protocol.command.CommandException;
 import readis.protocol.command.Session;
 import readis.server.persistence.ServerPersistence;
 import readis.server.process.Log;
+import readis.server.process.TimeSource;
 
 /// DEBUG's questions to the files: does what was saved come back?
 final class DebugFiles {
@@ -27,8 +28,10 @@ final class DebugFiles {
     private static final Reply.Error UNREAD = Reply.error("ERR Error trying to load the RDB dump, check server logs.");
 
     private final ServerPersistence files;
+    private final TimeSource clock;
 
-    DebugFiles(ServerPersistence files) {
+    DebugFiles(ServerPersistence files, TimeSource clock) {
+        this.clock = clock;
         this.files = files;
     }
 
@@ -55,7 +58,7 @@ final class DebugFiles {
 
     private Reply delayAof(Bytes micros) {
         long nanos = TimeUnit.MICROSECONDS.toNanos(Integers.parse(micros).orElse(0));
-        files.beforeFlush(() -> DebugCommand.sleep(nanos));
+        files.beforeFlush(() -> clock.sleep(nanos));
         return Reply.OK;
     }
 

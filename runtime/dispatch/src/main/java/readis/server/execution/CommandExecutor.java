@@ -100,7 +100,7 @@ public final class CommandExecutor {
     }
 
     private Reply call(CommandOrigin origin, Session session, Command command, Request request) {
-        long start = System.nanoTime();
+        long start = clock.nanoTime();
         boolean holdsTime = runsOthers(command) && clock.holdInstant();
         int database = session.database();
         ClientState client = ClientState.of(session);
@@ -111,7 +111,7 @@ public final class CommandExecutor {
         try {
             Reply reply = replyOf(command, session, request);
             if (origin != CommandOrigin.AOF) {
-                long nanos = System.nanoTime() - start;
+                long nanos = clock.nanoTime() - start;
                 count(origin, session, command, request, nanos, reply);
                 hooks.measured(session, database, command, request, nanos, origin == CommandOrigin.UNBLOCKED);
             }

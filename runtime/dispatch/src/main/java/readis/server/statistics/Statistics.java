@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import readis.observability.CommandLatencies;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
@@ -63,7 +64,12 @@ public final class Statistics implements CommandLatencies {
     private final Rate replicationInputRate = new Rate();
     private final Rate replicationOutputRate = new Rate();
     private final LatencyTracking tracking = new LatencyTracking();
-    private final EventLoopStatistics loop = new EventLoopStatistics(System::nanoTime);
+    private final EventLoopStatistics loop;
+
+    /// @param nanoTime the monotonic clock
+    public Statistics(LongSupplier nanoTime) {
+        loop = new EventLoopStatistics(nanoTime);
+    }
 
     /// `command` has run, for so many ns, and gave an error if it `hasFailed`: that one is told to [#failed].
     public void ran(Command command, long nanos, boolean hasFailed) {

@@ -74,7 +74,7 @@ class GateProperties {
                 new CommandTable(List.of(command)),
                 gates.stream().map(gate -> CommandGate.gate("tested", gate, CommandOrigin.CLIENT)).toList(),
                 new CommandHooks() { }, keyspace, new LoopClock(clock),
-                new Statistics());
+                new Statistics(() -> 0));
         return dispatcher.execute(new Session(1, true), Request.of("PROBE"));
     }
 

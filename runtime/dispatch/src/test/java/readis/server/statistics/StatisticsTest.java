@@ -8,7 +8,7 @@ import readis.protocol.command.InfoPage;
 
 class StatisticsTest {
 
-    private final Statistics statistics = new Statistics();
+    private final Statistics statistics = new Statistics(() -> 0);
 
     @Test
     void errorsAreCountedByTheirCode() {

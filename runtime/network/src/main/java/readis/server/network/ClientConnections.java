@@ -1,15 +1,11 @@
 package readis.server.network;
 
 import java.io.IOException;
-import java.net.StandardSocketOptions;
-import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import jdk.net.ExtendedSocketOptions;
+import java.util.Set;
 import readis.persistence.UnrecoverableException;
 import readis.protocol.Reply;
 import readis.protocol.ReplyEncoder;
@@ -17,13 +13,12 @@ import readis.protocol.RespVersion;
 import readis.protocol.WireBuffer;
 import readis.server.process.Log;
 
-/// The connections of all clients: accepts them, and once a round sends what there is for each (Redis: `networking.c`).
+/// All client connections: accepts them, and sends their replies once per round (Redis: `networking.c`).
 ///
-/// Should a request fail in a way that it must not, the log gets the whole story, its client a closed connection, and all
-/// others are served on. But when memory ends, so does the server: a command may then have stopped at any step, and what it
-/// left half done must not be read or saved.
+/// An unexpected exception is logged and closes only the connection whose request caused it. An [OutOfMemoryError] ends the
+/// server: a command may have stopped at any step, and its partial changes must not be read or saved.
 ///
-/// Owned by the event loop's thread.
+/// Owned by the command thread.
 public final class ClientConnections {
 
     private static final Log LOG = Log.of(ClientConnections.class);
@@ -31,6 +26,9 @@ public final class ClientConnections {
 
     private final EventLoop loop;
     private final ClientServices services;
+    private final Set<Connection> open = new LinkedHashSet<>();
+
+    /// The connections that have replies to send or buffered requests to run.
     private List<Connection> awake = new ArrayList<>();
 
     public ClientConnections(EventLoop loop, ClientServices services) {
@@ -38,12 +36,12 @@ public final class ClientConnections {
         this.services = services;
     }
 
-    /// One step in the life of a connection: false when it was the last.
+    /// An operation on a connection. Returns false if the connection is to be closed.
     interface Step {
         boolean take() throws IOException;
     }
 
-    /// Takes a step of `connection`, and closes the connection if that was its last.
+    /// Runs `step`, and closes `connection` if it fails or returns false.
     void attend(Connection connection, Step step) {
         try {
             if (!step.take()) {
@@ -61,72 +59,52 @@ public final class ClientConnections {
     }
 
     void close(Connection connection) {
-        try {
-            connection.closeSocket();
-        } catch (IOException failed) {
-            LOG.verbose("Closing a connection: {}", failed.getMessage());
-        }
+        open.remove(connection);
+        connection.closeSocket();
     }
 
-    /// The handler of the sockets that the server listens on: accepts all clients that wait there.
-    void accept(SelectionKey listener, ByteBuffer unused) {
-        ServerSocketChannel socket = (ServerSocketChannel) listener.channel();
+    /// Admits a new client, or sends it the reason for its rejection.
+    void accept(TransportSocket socket) {
+        Optional<Reply> refusal = services.limits().refusal(socket.remoteAddress());
         try {
-            SocketChannel channel = socket.accept();
-            while (channel != null) {
-                accept(channel);
-                channel = socket.accept();
+            if (refusal.isPresent()) {
+                reject(socket, refusal.get());
+            } else {
+                admit(socket);
             }
         } catch (IOException failed) {
-            LOG.warning("Accepting client connection: {}", failed.getMessage());
+            LOG.verbose("Accepting client connection: {}", failed.getMessage());
+            socket.close();
         }
     }
 
-    private void accept(SocketChannel channel) throws IOException {
-        Optional<Reply> refusal = services.limits().refusal(channel.getRemoteAddress());
-        if (refusal.isPresent()) {
-            services.statistics().connectionsRejected++;
-            reject(channel, refusal.get());
-            return;
-        }
+    private void admit(TransportSocket socket) throws IOException {
         services.statistics().connectionsReceived++;
-        Connection connection = new Connection(channel, loop, this, services);
+        socket.keepAlive(Math.toIntExact(services.settings().keepAlive().value()));
+        Connection connection = new Connection(socket, loop, this, services);
+        open.add(connection);
         LOG.verbose(connection.isUnixSocket() ? "Accepted connection to {}" : "Accepted {}", connection.address());
-        if (!connection.isUnixSocket()) {
-            channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            keepAlive(channel, Math.toIntExact(services.settings().keepAlive().value()));
-        }
     }
 
-    /// Lets the system ask every `seconds` whether a silent client still exists, and give it up after three times.
-    private static void keepAlive(SocketChannel channel, int seconds) throws IOException {
-        if (seconds > 0) {
-            channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-            channel.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, seconds);
-            channel.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, Math.max(1, seconds / 3));
-            channel.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, 3);
-        }
-    }
-
-    private static void reject(SocketChannel channel, Reply reason) throws IOException {
+    private void reject(TransportSocket socket, Reply reason) throws IOException {
+        services.statistics().connectionsRejected++;
         WireBuffer output = new WireBuffer();
         ReplyEncoder.encode(reason, RespVersion.RESP2, output);
-        channel.configureBlocking(false);
-        channel.write(output.waiting());
-        channel.close();
+        socket.write(output.waiting());
+        socket.close();
     }
 
-    /// There is something to send to the client of `connection`, or to run for it. To be called once a round.
+    /// Schedules `connection` for the end of this round. To be called at most once per round.
     void wake(Connection connection) {
         awake.add(connection);
     }
 
-    /// Whether a connection should be attended to at once, and not when the next socket is ready.
+    /// Whether the next round must start without waiting for a socket.
     public boolean hasWork() {
         return !awake.isEmpty();
     }
 
-    /// Runs requests that had to wait until now.
+    /// Runs buffered requests that could not run earlier.
     public void runKept() {
         for (int i = 0; i < awake.size(); i++) {
             Connection connection = awake.get(i);
@@ -134,8 +112,8 @@ public final class ClientConnections {
         }
     }
 
-    /// Sends all replies of this round. Clients that are woken meanwhile have their turn after the next look at the
-    /// sockets, so that two clients that wake each other for ever hold up nobody else.
+    /// Sends the replies of this round. Connections that are woken meanwhile wait for the next round, so that two clients
+    /// which keep waking each other cannot starve the rest.
     public void sendReplies() {
         if (!awake.isEmpty()) {
             List<Connection> connections = awake;
@@ -147,25 +125,20 @@ public final class ClientConnections {
         }
     }
 
-    /// The end of the server: lets clients fetch the replies that have been computed, for at most so many ns, and closes
-    /// all connections.
-    public void finish(long limit) throws IOException {
-        open().forEach(connection -> attend(connection, connection::hasUnfinishedBusiness));
-        open().forEach(connection -> attend(connection, connection::finish));
-        long end = System.nanoTime() + limit;
-        while (!open().isEmpty() && System.nanoTime() < end) {
+    /// At shutdown, gives clients up to `timeoutNanos` to read their pending replies, then closes all connections.
+    public void finish(long timeoutNanos) throws IOException {
+        List.copyOf(open).forEach(connection -> attend(connection, connection::hasUnfinishedBusiness));
+        List.copyOf(open).forEach(connection -> attend(connection, connection::finish));
+        long start = services.clock().nanoTime();
+        while (!open.isEmpty() && services.clock().nanoTime() - start < timeoutNanos) {
             loop.await(FINISHING_ROUND_MS);
             loop.serveReady();
         }
         closeAll();
     }
 
-    /// Closes all connections, whatever waits for them.
+    /// Closes all connections and discards their pending replies.
     public void closeAll() {
-        open().forEach(this::close);
-    }
-
-    private List<Connection> open() {
-        return loop.handlers(Connection.class);
+        List.copyOf(open).forEach(this::close);
     }
 }

@@ -3,11 +3,8 @@ package readis.server.network;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.net.StandardSocketOptions;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.SocketChannel;
 import java.util.function.LongSupplier;
 import readis.protocol.Reply;
 import readis.protocol.WireBuffer;
@@ -15,64 +12,66 @@ import readis.server.client.Client;
 import readis.server.client.ClientBuffers;
 import readis.server.client.ClientConnection;
 import readis.server.client.ClientType;
+import readis.server.network.TransportSocket.Interest;
 import readis.server.process.Log;
 
-/// The socket of one client: what it brings goes into the [RequestPipeline], what the pipeline answers is written.
+/// The socket of one client: feeds its input to the [RequestPipeline] and writes the pipeline's output.
 ///
-/// All requests that one read brings are answered by one write, at the end of a round of the loop. A client that does not
-/// fetch its replies holds up no other client: they wait, until a limit ends the connection.
+/// All requests of one read are answered by one write, at the end of the round. A client that does not read its replies
+/// delays no other: they stay buffered until an output buffer limit closes the connection.
 ///
-/// Owned by the event loop's thread.
-final class Connection implements ClientConnection, EventLoop.Handler {
+/// Owned by the command thread.
+final class Connection implements ClientConnection {
 
     private static final Log LOG = Log.of(Connection.class);
     private static final long MOMENT_MS = 1000;
     private static final int LARGEST_PIECE = 256 * 1024;
 
-    /// How often a socket is read at most before the others have their turn.
+    /// The maximum number of reads per round, so that other clients get their turn.
     private static final int MOST_READS = 16;
 
-    private final SocketChannel channel;
-    private final SelectionKey key;
+    private final TransportSocket socket;
+    private final EventLoop loop;
     private final ClientConnections connections;
     private final ClientServices services;
     private final Client client;
     private final RequestPipeline pipeline;
     private final boolean unixSocket;
+    private Interest interest = Interest.READ;
     private boolean awake;
     private boolean finishing;
     private Runnable heard = () -> { };
     private Runnable drained = () -> { };
 
-    Connection(SocketChannel channel, EventLoop loop, ClientConnections connections, ClientServices services)
+    Connection(TransportSocket socket, EventLoop loop, ClientConnections connections, ClientServices services)
             throws IOException {
-        this.unixSocket = channel.getLocalAddress() instanceof UnixDomainSocketAddress;
-        this.channel = channel;
-        this.key = loop.register(channel, SelectionKey.OP_READ, this);
+        socket.register(interest, this::ready);
+        this.unixSocket = socket.localAddress() instanceof UnixDomainSocketAddress;
+        this.socket = socket;
+        this.loop = loop;
         this.connections = connections;
         this.services = services;
         this.client = services.lifecycle().connect(this);
         this.pipeline = new RequestPipeline(services, client);
     }
 
-    @Override
-    public void ready(SelectionKey ready, ByteBuffer input) {
-        connections.attend(this, () -> finishing ? finish() && discard(input) : serve(input));
+    private void ready(boolean isReadable) {
+        connections.attend(this, () -> finishing ? finish() && discard(loop.input()) : serve(isReadable));
     }
 
-    /// Takes what the socket brings: nothing while a request of this very client runs. False when the connection is over.
-    private boolean serve(ByteBuffer input) throws IOException {
+    /// Reads and runs requests, unless a script of this client is still running. Returns false at end of stream.
+    private boolean serve(boolean isReadable) throws IOException {
         if (pipeline.isRunning()) {
             return true;
         }
-        if (key.isReadable() && pipeline.takesInput() && !read(input)) {
+        if (isReadable && pipeline.takesInput() && !read(loop.input())) {
             return false;
         }
         wake();
         return true;
     }
 
-    /// There is something to send or to run.
+    /// Schedules this connection for the end of the round.
     private void wake() {
         if (!awake) {
             awake = true;
@@ -80,20 +79,20 @@ final class Connection implements ClientConnection, EventLoop.Handler {
         }
     }
 
-    /// Runs what was kept, if it can go on now.
+    /// Runs buffered requests, if nothing blocks them any more.
     boolean runKept() {
-        if (channel.isOpen() && pipeline.canGoOn() && !pipeline.isRunning()) {
+        if (socket.isOpen() && pipeline.canGoOn() && !pipeline.isRunning()) {
             pipeline.goOn();
         }
         return true;
     }
 
-    /// A large request comes in many pieces: as long as the buffer is full, there is more.
+    /// Reads again after a full buffer, because a large request needs many reads.
     private boolean read(ByteBuffer input) throws IOException {
         int count = input.capacity();
         for (int i = 0; i < MOST_READS && count == input.capacity() && pipeline.takesInput(); i++) {
             input.clear();
-            count = channel.read(input);
+            count = socket.read(input);
             if (count < 0) {
                 LOG.verbose("Client closed connection {}", this);
                 return false;
@@ -107,10 +106,10 @@ final class Connection implements ClientConnection, EventLoop.Handler {
         return true;
     }
 
-    /// Writes what the socket takes, and waits for what is needed next. False when the connection is over.
+    /// Writes as much as the socket accepts and updates the interest. Returns false if the connection is to be closed.
     boolean send() throws IOException {
         awake = false;
-        if (!channel.isOpen()) {
+        if (!socket.isOpen()) {
             return true;
         }
         write();
@@ -130,14 +129,13 @@ final class Connection implements ClientConnection, EventLoop.Handler {
         if (isDrained) {
             drained.run();
         }
-        awaitOperations((pipeline.output().isEmpty() ? 0 : SelectionKey.OP_WRITE)
-                | (pipeline.takesInput() ? SelectionKey.OP_READ : 0));
+        watch(new Interest(pipeline.takesInput(), !pipeline.output().isEmpty()));
         services.clients().weigh(client, pipeline.buffers());
         return true;
     }
 
-    /// What waits for a client above its limit is never sent. It is offered in pieces, since Java copies all that it is
-    /// offered, even when the socket takes little of it.
+    /// Writes in pieces, because Java copies all that it is given even if the socket accepts little. Output above the
+    /// client's limit is never sent.
     private void write() throws IOException {
         pipeline.notePeak();
         WireBuffer output = pipeline.output();
@@ -145,7 +143,7 @@ final class Connection implements ClientConnection, EventLoop.Handler {
         while (goesOn) {
             ByteBuffer waiting = output.waiting();
             int piece = Math.min(waiting.remaining(), LARGEST_PIECE);
-            int count = channel.write(waiting.limit(waiting.position() + piece));
+            int count = socket.write(waiting.limit(waiting.position() + piece));
             services.statistics().bytesWritten += count;
             services.statistics().replicationBytesWritten += client.state().role() == ClientType.REPLICA ? count : 0;
             services.statistics().writes++;
@@ -157,44 +155,43 @@ final class Connection implements ClientConnection, EventLoop.Handler {
         }
     }
 
-    private void awaitOperations(int operations) {
-        if (key.interestOps() != operations) {
-            key.interestOps(operations);
-        }
+    private void watch(Interest wanted) {
+        interest = wanted;
+        socket.watch(wanted);
     }
 
-    /// Whether replies wait for the client, or may still be on their way: it was busy a moment ago.
+    /// Whether replies are buffered, or may still be in transit because the client was active a moment ago.
     boolean hasUnfinishedBusiness() {
         return !pipeline.output().isEmpty() || client.idle(services.clock().millis()) < MOMENT_MS;
     }
 
-    /// The last steps of a connection when the server ends: sends what has been answered, and tells the client that nothing
-    /// more will come. What the client still sends is then thrown away, until it has closed its side. Just to close would
-    /// not do: a socket that is closed with bytes unread makes the other side forget what it has not fetched yet.
+    /// At shutdown, sends the remaining replies and then end-of-stream. Further input is discarded until the client closes
+    /// its side: closing a socket with unread input sends a TCP reset, and the client would lose the replies it has not
+    /// read.
     boolean finish() throws IOException {
         write();
         boolean drained = pipeline.output().isEmpty();
         if (drained) {
-            channel.shutdownOutput();
+            socket.shutdownOutput();
         }
         finishing = true;
-        awaitOperations((drained ? 0 : SelectionKey.OP_WRITE) | SelectionKey.OP_READ);
+        watch(new Interest(true, !drained));
         return true;
     }
 
-    /// Throws away what comes. False when the client has closed its side.
+    /// Discards input. Returns false at end of stream.
     private boolean discard(ByteBuffer input) throws IOException {
         int count = 1;
         while (count > 0) {
             input.clear();
-            count = channel.read(input);
+            count = socket.read(input);
         }
         return count == 0;
     }
 
-    void closeSocket() throws IOException {
+    void closeSocket() {
         services.lifecycle().disconnect(client);
-        channel.close();
+        socket.close();
     }
 
     @Override
@@ -223,12 +220,7 @@ final class Connection implements ClientConnection, EventLoop.Handler {
 
     @Override
     public void savePackets() {
-        connections.attend(this, () -> {
-            if (!unixSocket) {
-                channel.setOption(StandardSocketOptions.TCP_NODELAY, false);
-            }
-            return true;
-        });
+        socket.delaySmallWrites();
     }
 
     @Override
@@ -242,15 +234,13 @@ final class Connection implements ClientConnection, EventLoop.Handler {
 
     @Override
     public String address() {
-        return text(Side.REMOTE);
+        return text(socket.remoteAddress());
     }
 
     @Override
     public String localAddress() {
-        return text(Side.LOCAL);
+        return text(socket.localAddress());
     }
-
-    private enum Side { REMOTE, LOCAL }
 
     @Override
     public boolean isUnixSocket() {
@@ -264,17 +254,9 @@ final class Connection implements ClientConnection, EventLoop.Handler {
         return pipeline.isOverLimit();
     }
 
-    /// On a unix socket both sides are named by the path of the socket.
-    private String text(Side side) {
-        if (unixSocket) {
-            return services.settings().unixSocket().value() + ":0";
-        }
-        try {
-            SocketAddress address = side == Side.REMOTE ? channel.getRemoteAddress() : channel.getLocalAddress();
-            return AddressText.of((InetSocketAddress) address);
-        } catch (IOException gone) {
-            return "?:0";
-        }
+    /// Both ends of a Unix socket are named by its path.
+    private String text(SocketAddress address) {
+        return unixSocket ? services.settings().unixSocket().value() + ":0" : AddressText.of((InetSocketAddress) address);
     }
 
     /// For the log: the client as CLIENT LIST shows it.
@@ -290,8 +272,6 @@ final class Connection implements ClientConnection, EventLoop.Handler {
 
     @Override
     public String awaited() {
-        int operations = key.interestOps();
-        return ((operations & SelectionKey.OP_READ) != 0 ? "r" : "")
-                + ((operations & SelectionKey.OP_WRITE) != 0 ? "w" : "");
+        return (interest.read() ? "r" : "") + (interest.write() ? "w" : "");
     }
 }

@@ -3,98 +3,56 @@ package readis.server.network;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectableChannel;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.util.ArrayList;
 import java.util.List;
 
-/// Waits until sockets are ready, and lets their handlers serve them (Redis: `ae.c`). It knows nothing of clients and
-/// commands.
+/// Waits until sockets are ready and calls their handlers, which share one input buffer (Redis: `ae.c`). It knows nothing of
+/// clients or commands.
 ///
-/// Owned by the thread that serves; only [#wakeup] may be called from any.
-public final class EventLoop implements AutoCloseable {
+/// Owned by the command thread.
+public final class EventLoop {
 
     private static final int INPUT_SIZE = 64 * 1024;
 
-    /// Serves a socket.
-    @FunctionalInterface
-    public interface Handler {
-        /// The socket of `key` is ready for something that it was registered for.
-        ///
-        /// @param input a buffer that belongs to the handler until it returns
-        void ready(SelectionKey key, ByteBuffer input);
+    private final Transport transport;
+    private ByteBuffer input = ByteBuffer.allocate(INPUT_SIZE);
+    private List<Runnable> ready = List.of();
+
+    public EventLoop(Transport transport) {
+        this.transport = transport;
     }
 
-    private final Selector selector;
-    private final ByteBuffer input = ByteBuffer.allocate(INPUT_SIZE);
-    private final List<SelectionKey> ready = new ArrayList<>();
-
-    /// @throws IOException when the system has no room for a selector
-    public EventLoop() throws IOException {
-        selector = Selector.open();
+    public Transport transport() {
+        return transport;
     }
 
-    /// Lets `handler` serve `channel` whenever it is ready for one of `operations`, which are those of [SelectionKey].
-    public SelectionKey register(SelectableChannel channel, int operations, Handler handler) throws IOException {
-        channel.configureBlocking(false);
-        return channel.register(selector, operations, handler);
+    /// The buffer to read into. It belongs to the running handler until that returns.
+    ByteBuffer input() {
+        return input;
     }
 
-    /// Waits until a socket is ready or [#wakeup] is called, for at most so many ms; 0 does not wait.
-    public void await(long milliseconds) throws IOException {
-        if (milliseconds > 0) {
-            selector.select(ready::add, milliseconds);
-        } else {
-            selector.selectNow(ready::add);
-        }
+    /// Waits until a socket is ready, for at most `timeoutMillis`; 0 does not wait.
+    public void await(long timeoutMillis) throws IOException {
+        ready = transport.poll(timeoutMillis);
     }
 
-    /// Serves the sockets that were ready. They are gathered before the first handler runs, since a handler may register
-    /// and close sockets, and a selector must not be changed while it selects.
+    /// Calls the handlers of the sockets that [#await] found ready.
     public void serveReady() {
-        for (SelectionKey key : ready) {
-            serve(key, input);
+        for (Runnable event : ready) {
+            event.run();
         }
-        ready.clear();
+        ready = List.of();
     }
 
-    /// Serves what is ready now, from within a handler, which keeps its buffer.
+    /// Serves the sockets that are ready now from within a handler, whose input buffer is left untouched.
     public void serveNested() {
-        List<SelectionKey> readyNow = new ArrayList<>();
+        ByteBuffer outer = input;
+        input = ByteBuffer.allocate(INPUT_SIZE);
         try {
-            selector.selectNow(readyNow::add);
+            transport.poll(0).forEach(Runnable::run);
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
+        } finally {
+            input = outer;
         }
-        ByteBuffer ownInput = ByteBuffer.allocate(INPUT_SIZE);
-        readyNow.forEach(key -> serve(key, ownInput));
-    }
-
-    private static void serve(SelectionKey key, ByteBuffer buffer) {
-        if (key.isValid()) {
-            ((Handler) key.attachment()).ready(key, buffer);
-        }
-    }
-
-    /// Ends the waiting, from any thread.
-    public void wakeup() {
-        selector.wakeup();
-    }
-
-    /// Lets go of the sockets that have been closed: only then their addresses are free.
-    void release() throws IOException {
-        selector.selectNow(_ -> { });
-    }
-
-    /// The handlers of that kind whose sockets are open.
-    <H extends Handler> List<H> handlers(Class<H> kind) {
-        return selector.keys().stream().filter(SelectionKey::isValid).map(SelectionKey::attachment).filter(kind::isInstance)
-                .map(kind::cast).toList();
-    }
-
-    @Override
-    public void close() throws IOException {
-        selector.close();
     }
 }

@@ -1,10 +1,9 @@
 package readis.server.network;
 
 import java.io.IOException;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 import readis.persistence.FileFailure;
 import readis.server.config.ServerSettings;
 
@@ -17,14 +16,14 @@ import readis.server.config.ServerSettings;
 public final class ListeningSockets {
 
     private final ServerSettings settings;
-    private final EventLoop loop;
-    private final EventLoop.Handler acceptor;
+    private final Transport transport;
+    private final Consumer<TransportSocket> acceptor;
     private TcpListener tcp = TcpListener.NONE;
-    private Optional<UnixListener> unix = Optional.empty();
+    private Optional<Transport.Acceptor> unix = Optional.empty();
 
-    private ListeningSockets(ServerSettings settings, EventLoop loop, EventLoop.Handler acceptor) {
+    private ListeningSockets(ServerSettings settings, Transport transport, Consumer<TransportSocket> acceptor) {
         this.settings = settings;
-        this.loop = loop;
+        this.transport = transport;
         this.acceptor = acceptor;
     }
 
@@ -34,9 +33,9 @@ public final class ListeningSockets {
     /// @param folder where relative paths begin
     /// @param connections accept the clients
     /// @throws IOException when an address cannot be had, or when there is none
-    public static ListeningSockets open(ServerSettings settings, Path folder, EventLoop loop,
+    public static ListeningSockets open(ServerSettings settings, Path folder, Transport transport,
             ClientConnections connections) throws IOException {
-        ListeningSockets sockets = new ListeningSockets(settings, loop, connections::accept);
+        ListeningSockets sockets = new ListeningSockets(settings, transport, connections::accept);
         try {
             sockets.use(sockets.wanted());
             settings.port().take(String.valueOf(sockets.port()));
@@ -61,7 +60,7 @@ public final class ListeningSockets {
         int port = Math.toIntExact(settings.port().value());
         try {
             if (port == 0) {
-                close(tcp);
+                tcp.close();
                 tcp = TcpListener.NONE;
             } else if (!tcp.isAt(addresses, port)) {
                 move(port);
@@ -77,40 +76,33 @@ public final class ListeningSockets {
         TcpListener old = tcp;
         if (port == old.port()) {
             tcp = TcpListener.NONE;
-            close(old);
+            old.close();
             use(wanted());
         } else {
             use(wanted());
-            close(old);
+            old.close();
         }
     }
 
     private TcpListener wanted() throws IOException {
         int port = Math.toIntExact(settings.port().value());
         try {
-            return TcpListener.open(settings.bind().value(), port, backlog());
+            return TcpListener.open(transport, settings.bind().value(), port, backlog());
         } catch (IOException taken) {
             throw new IOException("Failed listening on port %d (tcp): %s".formatted(port, taken.getMessage()), taken);
         }
     }
 
     private void use(TcpListener opened) throws IOException {
-        for (ServerSocketChannel socket : opened.channels()) {
-            loop.register(socket, SelectionKey.OP_ACCEPT, acceptor);
-        }
+        opened.accept(acceptor);
         tcp = opened;
-    }
-
-    private void close(TcpListener old) throws IOException {
-        old.close();
-        loop.release();
     }
 
     private void listenAt(Path path) throws IOException {
         try {
-            UnixListener opened = UnixListener.open(path, settings.unixSocketMode().value(), backlog());
+            Transport.Acceptor opened = transport.listen(path, settings.unixSocketMode().value(), backlog());
             unix = Optional.of(opened);
-            loop.register(opened.channel(), SelectionKey.OP_ACCEPT, acceptor);
+            opened.accept(acceptor);
         } catch (IOException refused) {
             throw new IOException("Failed opening Unix socket %s: %s".formatted(path, FileFailure.reason(refused)),
                     refused);
@@ -128,7 +120,7 @@ public final class ListeningSockets {
 
     /// Whether clients can connect over TCP.
     public boolean areOnNetwork() {
-        return !tcp.channels().isEmpty();
+        return !tcp.sockets().isEmpty();
     }
 
     public void close() throws IOException {

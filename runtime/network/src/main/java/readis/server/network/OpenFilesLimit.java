@@ -1,14 +1,10 @@
 package readis.server.network;
 
-import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import readis.protocol.command.Directive;
 import readis.server.process.Log;
 
 /// How many clients the system can hold: each needs a file descriptor (Redis: `adjustOpenFilesLimit`).
-///
-/// The JVM raises its own limit as far as the system allows, so what it has is what there is.
 public final class OpenFilesLimit {
 
     private static final Log LOG = Log.of(OpenFilesLimit.class);
@@ -21,11 +17,7 @@ public final class OpenFilesLimit {
     /// Brings `maxClients` down to what can be held, and from now on refuses more.
     ///
     /// @throws IOException when not even one client can be held
-    public static void bound(Directive<Long> maxClients) throws IOException {
-        bound(maxClients, descriptors());
-    }
-
-    static void bound(Directive<Long> maxClients, long descriptors) throws IOException {
+    public static void bound(Directive<Long> maxClients, long descriptors) throws IOException {
         long most = descriptors - RESERVED;
         if (most < 1) {
             throw new IOException(("Your current 'ulimit -n' of %d is not enough for the server to start. Please increase "
@@ -42,10 +34,5 @@ public final class OpenFilesLimit {
                         + "clients, try with " + most);
             }
         });
-    }
-
-    private static long descriptors() {
-        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-                ? system.getMaxFileDescriptorCount() : Long.MAX_VALUE;
     }
 }

@@ -2,186 +2,146 @@ package readis.server.network;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.SocketChannel;
 import readis.protocol.Request;
 import readis.protocol.RequestEncoder;
 import readis.protocol.WireBuffer;
+import readis.server.network.TransportSocket.Interest;
 
-/// A connection between this server and another one. What is sent before it stands waits for it.
+/// A connection between this server and another one, opened by [PeerNetwork]. Output is buffered until the connection is
+/// established and the socket is writable.
 ///
-/// Owned by the event loop's thread.
-public final class ServerConnection implements EventLoop.Handler {
+/// Owned by the command thread.
+public final class ServerConnection {
 
-    /// What is told of a connection.
+    /// Receives the events of a connection.
     public interface Listener {
 
-        /// It stands.
+        /// An outgoing connection is established.
         ///
-        /// @param localAddress the IP address by which this server is seen there
+        /// @param localAddress the IP address of this end
         void connected(String localAddress);
 
-        /// Something has come.
+        /// Bytes have arrived. The buffer is reused after the call.
         void received(ByteBuffer bytes);
 
-        /// So many bytes of what was sent have left.
+        /// `count` bytes of the output were written to the socket.
         default void written(int count) {
         }
 
-        /// It has ended, or never came to be. Nothing follows.
+        /// The connection has ended or could not be established. No event follows.
         void lost(String reason);
     }
 
-    private final SocketChannel channel;
-    private final SelectionKey key;
+    private final TransportSocket socket;
+    private final EventLoop loop;
     private final Listener listener;
     private final WireBuffer output = new WireBuffer();
     private boolean isConnected;
-    private boolean isOver;
+    private boolean isClosed;
     private boolean isPaused;
 
-    /// Begins to connect.
-    ///
-    /// @param source the address of this server to connect from; empty for any
-    /// @throws IOException when there is no such host, or no way to it
-    public ServerConnection(String host, int port, String source, EventLoop loop, Listener listener) throws IOException {
-        InetSocketAddress address = new InetSocketAddress(host, port);
-        if (address.isUnresolved()) {
-            throw new UnknownHostException("Name or service not known");
-        }
+    ServerConnection(TransportSocket socket, boolean isConnected, EventLoop loop, Listener listener) throws IOException {
+        this.socket = socket;
+        this.isConnected = isConnected;
+        this.loop = loop;
         this.listener = listener;
-        channel = SocketChannel.open();
-        key = loop.register(channel, SelectionKey.OP_CONNECT, this);
-        try {
-            if (!source.isEmpty()) {
-                channel.bind(new InetSocketAddress(source, 0));
-            }
-            if (channel.connect(address)) {
-                key.interestOps(SelectionKey.OP_WRITE);
-            }
-        } catch (IOException refused) {
-            channel.close();
-            throw refused;
-        }
+        socket.register(interest(), this::ready);
     }
 
-    /// Takes a connection that the other server has made.
-    public ServerConnection(SocketChannel accepted, EventLoop loop, Listener listener) throws IOException {
-        this.listener = listener;
-        channel = accepted;
-        isConnected = true;
-        channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        key = loop.register(channel, SelectionKey.OP_READ, this);
+    private Interest interest() {
+        return isConnected ? new Interest(!isPaused, !output.isEmpty()) : Interest.WRITE;
     }
 
-    @Override
-    public void ready(SelectionKey ready, ByteBuffer input) {
+    private void ready(boolean isReadable) {
         try {
-            if (!isConnected) {
-                connect();
-            } else if (ready.isReadable()) {
-                read(input);
+            if (!isConnected && socket.finishConnect()) {
+                isConnected = true;
+                listener.connected(localIp());
+            } else if (isReadable && !isPaused) {
+                read();
             }
-            if (channel.isOpen()) {
+            if (isConnected && !isClosed) {
                 write();
             }
+            socket.watch(interest());
         } catch (IOException gone) {
             lose(gone.getMessage());
         }
     }
 
-    private void connect() throws IOException {
-        channel.finishConnect();
-        isConnected = true;
-        channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        await(0);
-        listener.connected(localIp());
-    }
-
-    /// The IP address by which this server is seen there.
-    public String localIp() throws IOException {
-        return AddressText.host(((InetSocketAddress) channel.getLocalAddress()).getAddress());
-    }
-
-    /// The IP address of the other server.
-    public String remoteIp() throws IOException {
-        return AddressText.host(((InetSocketAddress) channel.getRemoteAddress()).getAddress());
-    }
-
-    private void read(ByteBuffer input) throws IOException {
-        input.clear();
-        if (channel.read(input) < 0) {
+    private void read() throws IOException {
+        ByteBuffer input = loop.input().clear();
+        int count = socket.read(input);
+        if (count < 0) {
             lose("connection lost");
-        } else {
+        } else if (count > 0) {
             listener.received(input.flip());
-        }
-    }
-
-    /// The channel cannot say whether this is news: it closes itself when nobody answers.
-    public void lose(String reason) {
-        if (!isOver) {
-            disconnect();
-            listener.lost(reason);
         }
     }
 
     private void write() throws IOException {
         if (!output.isEmpty()) {
-            int count = channel.write(output.waiting());
+            int count = socket.write(output.waiting());
             output.taken(count);
             listener.written(count);
         }
-        await(output.isEmpty() ? 0 : SelectionKey.OP_WRITE);
     }
 
-    private void await(int operations) {
-        key.interestOps(operations | (isPaused ? 0 : SelectionKey.OP_READ));
+    /// The address of this end of an established connection.
+    public InetSocketAddress localAddress() {
+        return (InetSocketAddress) socket.localAddress();
     }
 
-    private void awaitWriting() {
-        if (isConnected && channel.isOpen()) {
-            await(SelectionKey.OP_WRITE);
-        }
+    public InetSocketAddress remoteAddress() {
+        return (InetSocketAddress) socket.remoteAddress();
+    }
+
+    public String localIp() {
+        return AddressText.host(localAddress().getAddress());
+    }
+
+    public String remoteIp() {
+        return AddressText.host(remoteAddress().getAddress());
     }
 
     public void send(Request request) {
         RequestEncoder.encode(request, output);
-        awaitWriting();
+        socket.watch(interest());
     }
 
     public void send(byte[] bytes) {
         output.write(bytes);
-        awaitWriting();
+        socket.watch(interest());
     }
 
-    /// How many bytes have not left yet.
+    /// How many bytes have not been written yet.
     public long waiting() {
         return output.size();
     }
 
-    /// Reads nothing until it is [to go on][#readOn].
+    /// Stops reading until [#readOn], which makes TCP slow the sender down.
     public void pause() {
         isPaused = true;
-        if (channel.isOpen()) {
-            await(0);
-        }
+        socket.watch(interest());
     }
 
     public void readOn() {
         isPaused = false;
-        awaitWriting();
+        socket.watch(interest());
     }
 
-    /// Closes the connection; the listener is not told.
-    public void disconnect() {
-        isOver = true;
-        try {
-            channel.close();
-        } catch (IOException ignored) {
-            // it is closed all the same
+    /// Closes the connection and notifies the listener, unless it is closed already.
+    public void lose(String reason) {
+        if (!isClosed) {
+            disconnect();
+            listener.lost(reason);
         }
+    }
+
+    /// Closes the connection without notifying the listener.
+    public void disconnect() {
+        isClosed = true;
+        socket.close();
     }
 }

@@ -1,112 +1,101 @@
 package readis.server.network;
 
 import java.io.IOException;
-import java.net.BindException;
-import java.net.Inet4Address;
 import java.net.InetSocketAddress;
-import java.net.StandardProtocolFamily;
-import java.net.StandardSocketOptions;
-import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import readis.server.network.Transport.Acceptor;
 import readis.server.process.Log;
 
-/// The listening sockets for the addresses of `bind` at one port: all of them, or none.
+/// The listening sockets for the `bind` addresses at one port: either all of them open, or none (Redis: `listenToPort`).
 ///
-/// Differs from Redis in: `::*` alone takes IPv4 as well, since a Java socket for all IPv6 addresses does.
+/// Differs from Redis in: `::*` alone accepts IPv4 too, because Java cannot open an IPv6-only wildcard socket.
 ///
-/// @param addresses as `bind` has them: separated by blanks, with a `-` before those that may be missing
-/// @param port the same for all
-public record TcpListener(String addresses, int port, List<ServerSocketChannel> channels) {
+/// @param addresses the value of `bind`: separated by spaces, with `-` before an optional address
+public record TcpListener(String addresses, int port, List<Acceptor> sockets) {
 
     /// Listens nowhere.
     public static final TcpListener NONE = new TcpListener("", 0, List.of());
 
     private static final Log LOG = Log.of(TcpListener.class);
+    private static final String ANY_IPV4 = "*";
+    private static final String ANY_IPV6 = "::*";
 
-    /// Listens on `addresses`; for port 0 the system chooses one, which is then used for all of them.
+    /// Listens on `addresses`. For port 0 the system picks one, which is then used for all of them.
     ///
-    /// @throws IOException when an address cannot be had and is not one that may be missing
-    public static TcpListener open(String addresses, int port, int backlog) throws IOException {
-        List<ServerSocketChannel> opened = new ArrayList<>();
+    /// @throws IOException when a required address cannot be bound
+    static TcpListener open(Transport transport, String addresses, int port, int backlog) throws IOException {
+        List<Acceptor> opened = new ArrayList<>();
         int chosen = port;
+        boolean isDualStack = false;
         try {
             for (String word : words(addresses)) {
-                Optional<ServerSocketChannel> socket = listen(word, chosen, backlog);
+                Optional<Acceptor> socket = isDualStack && host(word).equals(ANY_IPV4) ? Optional.empty()
+                        : listen(transport, word, chosen, backlog);
                 if (socket.isPresent()) {
                     opened.add(socket.get());
-                    chosen = ((InetSocketAddress) socket.get().getLocalAddress()).getPort();
+                    chosen = socket.get().port();
+                    isDualStack |= host(word).equals(ANY_IPV6);
                 }
             }
-        } catch (IOException taken) {
+        } catch (IOException failed) {
             new TcpListener(addresses, chosen, opened).close();
-            throw taken;
+            throw failed;
         }
         return new TcpListener(addresses, chosen, List.copyOf(opened));
     }
 
-    /// Where the sockets for all IPv6 and for all IPv4 addresses are asked for, the former serves both.
+    /// `*` comes last: it is needed only if no socket for `::*` has taken the IPv4 addresses as well.
     private static List<String> words(String addresses) {
-        List<String> words = addresses.isEmpty() ? List.of() : Arrays.asList(addresses.split(" ", -1));
-        boolean everywhere = words.stream().anyMatch(word -> host(word).equals("::*"));
-        return words.stream().filter(word -> !everywhere || !host(word).equals("*")).toList();
+        return addresses.isEmpty() ? List.of() : Arrays.stream(addresses.split(" ", -1))
+                .sorted(Comparator.comparing(word -> host(word).equals(ANY_IPV4))).toList();
     }
 
     private static String host(String word) {
         return word.startsWith("-") ? word.substring(1) : word;
     }
 
-    private static Optional<ServerSocketChannel> listen(String word, int port, int backlog) throws IOException {
+    /// Skips an optional address that this host does not have, and any address of a family that it does not support.
+    private static Optional<Acceptor> listen(Transport transport, String word, int port, int backlog) throws IOException {
         String host = host(word);
+        String name = switch (host) {
+            case ANY_IPV4 -> "0.0.0.0";
+            case ANY_IPV6 -> "::";
+            default -> host;
+        };
         try {
-            return Optional.of(bound(host, address(host, port), backlog));
-        } catch (IOException taken) {
-            LOG.warning("Warning: Could not create server TCP listening socket {}:{}: {}", host, port, taken.getMessage());
-            if (word.startsWith("-") && isNotHere(taken)) {
+            return Optional.of(transport.listen(new InetSocketAddress(transport.resolve(name), port), backlog));
+        } catch (IOException failed) {
+            LOG.warning("Warning: Could not create server TCP listening socket {}:{}: {}", host, port, failed.getMessage());
+            if (failed instanceof Transport.UnsupportedFamilyException || word.startsWith("-") && isNotLocal(failed)) {
                 return Optional.empty();
             }
-            throw taken;
+            throw failed;
         }
     }
 
-    /// Java's sockets speak IPv6, and IPv4 through it, which costs the system a few per cent of each reply. So an IPv4
-    /// address gets a socket that speaks nothing else.
-    private static ServerSocketChannel bound(String host, InetSocketAddress address, int backlog) throws IOException {
-        boolean onlyIpv4 = !host.equals("::*") && address.getAddress() instanceof Inet4Address;
-        ServerSocketChannel socket = onlyIpv4
-                ? ServerSocketChannel.open(StandardProtocolFamily.INET) : ServerSocketChannel.open();
-        try {
-            socket.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-            return socket.bind(address, backlog);
-        } catch (IOException taken) {
-            socket.close();
-            throw taken;
-        }
+    /// Java exposes `EADDRNOTAVAIL` only through the message.
+    private static boolean isNotLocal(IOException failure) {
+        return String.valueOf(failure.getMessage()).contains("assign requested address");
     }
 
-    private static InetSocketAddress address(String host, int port) throws BindException {
-        InetSocketAddress address = host.equals("*") || host.equals("::*")
-                ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
-        if (host.isEmpty() || address.isUnresolved()) {
-            throw new BindException("Name or service not known");
+    /// Starts passing new connections to `handler`.
+    public void accept(Consumer<TransportSocket> handler) throws IOException {
+        for (Acceptor socket : sockets) {
+            socket.accept(handler);
         }
-        return address;
-    }
-
-    /// Whether the trouble is that this machine does not have the address; only the system's own words tell.
-    private static boolean isNotHere(IOException trouble) {
-        return String.valueOf(trouble.getMessage()).contains("assign requested address");
     }
 
     public void close() throws IOException {
-        for (ServerSocketChannel socket : channels) {
+        for (Acceptor socket : sockets) {
             socket.close();
         }
     }
 
-    /// Whether these are the sockets that such settings ask for.
     boolean isAt(String wantedAddresses, int wantedPort) {
         return addresses.equals(wantedAddresses) && port == wantedPort;
     }

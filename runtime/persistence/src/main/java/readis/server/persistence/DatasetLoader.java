@@ -47,7 +47,7 @@ public final class DatasetLoader {
     private final Loading loading;
     private final Persistence persistence;
     private final Notices notices;
-    private final TestPace pace = new TestPace("key-load-delay", System::nanoTime);
+    private final TestPace pace;
     private Optional<Step> next = Optional.empty();
     private Optional<RdbReader> lastReader = Optional.empty();
     private List<Effect> expired = new ArrayList<>();
@@ -66,6 +66,7 @@ public final class DatasetLoader {
         this.keyspace = keyspace;
         this.functions = functions;
         this.clock = clock;
+        pace = new TestPace("key-load-delay", clock::nanoTime);
         this.loading = loading;
         this.persistence = persistence;
         this.notices = notices;
@@ -145,8 +146,8 @@ public final class DatasetLoader {
             return;
         }
         clock.refresh();
-        long end = System.nanoTime() + STEP_NS;
-        while (hasWork() && (loading.isBrief() || System.nanoTime() < end)) {
+        long end = clock.nanoTime() + STEP_NS;
+        while (hasWork() && (loading.isBrief() || clock.nanoTime() < end)) {
             if (next.get().take()) {
                 next = Optional.empty();
                 whenLoaded.run();

@@ -70,21 +70,19 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
     private final WriteErrorGate writeErrors;
     private final ReplicationFiles replicationFiles;
     private final Directive<String> directory;
-    private Background background = Background.NONE;
     private Runnable beforeFlush = () -> { };
 
     /// @param scripting has the functions, which are saved as well
     /// @param modules have data of their own
     /// @param replay runs the commands of an AOF again
-    public ServerPersistence(Disk disk, Storage storage, Keyspace keyspace, LoopClock clock, Loading loading,
-            Scripting scripting, ModuleState modules, Transactions transactions, ReplayDoor replay) {
+    public ServerPersistence(Disk disk, Background worker, Storage storage, Keyspace keyspace, LoopClock clock,
+            Loading loading, Scripting scripting, ModuleState modules, Transactions transactions, ReplayDoor replay) {
         FunctionLibraries functions = new ServerFunctionLibraries(scripting, modules);
         this.loading = loading;
         persistence = new Persistence(Version.REDIS, keyspace, storage.encodings(), clock, functions);
         directory = Directive.form("dir", ".", name -> existing(disk, name), Function.identity()).guarded().quoted()
                 .alwaysWritten().fixedWhileLoading();
-        Background worker = (work, done) -> background.run(work, done);
-        snapshots = new ForklessSnapshots(keyspace, disk, worker, System::nanoTime);
+        snapshots = new ForklessSnapshots(keyspace, disk, worker, clock::nanoTime);
         loader = new DatasetLoader(disk, keyspace, functions, clock, loading, persistence, NOTICES);
         aof = new AofRoom(new AppendOnlyLog.Surroundings(keyspace.effects(), disk, this::path, clock, worker, NOTICES,
                 snapshots, () -> persistence.snapshot(true), loader::aofBaseReader, functions, loading, replay));
@@ -106,11 +104,6 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
     /// The folder `dir`.
     public Path path() {
         return Path.of(directory.value());
-    }
-
-    /// Names what runs the work that blocks.
-    public void worksIn(Background thread) {
-        background = thread;
     }
 
     /// Begins to read the files.

@@ -11,40 +11,44 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import readis.persistence.Background;
 
-/// One thread for what blocks, such as waiting for a disk; the results are delivered on the command thread, at the end of a
-/// round (Redis: `bio.c`).
+/// The production [BackgroundWorker]: one thread for blocking work such as fsync (Redis: `bio.c`).
 ///
-/// It is started with the server and never ends before it: later the system may have no thread to give, just when there is
-/// something to save.
-///
-/// [#run] and [#deliver] belong to the command thread.
-public final class BackgroundThread implements Background, AutoCloseable {
+/// The thread starts with the event loop and lives as long, because the system may be out of threads just when there is
+/// something to save. A server without an event loop does the work synchronously.
+public final class BackgroundThread implements BackgroundWorker {
 
     private static final Log LOG = Log.of(BackgroundThread.class);
-    private static final long PATIENCE_S = 10;
+    private static final long CLOSE_TIMEOUT_SECONDS = 10;
 
-    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-            work -> Thread.ofPlatform().name("disk").daemon().unstarted(work));
+    private record Running(ThreadPoolExecutor thread, Runnable wakeLoop) {
+    }
+
     private final Queue<Runnable> results = new ConcurrentLinkedQueue<>();
     private final AtomicReference<OutOfMemoryError> memoryError = new AtomicReference<>();
-    private final Runnable wakeLoop;
+    private Optional<Running> running = Optional.empty();
 
-    /// @param wakeLoop lets the command thread come round to [#deliver]; called on the other thread
-    public BackgroundThread(Runnable wakeLoop) {
-        this.wakeLoop = wakeLoop;
+    @Override
+    public void start(Runnable wakeLoop) {
+        ThreadPoolExecutor thread = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+                work -> Thread.ofPlatform().name("disk").daemon().unstarted(work));
         thread.prestartCoreThread();
+        running = Optional.of(new Running(thread, wakeLoop));
     }
 
     @Override
     public void run(Work work, Consumer<Optional<IOException>> done) {
-        thread.execute(() -> {
+        running.ifPresentOrElse(worker -> submit(worker, work, done), () -> Background.NONE.run(work, done));
+    }
+
+    private void submit(Running worker, Work work, Consumer<Optional<IOException>> done) {
+        worker.thread().execute(() -> {
             try {
                 Optional<IOException> failure = failureOf(work);
                 results.add(() -> done.accept(failure));
             } catch (OutOfMemoryError error) {
                 memoryError.set(error);
             }
-            wakeLoop.run();
+            worker.wakeLoop().run();
         });
     }
 
@@ -57,9 +61,8 @@ public final class BackgroundThread implements Background, AutoCloseable {
         }
     }
 
-    /// Delivers the results of work that is over.
-    ///
-    /// @throws OutOfMemoryError when memory has ended in the background
+    /// Also rethrows an [OutOfMemoryError] of the background thread.
+    @Override
     public void deliver() {
         OutOfMemoryError error = memoryError.get();
         if (error != null) {
@@ -72,12 +75,15 @@ public final class BackgroundThread implements Background, AutoCloseable {
         }
     }
 
-    /// Waits for what has been handed over, for a while.
     @Override
     public void close() {
+        if (running.isEmpty()) {
+            return;
+        }
+        ThreadPoolExecutor thread = running.get().thread();
         thread.shutdown();
         try {
-            if (!thread.awaitTermination(PATIENCE_S, TimeUnit.SECONDS)) {
+            if (!thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 LOG.warning("The disk is so slow that the server ends without it.");
             }
         } catch (InterruptedException interrupted) {

@@ -11,9 +11,11 @@ public final class CommandThreadQueue {
 
     private final Queue<Runnable> steps = new ConcurrentLinkedQueue<>();
     private final Runnable wakeLoop;
+    private final TimeSource clock;
 
     /// @param wakeLoop lets the command thread come round to [#run]; called on other threads
-    public CommandThreadQueue(Runnable wakeLoop) {
+    public CommandThreadQueue(Runnable wakeLoop, TimeSource clock) {
+        this.clock = clock;
         this.wakeLoop = wakeLoop;
     }
 
@@ -33,11 +35,11 @@ public final class CommandThreadQueue {
         if (steps.isEmpty()) {
             return;
         }
-        long end = System.nanoTime() + TURN_NANOS;
+        long end = clock.nanoTime() + TURN_NANOS;
         int count = steps.size();
         do {
             steps.remove().run();
             count--;
-        } while (count > 0 && System.nanoTime() - end < 0);
+        } while (count > 0 && clock.nanoTime() - end < 0);
     }
 }

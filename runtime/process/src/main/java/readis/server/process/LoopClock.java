@@ -7,17 +7,22 @@ import java.util.Optional;
 /// The time as commands see it: it stands still while one runs, so that no key expires in the middle of a command.
 ///
 /// Owned by the command thread.
-public final class LoopClock implements InstantSource {
+public final class LoopClock implements TimeSource {
 
     private static final long NANOS_A_MILLISECOND = 1_000_000;
 
-    private final InstantSource source;
+    private final TimeSource source;
     private long millis;
     private long nanosSince;
     private boolean held;
     private Optional<Instant> heldInstant = Optional.empty();
 
-    public LoopClock(InstantSource source) {
+    /// Uses the system's monotonic clock.
+    public LoopClock(InstantSource wallClock) {
+        this(new SystemTime(wallClock));
+    }
+
+    public LoopClock(TimeSource source) {
         this.source = source;
         refresh();
     }
@@ -66,6 +71,17 @@ public final class LoopClock implements InstantSource {
     /// The command is over.
     public void releaseInstant() {
         heldInstant = Optional.empty();
+    }
+
+    /// Unlike the wall clock, this one is not cached.
+    @Override
+    public long nanoTime() {
+        return source.nanoTime();
+    }
+
+    @Override
+    public void sleep(long nanos) {
+        source.sleep(nanos);
     }
 
     @Override

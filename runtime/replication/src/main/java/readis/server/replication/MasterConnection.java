@@ -7,7 +7,8 @@ import readis.protocol.Request;
 import readis.replication.MasterAddress;
 import readis.replication.ReplicationEvent;
 import readis.server.client.ClientConnection;
-import readis.server.network.EventLoop;
+import readis.server.network.AddressText;
+import readis.server.network.PeerNetwork;
 import readis.server.network.ServerConnection;
 import readis.server.statistics.Statistics;
 
@@ -18,21 +19,18 @@ final class MasterConnection implements ClientConnection, ServerConnection.Liste
 
     private static final byte[] SIGN = {'\n'};
 
-    private final MasterAddress master;
     private final Consumer<ReplicationEvent> events;
     private final Statistics statistics;
     private final ServerConnection connection;
 
     /// Begins to connect; `events` learns whether that has worked.
     ///
-    /// @param source the address of this server to connect from; empty for any
     /// @throws IOException when there is no such host, or no way to it
-    MasterConnection(MasterAddress master, String source, EventLoop loop, Statistics statistics,
+    MasterConnection(MasterAddress master, PeerNetwork network, Statistics statistics,
             Consumer<ReplicationEvent> events) throws IOException {
-        this.master = master;
         this.statistics = statistics;
         this.events = events;
-        connection = new ServerConnection(master.host(), master.port(), source, loop, this);
+        connection = network.connect(master.host(), master.port(), this);
     }
 
     @Override
@@ -95,6 +93,11 @@ final class MasterConnection implements ClientConnection, ServerConnection.Liste
 
     @Override
     public String address() {
-        return master.toString();
+        return AddressText.of(connection.remoteAddress());
+    }
+
+    @Override
+    public String localAddress() {
+        return AddressText.of(connection.localAddress());
     }
 }

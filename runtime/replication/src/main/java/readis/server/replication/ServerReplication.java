@@ -32,7 +32,7 @@ import readis.server.client.ClientType;
 import readis.server.client.ClientUnblocker;
 import readis.server.client.Clients;
 import readis.server.config.ServerSettings;
-import readis.server.network.EventLoop;
+import readis.server.network.PeerNetwork;
 import readis.server.persistence.PropagationErrors;
 import readis.server.persistence.ReceivedSnapshot;
 import readis.server.persistence.ReplicationFiles;
@@ -51,6 +51,7 @@ public final class ServerReplication implements Replication.Port {
     private static final Log LOG = Log.of(ServerReplication.class);
     private static final long COMPLAINT_INTERVAL_MS = 10_000;
 
+    private final PeerNetwork network;
     private final Clients clients;
     private final ClientPause pause;
     private final Supplier<CommandTable> table;
@@ -64,7 +65,6 @@ public final class ServerReplication implements Replication.Port {
     private Optional<ReplicationFiles> files = Optional.empty();
     private Optional<WriteErrorGate> writeErrors = Optional.empty();
     private long lastComplaint;
-    private Optional<EventLoop> loop = Optional.empty();
     private Optional<ClientLifecycle> lifecycle = Optional.empty();
     private Optional<ClientUnblocker> unblocker = Optional.empty();
     private Optional<MasterConnection> master = Optional.empty();
@@ -74,7 +74,9 @@ public final class ServerReplication implements Replication.Port {
     /// @param runner runs a command of the master, or queues it inside MULTI
     /// @param random draws the ids of histories
     public ServerReplication(Clients clients, ClientPause pause, Supplier<CommandTable> table, Door runner, LoopClock clock,
-            ServerSettings settings, Statistics statistics, PropagationErrors errors, RandomGenerator random) {
+            ServerSettings settings, Statistics statistics, PropagationErrors errors, RandomGenerator random,
+            PeerNetwork network) {
+        this.network = network;
         this.clients = clients;
         this.pause = pause;
         this.table = table;
@@ -103,11 +105,6 @@ public final class ServerReplication implements Replication.Port {
 
     private ReplicationFiles files() {
         return files.orElseThrow();
-    }
-
-    /// Names what serves the socket to a master.
-    public void connectsThrough(EventLoop eventLoop) {
-        loop = Optional.of(eventLoop);
     }
 
     /// All files have been read: goes on as they and the settings say.
@@ -238,8 +235,7 @@ public final class ServerReplication implements Replication.Port {
 
     private void connect(MasterAddress address) {
         try {
-            String source = module.transfers().sourceAddress().value();
-            master = Optional.of(new MasterConnection(address, source, loop.orElseThrow(), statistics, this::happen));
+            master = Optional.of(new MasterConnection(address, network, statistics, this::happen));
         } catch (IOException failed) {
             LOG.warning("Unable to connect to MASTER: {}", failed.getMessage());
             happen(new ReplicationEvent.MasterLost(failed.getMessage()));

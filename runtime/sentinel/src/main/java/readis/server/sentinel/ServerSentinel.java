@@ -1,8 +1,6 @@
 package readis.server.sentinel;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +26,7 @@ import readis.server.config.Configuration;
 import readis.server.config.ConfigurationException;
 import readis.server.config.ServerSettings;
 import readis.server.network.AddressText;
-import readis.server.network.EventLoop;
+import readis.server.network.PeerNetwork;
 import readis.server.network.ServerConnection;
 import readis.server.process.Log;
 import readis.server.process.LoopClock;
@@ -46,6 +44,7 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
     private static final Set<String> SERVED = Set.of("acl", "auth", "client", "command", "hello", "info", "ping",
             "psubscribe", "punsubscribe", "shutdown", "subscribe", "unsubscribe");
 
+    private final PeerNetwork network;
     private final LoopClock clock;
     private final ServerSettings settings;
     private final PubSub messages;
@@ -54,10 +53,10 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
     private final Sentinel module;
     private final SentinelScripts scripts = new SentinelScripts(this::happen);
     private final Map<Long, ServerConnection> connections = new HashMap<>();
-    private Optional<EventLoop> loop = Optional.empty();
 
     public ServerSentinel(LoopClock clock, ServerSettings settings, PubSub messages, Supplier<Configuration> configuration,
-            RandomGenerator random) {
+            RandomGenerator random, PeerNetwork network) {
+        this.network = network;
         this.clock = clock;
         this.settings = settings;
         this.messages = messages;
@@ -108,9 +107,8 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
         module.configure(words);
     }
 
-    /// Names what serves the sockets, and begins. There is no data to be saved.
-    public void begin(EventLoop eventLoop) {
-        loop = Optional.of(eventLoop);
+    /// Starts monitoring. There is no data to be saved.
+    public void begin() {
         directive("save").set("");
         happen(new SentinelEvent.Started());
     }
@@ -152,7 +150,7 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
 
     private void connect(long number, String ip, int port) {
         try {
-            connections.put(number, new ServerConnection(ip, port, "", loop.orElseThrow(), new Watched(number)));
+            connections.put(number, network.connect(ip, port, new Watched(number)));
         } catch (IOException impossible) {
             happen(new SentinelEvent.Closed(number));
         }
@@ -187,13 +185,7 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
     /// A name is looked up while everybody waits, as with Redis.
     @Override
     public Optional<String> resolve(String host, boolean mayBeName) {
-        try {
-            Optional<InetAddress> address =
-                    mayBeName && !host.isEmpty() ? Optional.of(InetAddress.getByName(host)) : AddressText.literal(host);
-            return address.map(InetAddress::getHostAddress);
-        } catch (UnknownHostException unknown) {
-            return Optional.empty();
-        }
+        return (mayBeName ? network.resolve(host) : AddressText.literal(host)).map(AddressText::host);
     }
 
     @Override

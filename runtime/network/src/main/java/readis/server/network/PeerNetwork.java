@@ -1,0 +1,86 @@
+package readis.server.network;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.util.Optional;
+import readis.server.config.ServerSettings;
+import readis.server.process.Log;
+
+/// Opens the connections between servers, for replication, Sentinel, the cluster bus and MIGRATE. It resolves the host on
+/// every attempt, and applies `bind-source-addr` and `tcp-keepalive`.
+///
+/// Owned by the command thread.
+public final class PeerNetwork {
+
+    private static final Log LOG = Log.of(PeerNetwork.class);
+    private static final int MAX_PORT = 65_535;
+
+    private final EventLoop loop;
+    private final Transport transport;
+    private final ServerSettings settings;
+
+    public PeerNetwork(EventLoop loop, ServerSettings settings) {
+        this.loop = loop;
+        this.transport = loop.transport();
+        this.settings = settings;
+    }
+
+    /// Starts to connect; `listener` receives the result in a later round.
+    ///
+    /// @throws IOException when the address is invalid, unknown or unreachable
+    public ServerConnection connect(String host, int port, ServerConnection.Listener listener) throws IOException {
+        return new ServerConnection(keptAlive(connectFromSource(address(host, port))), false, loop, listener);
+    }
+
+    /// As in Redis, the source address is best effort: if it cannot be used, the system picks one.
+    private TransportSocket connectFromSource(InetSocketAddress address) throws IOException {
+        String source = settings.sourceAddress().value();
+        if (!source.isEmpty()) {
+            try {
+                return transport.connect(address, Optional.of(transport.resolve(source)));
+            } catch (IOException unusable) {
+                LOG.verbose("Connecting without bind-source-addr {}: {}", source, unusable.getMessage());
+            }
+        }
+        return transport.connect(address, Optional.empty());
+    }
+
+    /// Starts to connect a socket that the caller will [block on][TransportSocket#await], outside the event loop.
+    public TransportSocket connectBlocking(String host, int port) throws IOException {
+        return transport.connect(address(host, port), Optional.empty());
+    }
+
+    private InetSocketAddress address(String host, int port) throws IOException {
+        if (port < 0 || port > MAX_PORT) {
+            throw new SocketException("Invalid port " + port);
+        }
+        return new InetSocketAddress(transport.resolve(host), port);
+    }
+
+    /// Listens on the `bind` addresses at `port`.
+    public TcpListener listen(int port) throws IOException {
+        return TcpListener.open(transport, settings.bind().value(), port, Math.toIntExact(settings.backlog().value()));
+    }
+
+    /// Serves a connection that another server has opened.
+    public ServerConnection adopt(TransportSocket accepted, ServerConnection.Listener listener) throws IOException {
+        return new ServerConnection(keptAlive(accepted), true, loop, listener);
+    }
+
+    private TransportSocket keptAlive(TransportSocket socket) {
+        socket.keepAlive(Math.toIntExact(settings.keepAlive().value()));
+        return socket;
+    }
+
+    /// Returns the current address of `host`, or empty if it has none.
+    public Optional<InetAddress> resolve(String host) {
+        try {
+            return Optional.of(transport.resolve(host));
+        } catch (UnknownHostException unknown) {
+            return Optional.empty();
+        }
+    }
+}
