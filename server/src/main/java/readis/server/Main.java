@@ -14,7 +14,7 @@ import readis.server.network.NioTransport;
 import readis.server.process.Version;
 import readis.server.rdb.RdbCommand;
 
-/// What `./readis ...` runs: one subcommand each for what the module `server` can do.
+/// The entry point of `./readis`, with one subcommand per tool.
 @CommandLine.Command(name = "readis", mixinStandardHelpOptions = true,
         description = "Redis, rebuilt in Java so that it can be read.",
         subcommands = {ServeCommand.class, SentinelCommand.class, BenchCommand.class, RdbCommand.class, AofCommand.class,
@@ -27,15 +27,15 @@ public final class Main implements Callable<Integer> {
         return CommandLine.ExitCode.USAGE;
     }
 
-    /// Runs the subcommand that `arguments` name; its result is the exit status. Files and replies have the same digits in
-    /// every country.
+    /// Runs the subcommand that `arguments` name and exits with its status. The root locale keeps the numbers in files and
+    /// replies independent of the user's language.
     ///
-    /// picocli needs as long to begin as a whole server, since its classes are too old for the JVM's cache. So servers and
-    /// sentinels that are given only directives start without it.
+    /// Servers and sentinels start without picocli. They follow redis-server's command-line grammar, and picocli would
+    /// double their startup time, because its class files are too old for the JVM's AOT cache.
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Locale.setDefault(Locale.ROOT);
         NioTransport.disableNameCache();
-        Optional<ServeCommand> command = ServeCommand.withoutOptions(List.of(arguments));
+        Optional<ServeCommand> command = ServeCommand.of(List.of(arguments));
         System.exit(command.isPresent() ? command.get().call() : commandLine().execute(arguments));
     }
 

@@ -3,13 +3,13 @@ package readis.server;
 import java.io.IOException;
 import picocli.CommandLine;
 
-/// `./readis sentinel`: watches masters, and gives them successors when they are gone.
+/// `./readis sentinel`: monitors masters and promotes a replica when one fails.
 @CommandLine.Command(name = "sentinel", description = "Start a sentinel.", sortOptions = false,
         customSynopsis = "readis sentinel FILE [--DIRECTIVE VALUE...]... [--check-config]",
         footer = {"",
-            "FILE says which masters it watches, and is where it keeps what it learns:", "",
+            "FILE names the masters to monitor; the sentinel also saves its state there:", "",
             "  sentinel monitor mymaster 127.0.0.1 6379 2", "",
-            "The last number is how many sentinels have to see the master down."})
+            "The last number is the quorum: how many sentinels must see the master down."})
 final class SentinelCommand extends ServeCommand {
 
     @Override

@@ -22,6 +22,8 @@ import readis.server.config.ConfigurationException;
 import readis.server.config.ConfigurationLine;
 import readis.server.config.LogSettings;
 import readis.server.config.NodeSettings;
+import readis.server.config.ServerArguments;
+import readis.server.config.ServerArguments.Flag;
 import readis.server.nodes.NodeGroup;
 import readis.server.process.Log;
 import readis.server.process.PidFile;
@@ -31,82 +33,80 @@ import readis.server.process.Version;
 
 /// `./readis server`: serves until SHUTDOWN, SIGTERM or SIGINT.
 @CommandLine.Command(name = "server", description = "Start a server.", sortOptions = false,
-        customSynopsis = "readis server [FILE] [--DIRECTIVE VALUE...]... [--check-config]",
-        footer = {"",
-            "FILE is a redis.conf, or the same directives as YAML. "
-                    + "Directives on the command line win over those in the file:", "",
+        customSynopsis = "readis server [FILE] [--DIRECTIVE VALUE...]... [--check-config] [-]",
+        footer = {"  --check-config  Report unusable settings and exit (status 0 if none).",
+            "  --sentinel      Run as a sentinel, like readis sentinel.",
+            "  -               Read further settings from standard input.", "",
+            "FILE is a redis.conf, or the same directives as YAML. Standard input overrides the file, "
+                    + "and the command line overrides both:", "",
             "  readis server --port 7000 --requirepass secret", "",
             "A YAML file with a list of nodes starts them all:", "",
             "  nodes: [{port: 7000}, {port: 7001, role: replica}]", "",
-            "With a shard each, such as {port: 7000, shard: a}, they are a cluster.", "",
+            "Nodes with a shard, such as {port: 7000, shard: a}, form a cluster.", "",
             "CONFIG GET * shows all directives of a running server."})
 class ServeCommand implements Callable<Integer> {
 
-    /// How the options below begin.
-    private static final List<String> OPTIONS = List.of("--help", "-v", "--version", "--check-config", "--sentinel");
     private static final long BEFORE_SCRIPTS = TimeUnit.SECONDS.toNanos(1);
-    /// For the log when there is not even the memory to say more.
+    /// Encoded in advance, for when there is no memory left to format a log line.
     private static final byte[] LAST_WORDS = "Out of memory: the server ends.\n".getBytes(StandardCharsets.US_ASCII);
-    /// Standard output without the log before it, which needs memory for each line.
+    /// Standard output, bypassing the logger, which allocates for each line.
     private static final OutputStream BARE_OUTPUT = new FileOutputStream(FileDescriptor.out);
 
-    @CommandLine.Option(names = "--help", usageHelp = true, description = "Show this help.")
+    @CommandLine.Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     @SuppressWarnings("unused")
     private boolean help;
 
-    @CommandLine.Option(names = {"-v", "--version"}, versionHelp = true, description = "Say which Readis this is.")
+    @CommandLine.Option(names = {"-v", "--version"}, versionHelp = true, description = "Print the version.")
     @SuppressWarnings("unused")
     private boolean version;
 
-    @CommandLine.Option(names = "--check-config",
-            description = "Only say which settings cannot be used, and why. The exit status is 0 when all can.")
-    private boolean isCheck;
-
-    @CommandLine.Option(names = "--sentinel", description = "Be a sentinel, as readis sentinel.")
+    private final List<String> words = new ArrayList<>();
     private boolean isSentinel;
 
-    @CommandLine.Unmatched
-    private final List<String> arguments = new ArrayList<>();
-
-    /// The command in `words`, if it is `server` or `sentinel`, and behind it stand only a file and directives.
-    static Optional<ServeCommand> withoutOptions(List<String> words) {
+    /// The command in `words`, if it is `server` or `sentinel`. [ServerArguments] parses the rest; picocli only prints the
+    /// help and the version.
+    static Optional<ServeCommand> of(List<String> words) {
         String name = words.isEmpty() ? "" : words.getFirst();
-        if (!name.equals("server") && !name.equals("sentinel") || words.stream().anyMatch(ServeCommand::isOption)) {
+        if (!name.equals("server") && !name.equals("sentinel")) {
             return Optional.empty();
         }
         ServeCommand command = name.equals("server") ? new ServeCommand() : new SentinelCommand();
-        command.arguments.addAll(words.subList(1, words.size()));
+        command.words.addAll(words.subList(1, words.size()));
         return Optional.of(command);
-    }
-
-    /// Whether picocli has to look at `word`; behind `--` it looks for no more options.
-    private static boolean isOption(String word) {
-        return word.equals("--") || OPTIONS.stream().anyMatch(word::startsWith);
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         try {
-            if (isSentinel) {
-                checkSentinelFile();
-            }
-            Optional<List<NodeSettings>> nodes = file().flatMap(NodeSettings::ofFile);
-            if (nodes.isPresent()) {
-                return serveAll(nodes.get());
-            }
-            return isCheck ? check(lines()) : serve(configured());
+            return start(new ServerArguments(words));
         } catch (ConfigurationException refused) {
             System.err.printf("%n*** FATAL CONFIG FILE ERROR (Readis %s) ***%n%s%n", Version.READIS, refused.getMessage());
             return CommandLine.ExitCode.SOFTWARE;
         }
     }
 
-    /// Each node is checked before the first one starts.
-    private int serveAll(List<NodeSettings> nodes) throws IOException, InterruptedException {
-        List<ConfigurationLine> further = ConfigurationLine.ofArguments(arguments.subList(1, arguments.size()));
-        List<NodeSettings> complete = nodes.stream().map(node -> node.with(further)).toList();
+    private int start(ServerArguments arguments) throws IOException, InterruptedException {
+        isSentinel |= arguments.has(Flag.SENTINEL);
+        if (arguments.has(Flag.HELP) || arguments.has(Flag.VERSION)) {
+            return Main.commandLine().execute(isSentinel ? "sentinel" : "server",
+                    arguments.has(Flag.HELP) ? "--help" : "--version");
+        }
+        if (isSentinel) {
+            checkSentinelFile(arguments);
+        }
+        Optional<List<NodeSettings>> nodes = arguments.file().flatMap(NodeSettings::ofFile);
+        if (nodes.isPresent()) {
+            return serveAll(nodes.get(), arguments);
+        }
+        return arguments.has(Flag.CHECK_CONFIG) ? check(arguments.lines(System.in)) : serve(configured(arguments));
+    }
+
+    /// Every node is checked before the first one starts.
+    private int serveAll(List<NodeSettings> nodes, ServerArguments arguments) throws IOException, InterruptedException {
+        List<ConfigurationLine> overrides = arguments.overrides(System.in);
+        List<NodeSettings> complete = nodes.stream().map(node -> node.with(overrides)).toList();
         complete.forEach(node -> load(newServer(), node.lines()));
-        if (isCheck) {
+        if (arguments.has(Flag.CHECK_CONFIG)) {
             System.out.printf("All settings of %d servers can be used.%n", complete.size());
             return CommandLine.ExitCode.OK;
         }
@@ -129,9 +129,9 @@ class ServeCommand implements Callable<Integer> {
         return isSentinel ? ServerMode.SENTINEL : ServerMode.STANDALONE;
     }
 
-    /// A sentinel writes into its file what it has learnt, and for whom it has voted.
-    private void checkSentinelFile() {
-        Path file = file().orElseThrow(() -> new ConfigurationException(
+    /// A sentinel must be able to save its state and its votes.
+    private void checkSentinelFile(ServerArguments arguments) {
+        Path file = arguments.file().orElseThrow(() -> new ConfigurationException(
                 "Sentinel needs config file on disk to save state. Exiting..."));
         if (Files.exists(file) && !Files.isWritable(file)) {
             throw new ConfigurationException("Sentinel config file %s is not writable. Exiting...".formatted(file));
@@ -144,11 +144,11 @@ class ServeCommand implements Callable<Integer> {
     }
 
     /// The log is set up before anything that may write to it is built.
-    private Server configured() {
-        List<ConfigurationLine> lines = lines();
+    private Server configured(ServerArguments arguments) {
+        List<ConfigurationLine> lines = arguments.lines(System.in);
         LogSettings.apply(lines);
         Server server = newServer();
-        file().ifPresent(server.configuration()::readFrom);
+        arguments.file().ifPresent(server.configuration()::readFrom);
         load(server, lines);
         return server;
     }
@@ -160,18 +160,6 @@ class ServeCommand implements Callable<Integer> {
         } catch (IllegalArgumentException refused) {
             throw new ConfigurationException(refused.getMessage());
         }
-    }
-
-    /// Those in the file, then those on the command line, which win.
-    private List<ConfigurationLine> lines() {
-        Optional<Path> file = file();
-        List<ConfigurationLine> lines = new ArrayList<>(file.map(ConfigurationLine::ofFile).orElse(List.of()));
-        lines.addAll(ConfigurationLine.ofArguments(arguments.subList(file.isPresent() ? 1 : 0, arguments.size())));
-        return lines;
-    }
-
-    private Optional<Path> file() {
-        return arguments.stream().limit(1).filter(first -> !first.startsWith("--")).map(Path::of).findFirst();
     }
 
     void beSentinel() {
@@ -200,7 +188,7 @@ class ServeCommand implements Callable<Integer> {
         return run(loop, pidFile);
     }
 
-    /// That takes as much of the processors as the start, so it waits until the first clients have their replies.
+    /// Loading Lua costs as much CPU time as the startup, so it waits until the first clients have been served.
     private static void prepareScripts() {
         LockSupport.parkNanos(BEFORE_SCRIPTS);
         Scripting.warmUp();
@@ -221,15 +209,15 @@ class ServeCommand implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    /// Nothing else may run any more, such as the hooks of the JVM: it could fail for want of memory as well, and leave a
-    /// process that neither serves nor ends.
+    /// Halts without running shutdown hooks: they could run out of memory too, and leave a process that neither serves nor
+    /// exits.
     private static void endWithoutMemory(OutOfMemoryError error, PidFile pidFile) {
         try {
             pidFile.remove();
             Log.of(ServeCommand.class).warning("Out of memory: {}. The server ends, since its last command may be half "
                     + "done. Give it more heap (READIS_JAVA_OPTS=-Xmx...) or a limit (maxmemory).", error.getMessage());
         } catch (Error | RuntimeException again) {
-            // what is linked for the first time fails with errors of its own when there is no memory
+            // Linking a call site for the first time throws other errors when memory is exhausted.
             sayLastWords();
         } finally {
             Runtime.getRuntime().halt(CommandLine.ExitCode.SOFTWARE);
@@ -240,11 +228,11 @@ class ServeCommand implements Callable<Integer> {
         try {
             BARE_OUTPUT.write(LAST_WORDS);
         } catch (IOException unheard) {
-            // nobody is left to be told
+            // There is nowhere left to report this.
         }
     }
 
-    /// When the JVM ends for a reason of its own, such as a terminal that is closed.
+    /// Runs when the JVM itself initiates the exit, for example because the terminal closed.
     private static void stop(ServerLoop loop, PidFile pidFile) {
         try {
             loop.stop();

@@ -8,12 +8,12 @@ import readis.protocol.SurrogateEscape;
 import readis.protocol.command.Directive;
 import readis.security.Security;
 
-/// Where the admin pages are, and who may see them.
+/// The address and access control of the admin pages.
 ///
 /// @param port 0 for none
 /// @param bind one address
-/// @param token what a caller has to show; empty when none is needed
-/// @param user the name of the user whose rules hold for callers
+/// @param token the secret that callers must present; empty if none is required
+/// @param user the ACL user whose rules apply to callers
 public record AdminSettings(Directive<Long> port, Directive<String> bind, Directive<String> token, Directive<String> user) {
 
     private static final int SHORTEST_TOKEN = 16;
@@ -45,7 +45,7 @@ public record AdminSettings(Directive<Long> port, Directive<String> bind, Direct
         return List.of(port, bind, token, user);
     }
 
-    /// Whether there are admin pages.
+    /// Whether the admin pages are enabled.
     public boolean areOn() {
         return port.value() != 0;
     }
@@ -54,7 +54,7 @@ public record AdminSettings(Directive<Long> port, Directive<String> bind, Direct
         return !token.value().isEmpty();
     }
 
-    /// The name of the user as the users have it.
+    /// The ACL user's name as bytes.
     public Bytes userName() {
         return SurrogateEscape.encode(user.value());
     }
@@ -70,7 +70,7 @@ public record AdminSettings(Directive<Long> port, Directive<String> bind, Direct
         }
     }
 
-    /// Refuses settings by which others than the operator could use the server.
+    /// Rejects settings that would expose the server to unauthenticated callers.
     ///
     /// @throws IllegalArgumentException with what to do
     public void check(Security security) {
@@ -84,7 +84,7 @@ public record AdminSettings(Directive<Long> port, Directive<String> bind, Direct
         }
     }
 
-    /// Refuses a user who is off, or whose password would not be asked for. Users change while the server runs.
+    /// Rejects a user that is disabled, or whose password the admin pages would bypass. Users can change at run time.
     ///
     /// @throws IllegalArgumentException with what to do
     public void checkUser(Security security) {

@@ -28,7 +28,7 @@ import readis.protocol.command.HelpText;
 import readis.protocol.command.Session;
 import readis.server.client.ProtectedAction;
 
-/// CONFIG: looking at the settings and changing them while the server runs (Redis: `config.c`).
+/// CONFIG: reads and changes settings at run time (Redis: `config.c`).
 public final class ConfigCommands {
 
     private static final String[] EVERYWHERE = {"request_policy:all_nodes", "response_policy:all_succeeded"};
@@ -39,8 +39,8 @@ public final class ConfigCommands {
     private final Runnable resetFigures;
 
     /// @param permission decides which clients may change settings that are guarded
-    /// @param refusalWhileLoading what settings say on which loading depends, while something is being loaded
-    /// @param resetFigures lets all subsystems begin to count anew
+    /// @param refusalWhileLoading the error, during loading, for changing a setting that loading depends on
+    /// @param resetFigures resets the statistics of all subsystems
     public ConfigCommands(Supplier<Configuration> configuration, ProtectedAction permission,
             Supplier<Optional<Reply.Error>> refusalWhileLoading, Runnable resetFigures) {
         this.permission = permission;
@@ -106,7 +106,7 @@ public final class ConfigCommands {
                 "    Rewrite the configuration file.");
     }
 
-    /// A name comes back as the client spelled it; what a pattern finds, as it is.
+    /// An exact name is echoed in the client's spelling; a pattern returns canonical names.
     private Reply get(Session session, Request request) {
         Map<String, Reply.Entry> found = new LinkedHashMap<>();
         for (int i = 2; i < request.size(); i++) {

@@ -12,33 +12,36 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import readis.persistence.Disk;
+import readis.persistence.FileDisk;
 import readis.protocol.command.Directive;
 
 /// All settings of all subsystems, by name.
 public final class Configuration {
 
-    /// What comes after all other settings, in this order: modules, which bring settings and commands of their own, and the
-    /// users whose rules name these commands.
+    /// Applied after all other settings, in this order: modules add settings and commands, and ACL rules may name those
+    /// commands.
     private static final List<String> LAST = List.of("module-dir", "loadmodule", "user");
 
     private final List<Directive<?>> directives;
     private final Map<String, Directive<?>> names = new LinkedHashMap<>();
+    private Disk disk = new FileDisk();
     private Optional<Path> file = Optional.empty();
     private Optional<Statements> statements = Optional.empty();
     private List<ConfigurationLine> forModules = List.of();
 
-    /// Lines that are no settings, but tell a subsystem what to do. They all begin with the same word.
+    /// Lines that are instructions to a subsystem, such as `sentinel monitor ...`. They share their first word.
     public interface Statements {
 
         String word();
 
-        /// Those with a lower number are applied first, whatever their order in the file.
+        /// Statements of lower rank are applied first, whatever their order in the file.
         int rank(List<String> words);
 
-        /// Does what such a line says.
+        /// Executes a statement.
         ///
-        /// @param words those behind the first one
-        /// @throws IllegalArgumentException with the reason when that cannot be done
+        /// @param words the words after the first
+        /// @throws IllegalArgumentException if the statement is invalid
         void apply(List<String> words);
     }
 
@@ -61,10 +64,9 @@ public final class Configuration {
         return Collections.unmodifiableList(directives);
     }
 
-    /// Adds the settings of a module, which are called `module.setting`. They take the values of `values`, or of the lines
-    /// that have named them already.
+    /// Adds a module's settings, named `module.setting`. Initial values come from `values`, or else from the loaded lines.
     ///
-    /// @throws IllegalArgumentException with the reason when that cannot be; then nothing has changed
+    /// @throws IllegalArgumentException if a name or value is invalid; nothing is added then
     public void add(String module, List<Directive<?>> added, Map<String, String> values) {
         String prefix = module.toLowerCase(Locale.ROOT) + ".";
         Set<String> free = new HashSet<>();
@@ -74,7 +76,7 @@ public final class Configuration {
             }
             boolean isSmall = directive.name().equals(directive.name().toLowerCase(Locale.ROOT));
             if (!isSmall || !directive.name().startsWith(prefix)) {
-                throw new IllegalArgumentException("the name of the setting '%s' has to begin with '%s', in small letters"
+                throw new IllegalArgumentException("the name of the setting '%s' has to begin with '%s', in lower case"
                         .formatted(directive.name(), prefix));
             }
         }
@@ -100,35 +102,35 @@ public final class Configuration {
         }
     }
 
-    /// Takes the settings of a module away.
+    /// Removes a module's settings.
     public void remove(List<Directive<?>> gone) {
         directives.removeAll(gone);
         names.values().removeAll(gone);
     }
 
-    /// All directives by all of their names, older ones included.
+    /// All directives by name and by alias.
     Map<String, Directive<?>> names() {
         return Collections.unmodifiableMap(names);
     }
 
-    /// The directives that a pattern finds, by all of their names.
+    /// The directives that a CONFIG GET pattern can match, by name and by alias.
     Map<String, Directive<?>> visibleNames() {
         Map<String, Directive<?>> visible = new LinkedHashMap<>(names);
         visible.values().removeIf(directive -> directive.isOnlyInFiles() || directive.isHidden());
         return visible;
     }
 
-    /// The directive of that name, in any case, if clients see it.
+    /// Like [#named], but without the directives that exist only in files.
     Optional<Directive<?>> visible(String name) {
         return named(name).filter(directive -> !directive.isOnlyInFiles());
     }
 
-    /// The directive of that name, in any case.
+    /// Looks up a directive, ignoring case.
     Optional<Directive<?>> named(String name) {
         return Optional.ofNullable(names.get(name.toLowerCase(Locale.ROOT)));
     }
 
-    /// From now on such lines are understood.
+    /// Registers the handler for statements.
     public void understand(Statements further) {
         statements = Optional.of(further);
     }
@@ -157,7 +159,7 @@ public final class Configuration {
         }
     }
 
-    /// Takes over settings from a file or the command line, in their order, so that a later one wins.
+    /// Applies settings in order, so that a later line overrides an earlier one.
     ///
     /// @throws ConfigurationException with all lines that are unknown or have a bad value
     public void load(List<ConfigurationLine> lines) {
@@ -178,7 +180,7 @@ public final class Configuration {
                 .ifPresent(reason -> refusals.add(new ConfigurationException(line, reason)));
     }
 
-    /// Why `line` cannot be taken over; empty when it has been.
+    /// Applies `line`, or returns the reason for rejecting it.
     private Optional<String> refusal(ConfigurationLine line, Set<Directive<?>> begun) {
         if (isStatement(line)) {
             return applyStatement(line);
@@ -205,8 +207,14 @@ public final class Configuration {
         }
     }
 
-    /// Remembers the file from which the settings came: it is the one that [#rewrite()] writes.
+    /// Sets the file that [#rewrite()] writes.
     public void readFrom(Path path) {
+        readFrom(new FileDisk(), path);
+    }
+
+    /// Sets the file that [#rewrite()] writes, and the disk that holds it.
+    public void readFrom(Disk holder, Path path) {
+        disk = holder;
         file = Optional.of(path.toAbsolutePath());
     }
 
@@ -214,14 +222,14 @@ public final class Configuration {
         return file;
     }
 
-    /// Writes the settings as they are now into the file they came from.
+    /// Writes the current settings to the configuration file.
     ///
     /// @throws ConfigurationException when there is no such file, or when it cannot be written
     public void rewrite() {
         writtenFile().rewrite(directives);
     }
 
-    /// The same with all settings, also those that are as they would be without a file.
+    /// Like [#rewrite()], but also writes the settings that have their default values.
     ///
     /// @throws ConfigurationException when there is no such file, or when it cannot be written
     public void rewriteAll() {
@@ -229,7 +237,7 @@ public final class Configuration {
     }
 
     private ConfigurationFile writtenFile() {
-        return new ConfigurationFile(
+        return new ConfigurationFile(disk,
                 file.orElseThrow(() -> new ConfigurationException("The server is running without a config file")));
     }
 }

@@ -3,7 +3,7 @@ package readis.server.config;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Settings with which the server must not start. The message says where each stands, what is wrong, and what to do.
+/// An invalid configuration. The message gives the location, the cause and the fix of each error.
 public final class ConfigurationException extends RuntimeException {
 
     ConfigurationException(ConfigurationLine line, String reason) {
@@ -18,7 +18,7 @@ public final class ConfigurationException extends RuntimeException {
         super(message);
     }
 
-    /// All that is wrong, in one message.
+    /// Combines several errors in one message.
     ConfigurationException(List<ConfigurationException> refusals) {
         super(refusals.stream().map(Throwable::getMessage).collect(Collectors.joining("%n%n".formatted())));
     }

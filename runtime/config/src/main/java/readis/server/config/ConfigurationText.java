@@ -13,15 +13,15 @@ import readis.persistence.FileFailure;
 import readis.protocol.Bytes;
 import readis.protocol.SurrogateEscape;
 
-/// What stands in a file of settings, and how it is encoded: CONFIG REWRITE keeps both.
+/// The text of a configuration file and its encoding, which CONFIG REWRITE preserves.
 ///
-/// Redis reads bytes. So do we: what is no UTF-8, such as a comment or a password in Latin-1, comes back as it was, through
-/// [SurrogateEscape]. Editors on Windows write a byte-order mark and UTF-16; a mark says which, and is not part of the text.
+/// Redis reads bytes, so invalid UTF-8, such as a Latin-1 password, round-trips through [SurrogateEscape]. Windows editors
+/// may write UTF-16 or a byte-order mark; the mark selects the encoding.
 ///
 /// @param text without the mark
 public record ConfigurationText(String text, Encoding encoding) {
 
-    /// How a text begins that is encoded so.
+    /// A charset and its byte-order mark.
     enum Encoding {
         UTF_8(StandardCharsets.UTF_8),
         UTF_8_WITH_MARK(StandardCharsets.UTF_8, 0xef, 0xbb, 0xbf),
@@ -59,11 +59,20 @@ public record ConfigurationText(String text, Encoding encoding) {
     /// The text of a file that does not exist yet.
     static final ConfigurationText NONE = new ConfigurationText("", Encoding.UTF_8);
 
-    /// What stands in `file`.
+    /// Reads `file`.
     ///
-    /// @throws ConfigurationException when it cannot be read, or is no text
+    /// @throws ConfigurationException if it is unreadable or binary
     public static ConfigurationText read(Disk disk, Path file) {
         try (InputStream input = disk.read(file)) {
+            return read(input, file);
+        } catch (IOException unreadable) {
+            throw unreadable(file.toString(), unreadable);
+        }
+    }
+
+    /// Reads `input` to its end; `file` names it in error messages.
+    static ConfigurationText read(InputStream input, Path file) {
+        try {
             Bytes bytes = Bytes.owning(input.readAllBytes());
             Encoding encoding = Encoding.of(bytes);
             ConfigurationText read = new ConfigurationText(encoding.decode(bytes), encoding);
@@ -82,22 +91,22 @@ public record ConfigurationText(String text, Encoding encoding) {
         return new ConfigurationException("can't open config file '%s': %s".formatted(file, FileFailure.reason(failure)));
     }
 
-    /// The same file with another text.
+    /// Another text in the same encoding.
     ConfigurationText with(String other) {
         return new ConfigurationText(other, encoding);
     }
 
-    /// What the file holds.
+    /// The encoded text, including the mark.
     Bytes bytes() {
         return Bytes.owning(encoding.encode(text));
     }
 
-    /// The lines, without blanks around them. Behind the last line break stands one more.
+    /// The trimmed lines. A final line break is followed by an empty line.
     List<String> lines() {
         return Arrays.stream(text.split("\r\n|\r|\n", -1)).map(String::trim).toList();
     }
 
-    /// The number of the line in which the character at `index` stands.
+    /// The line number, from 1, of the character at `index`.
     int lineAt(int index) {
         return new ConfigurationText(text.substring(0, index), encoding).lines().size();
     }

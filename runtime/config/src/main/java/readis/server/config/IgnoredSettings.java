@@ -10,13 +10,13 @@ import readis.protocol.Integers;
 import readis.protocol.command.Directive;
 import readis.server.process.Log;
 
-/// Settings of Redis that are taken and change nothing, so that a `redis.conf` with them can be used as it is.
+/// Redis settings that are accepted but have no effect, so that an existing `redis.conf` works unchanged.
 ///
-/// A setting is here only if no client can tell that it has no effect. Each says why; those reasons are also what
-/// `docs/settings.md` says. Values are checked as Redis checks them.
+/// A setting belongs here only if clients cannot observe the difference. Each carries its reason, which `docs/settings.md`
+/// shows. Values are validated as in Redis.
 final class IgnoredSettings {
 
-    private static final String COLLECTOR = "the garbage collector frees memory behind everybody's back";
+    private static final String COLLECTOR = "the garbage collector frees memory in the background";
     private static final String NO_DEFRAGMENTATION = "it is for `activedefrag`, which Java does not need";
     private static final String PROCESSORS = "the system chooses the processors";
     private static final String NO_SYSLOG = "it is for `syslog-enabled`, which cannot be switched on";
@@ -38,8 +38,8 @@ final class IgnoredSettings {
         return List.of(
                 Directive.integer("list-compress-depth", 0, 0, Integer.MAX_VALUE)
                         .withoutEffect("lists are never compressed"),
-                text("locale-collate", "", "texts are compared byte by byte").onChange(IgnoredSettings::checkLocale),
-                switched("activerehashing", true, "tables that change their size always go on in the background"),
+                text("locale-collate", "", "strings are compared byte by byte").onChange(IgnoredSettings::checkLocale),
+                switched("activerehashing", true, "tables are always rehashed incrementally"),
                 switched("jemalloc-bg-thread", true, COLLECTOR),
                 switched("lazyfree-lazy-eviction", false, COLLECTOR),
                 switched("lazyfree-lazy-expire", false, COLLECTOR),
@@ -51,7 +51,7 @@ final class IgnoredSettings {
 
     private static List<Directive<?>> defragmentation() {
         return List.of(
-                switched("activedefrag", false, "the garbage collector moves what is left together all the time"),
+                switched("activedefrag", false, "the garbage collector compacts the heap"),
                 number("active-defrag-cycle-min", 1, 1, 99),
                 number("active-defrag-cycle-max", 25, 1, 99),
                 number("active-defrag-threshold-lower", 10, 0, 1000),
@@ -71,11 +71,11 @@ final class IgnoredSettings {
     private static List<Directive<?>> processors() {
         return List.of(
                 Directive.integer("io-threads", 1, 1, 128).immutable()
-                        .withoutEffect("one thread reads, runs and writes, and is fast enough"),
+                        .withoutEffect("one thread does all network I/O"),
                 switched("io-threads-do-reads", false, "there is only one thread").immutable(),
                 processors("server_cpulist"), processors("bio_cpulist"), processors("aof_rewrite_cpulist"),
                 processors("bgsave_cpulist"),
-                switched("dynamic-hz", true, "the housekeeping takes no longer with many clients"));
+                switched("dynamic-hz", true, "periodic tasks take no longer with many clients"));
     }
 
     private static List<Directive<?>> process() {
@@ -86,7 +86,7 @@ final class IgnoredSettings {
                 switched("crash-log-enabled", true, "the JVM writes a report of its own"),
                 switched("crash-memcheck-enabled", true, "the JVM does not test the memory"),
                 text("ignore-warnings", "", "there is no such warning"),
-                switched("use-exit-on-panic", false, "the server always ends without a core dump").hidden(),
+                switched("use-exit-on-panic", false, "the server always exits without a core dump").hidden(),
                 switched("set-proc-title", true, "a JVM cannot rename its process").immutable(),
                 Directive.form("proc-title-template", "{title} {listen-addr} {server-mode}", IgnoredSettings::template,
                         template -> template).quoted().withoutEffect("a JVM cannot rename its process"),
@@ -113,7 +113,7 @@ final class IgnoredSettings {
         return Directive.text(name, value).withoutEffect(why);
     }
 
-    /// The name of a locale, such as `de_DE.UTF-8`; whether the system knows it is not asked.
+    /// Checks the syntax of a locale name such as `de_DE.UTF-8`, not whether it is installed.
     private static void checkLocale(String text) {
         if (!LOCALE.matcher(text).matches()) {
             throw new IllegalArgumentException("Invalid locale name");

@@ -12,16 +12,16 @@ import readis.persistence.FileFailure;
 import readis.server.process.Log;
 import readis.server.process.LogOutput;
 
-/// Where the log goes: `logfile`, which begins at `dir` unless it begins at the root.
+/// Directs the log to `logfile`. A relative path starts at `dir`.
 ///
-/// The logger reads its own settings once, before its first line. So this one is looked up in the configuration before
-/// anything else is built, and cannot be changed later. How much is written is the business of [Log].
+/// The logger reads its settings once, before its first line, so this runs before the server is built and the setting is
+/// immutable. [Log] handles the log level.
 public final class LogSettings {
 
     private LogSettings() {
     }
 
-    /// Tells the logger what `lines` say; later lines win.
+    /// Configures the logger; later lines override earlier ones.
     public static void apply(List<ConfigurationLine> lines) {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "trace");
         Path folder = Path.of(last("dir", lines).map(ConfigurationLine::value).orElse(""));
@@ -33,7 +33,7 @@ public final class LogSettings {
     }
 
     private static Optional<ConfigurationLine> last(String name, List<ConfigurationLine> lines) {
-        return lines.stream().filter(line -> line.name().equalsIgnoreCase(name)).reduce((_, later) -> later);
+        return lines.stream().filter(line -> line.sets(name)).reduce((_, later) -> later);
     }
 
     private static void checkWritable(ConfigurationLine line, Path file) {

@@ -15,28 +15,28 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import readis.persistence.FileDisk;
 
-/// One of several servers that a YAML file describes: what stands beside `nodes` counts for all of them.
+/// One server of a multi-node YAML file. Top-level settings apply to every node.
 ///
 ///     appendonly: yes
 ///     nodes:
 ///       - port: 7000
 ///       - {port: 7001, role: replica}
 ///
-/// With `shard: NAME` in each of them, they are the nodes of a cluster, in which each shard has a master.
+/// If each node has `shard: NAME`, they form a cluster with one master per shard.
 ///
-/// @param port on which it listens
-/// @param isReplica whether it begins as a replica of the master
-/// @param shard to which it belongs; empty when there is no cluster
-/// @param lines its settings, those of all nodes first
+/// @param port its client port
+/// @param isReplica whether its initial role is replica
+/// @param shard its shard; empty outside a cluster
+/// @param lines its settings, the shared ones first
 public record NodeSettings(int port, boolean isReplica, String shard, List<ConfigurationLine> lines) {
 
     private static final String NODES = "nodes";
     private static final String ROLE = "role";
     private static final String SHARD = "shard";
 
-    /// The servers that `file` describes; empty when it has the settings of a single one.
+    /// The nodes in `file`; empty if it configures a single server.
     ///
-    /// @throws ConfigurationException when it describes several, and they cannot be
+    /// @throws ConfigurationException if the list of nodes is invalid
     public static Optional<List<NodeSettings>> ofFile(Path file) {
         if (!ConfigurationLine.isYaml(file)) {
             return Optional.empty();
@@ -94,23 +94,26 @@ public record NodeSettings(int port, boolean isReplica, String shard, List<Confi
         List<ConfigurationLine> lines = new ArrayList<>(forAll);
         own.stream().filter(line -> !line.name().equals(ROLE) && !line.name().equals(SHARD)).forEach(lines::add);
         return new NodeSettings(Integer.parseInt(port), role.equals("replica"), value(own, SHARD).orElse(""),
-                List.copyOf(lines));
+                Includes.expand(lines));
     }
 
-    /// The same server with further settings, which win.
+    /// This node with additional settings, which take precedence.
     public NodeSettings with(List<ConfigurationLine> further) {
+        further.stream().filter(line -> line.sets("port")).findFirst().ifPresent(line -> {
+            throw new ConfigurationException(line, "Each node needs its own port: set it in the YAML file.");
+        });
         List<ConfigurationLine> all = new ArrayList<>(lines);
         all.addAll(further);
-        return new NodeSettings(port, isReplica, shard, List.copyOf(all));
+        return new NodeSettings(port, isReplica, shard, Includes.expand(all));
     }
 
-    /// The value that counts of a setting: the last.
+    /// The effective value of a setting: that of its last line.
     public Optional<String> value(String name) {
         return value(lines, name);
     }
 
     private static Optional<String> value(List<ConfigurationLine> lines, String name) {
-        return lines.stream().filter(line -> line.name().equalsIgnoreCase(name)).reduce((_, later) -> later)
+        return lines.stream().filter(line -> line.sets(name)).reduce((_, later) -> later)
                 .map(ConfigurationLine::value);
     }
 

@@ -14,7 +14,7 @@ import readis.server.process.Log;
 
 /// The settings of the server itself.
 ///
-/// The last ones name what this server does anyway; any other value for them is refused, since it cannot be served yet.
+/// Some of `others` accept only the one value that describes this server's behaviour.
 public record ServerSettings(Directive<String> bind, Directive<Long> port, Directive<Long> backlog,
         Directive<String> unixSocket, Directive<Integer> unixSocketMode, Directive<Boolean> protectedMode,
         Directive<Long> maxClients, Directive<Long> timeout, Directive<Long> keepAlive, Directive<String> sourceAddress,
@@ -77,7 +77,7 @@ public record ServerSettings(Directive<String> bind, Directive<Long> port, Direc
         return path;
     }
 
-    /// `auto` finds no supervisor that waits for a word, unless systemd has left its socket's name.
+    /// `auto` means `no` unless systemd expects a readiness notification, which it signals with NOTIFY_SOCKET.
     private static String supervision(String text) {
         String wanted = text.toLowerCase(Locale.ROOT);
         if (!wanted.equals("no") && !(wanted.equals("auto") && System.getenv("NOTIFY_SOCKET") == null)) {

@@ -8,8 +8,8 @@ import readis.server.process.Log;
 
 /// Several settings that change together or not at all (law SRV-5; Redis: `configSetCommand`).
 ///
-/// First all take their new values, then those that differ take effect: a port and an address that change together are
-/// listened on together. What one of them refuses undoes them all.
+/// All values are set first and applied afterwards, so a new port and a new address are bound together. Any failure rolls
+/// all of them back.
 final class SettingsChange {
 
     private static final Log LOG = Log.of(SettingsChange.class);
@@ -26,7 +26,7 @@ final class SettingsChange {
         this.before = directives.stream().map(Directive::text).toList();
     }
 
-    /// Gives each setting its text; in vain, if one of them refuses.
+    /// Sets each directive to its text, or changes nothing and returns the first failure.
     Optional<Refusal> make(List<String> texts) {
         for (int i = 0; i < directives.size(); i++) {
             try {

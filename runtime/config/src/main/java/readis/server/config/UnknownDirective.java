@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/// What becomes of a line whose directive this server does not have, and what to do about it.
+/// Error messages, with suggested fixes, for directives that this server does not know.
 final class UnknownDirective {
 
-    /// What Redis takes as well, and ignores: these settings had an effect once.
+    /// Obsolete settings that Redis also accepts and ignores.
     private static final Set<String> WITHOUT_EFFECT = Set.of("list-max-ziplist-entries", "list-max-ziplist-value",
             "lua-replicate-commands");
     private static final String BAD_DIRECTIVE = "Bad directive or wrong number of arguments";
@@ -19,7 +19,7 @@ final class UnknownDirective {
     private UnknownDirective() {
     }
 
-    /// Why `line` is refused; empty when it asks for nothing.
+    /// The reason for rejecting `line`; empty if it can be ignored.
     ///
     /// @param known the names of all directives
     static Optional<String> refusal(ConfigurationLine line, Collection<String> known) {
@@ -31,7 +31,7 @@ final class UnknownDirective {
                 : Optional.of("%s. %s".formatted(BAD_DIRECTIVE, remedy(name, known)));
     }
 
-    /// What to say where `line` has too many values, or none.
+    /// The message for a line with no value or too many.
     static String wrongCount(ConfigurationLine line) {
         return "%s. %s".formatted(BAD_DIRECTIVE, line.values().isEmpty() ? "It needs a value; an empty one is written \"\"."
                 : "It has one value: put a value with blanks into quotes.");
@@ -52,7 +52,7 @@ final class UnknownDirective {
                 .orElse("Redis 7.2 does not have it either: remove the line.");
     }
 
-    /// How many letters have to be typed otherwise to make one name of the other (Levenshtein).
+    /// The Levenshtein distance.
     private static int distance(String one, String other) {
         int[] before = new int[other.length() + 1];
         Arrays.setAll(before, i -> i);

@@ -8,16 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 import readis.protocol.command.MemorySize;
 
-/// The settings of Redis 7.2 that do not exist here yet, by the subsystem that will have them.
+/// The Redis 7.2 settings that are not implemented, by subsystem.
 ///
-/// A line that states Redis's default asks for nothing, so it is taken: most of a `redis.conf` is such lines. Another value
-/// is refused, with the subsystem's name, rather than taken and ignored.
+/// Redis's default value is accepted, because most lines of a stock `redis.conf` only restate defaults. Any other value is
+/// rejected with the subsystem's name.
 ///
-/// A subsystem that is built brings its settings as directives; what stands here matters only for names that no directive
-/// has.
+/// This list is consulted only for names that have no directive.
 public final class UnsupportedSettings {
 
-    /// Redis's default by subsystem and name; empty for what has none.
+    /// Redis's defaults by subsystem and name; empty if a setting has none.
     private static final Map<String, Map<String, Optional<String>>> ROOMS = new LinkedHashMap<>();
 
     static {
@@ -51,7 +50,7 @@ public final class UnsupportedSettings {
         return ROOMS.values().stream().anyMatch(defaults -> defaults.containsKey(name));
     }
 
-    /// Why `line` cannot be served, and what to do; empty when it states the default.
+    /// The error message for `line`; empty if it states the default.
     static Optional<String> refusal(ConfigurationLine line) {
         String name = line.name().toLowerCase(Locale.ROOT);
         String room = ROOMS.keySet().stream().filter(key -> ROOMS.get(key).containsKey(name)).findFirst().orElseThrow();
@@ -64,7 +63,7 @@ public final class UnsupportedSettings {
         return Optional.of("this server does not have it yet: it belongs to %s. %s".formatted(room, remedy));
     }
 
-    /// Sizes are the same in any unit.
+    /// Sizes compare by value, whatever their unit.
     private static boolean isSame(String value, String other) {
         try {
             return value.equalsIgnoreCase(other) || !value.isEmpty() && !other.isEmpty()

@@ -41,9 +41,9 @@ final class YamlConfiguration {
         this.text = text;
     }
 
-    /// The settings in `text`, which stands in `file`.
+    /// The settings in `text`, the content of `file`.
     ///
-    /// @throws ConfigurationException where it is no YAML
+    /// @throws ConfigurationException if the YAML is malformed
     static List<ConfigurationLine> lines(Path file, String text) {
         return root(file, text).map(node -> new YamlConfiguration(file, text).directives(node)).orElse(List.of());
     }
@@ -53,9 +53,9 @@ final class YamlConfiguration {
         return new YamlConfiguration(file, text).directives(map);
     }
 
-    /// What `text` says as a tree, in which each node knows where it stands; empty for a text that says nothing.
+    /// Parses `text` into a tree with source positions; empty for an empty document.
     ///
-    /// @throws ConfigurationException where it is no YAML
+    /// @throws ConfigurationException if the YAML is malformed
     static Optional<Node> root(Path file, String text) {
         try {
             return new Compose(LoadSettings.builder().setAllowNonScalarKeys(true).build()).composeString(text);
@@ -107,8 +107,8 @@ final class YamlConfiguration {
                 key.getValue(), values);
     }
 
-    /// Why YAML may take `node` for something else than what the author meant. Whoever writes `requirepass: !secret` wants a
-    /// password, and gets a tag and no value: the server would be open.
+    /// Detects a value that YAML would misinterpret. `requirepass: !secret` parses as a tag with an empty value, which
+    /// would leave the server without a password.
     private Optional<String> misread(Node node) {
         if (!(node instanceof ScalarNode scalar)) {
             return Optional.of(NO_SCALAR);

@@ -20,9 +20,8 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import readis.protocol.command.Directive;
 
-/// A YAML file of settings, changed in place: only the characters of values that differ are exchanged, so that comments,
-/// order and style stay as they were written; only what stands between the items of a list goes with the list. What has
-/// no place yet comes behind the last setting.
+/// Edits a YAML configuration in place. Only changed values are replaced, so order, style and comments survive, except for
+/// comments inside a replaced list. New settings are appended after the last one.
 final class YamlRewriting {
 
     private static final String PLAIN = "[A-Za-z0-9/_.][A-Za-z0-9/_.-]*";
@@ -34,7 +33,7 @@ final class YamlRewriting {
     private final String text;
     private final List<NodeTuple> entries;
 
-    /// @param text what stands in `file` now
+    /// @param text the current content of `file`
     YamlRewriting(Path file, String text) {
         this.text = text;
         Optional<Node> root = YamlConfiguration.root(file, text);
@@ -46,9 +45,9 @@ final class YamlRewriting {
         this.entries = root.map(node -> ((MappingNode) node).getValue()).orElse(List.of());
     }
 
-    /// The new text, in which all of these settings are as they are now.
+    /// The text with the current values of `directives`.
     ///
-    /// @param isNeeded whether a setting is written that has no place yet
+    /// @param isNeeded whether to append a setting that has no entry yet
     String with(Collection<Directive<?>> directives, Map<String, Directive<?>> byName,
             Predicate<Directive<?>> isNeeded) {
         List<Edit> edits = new ArrayList<>();
@@ -74,7 +73,7 @@ final class YamlRewriting {
         return Optional.of(new Edit(start, end, (start == end ? " " : "") + spelled(directive)));
     }
 
-    /// A setting that stands there twice: the place where it stood first has its value.
+    /// Removes a duplicate entry; the first one holds the value.
     private Edit removal(NodeTuple entry) {
         return new Edit(start(entry.getKeyNode()), nextLine(end(entry.getValueNode())), "");
     }
@@ -120,7 +119,7 @@ final class YamlRewriting {
         return end;
     }
 
-    /// A mark counts characters as Unicode does, a text as UTF-16.
+    /// Marks count code points, strings count UTF-16 units.
     private int position(Mark mark) {
         return text.offsetByCodePoints(0, mark.getIndex());
     }

@@ -1,3 +1,3 @@
-/// The settings: every subsystem declares its own as [readis.protocol.command.Directive]s, and here they are read from
-/// `redis.conf`, YAML and the command line, shown and changed by CONFIG, and written back into the file.
+/// Configuration. Each subsystem declares its settings as [readis.protocol.command.Directive]s. This package reads them
+/// from `redis.conf`, YAML and the command line, implements CONFIG, and rewrites the file.
 package readis.server.config;

@@ -23,10 +23,13 @@ record UnixListener(Path path, ServerSocketChannel channel) implements Closeable
 
     private static final Set<PosixFilePermission> ONLY_THIS_USER = PosixFilePermissions.fromString("rwx------");
 
-    /// Listens at `path`. A file that an earlier server left there is removed, as Redis does.
+    /// Listens at `path`. A stale socket or an empty file there is replaced; unlike in Redis, a file with data is not.
     ///
     /// @param mode the permissions as `chmod` takes them; 0 leaves them to the system
     static UnixListener open(Path path, int mode, int backlog) throws IOException {
+        if (Files.isRegularFile(path) && Files.size(path) > 0 || Files.isDirectory(path)) {
+            throw new IOException("it exists and is not a socket. Remove it, or choose another path");
+        }
         ServerSocketChannel channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             if (mode == 0) {

@@ -21,7 +21,7 @@ class UnixListenerTest {
     /// The system gave it the permissions of any new file, so that must have been where no other user can come.
     @Test
     void aSocketWithPermissionsIsOpenedInAFolderOfItsOwn() throws IOException {
-        Path path = Files.writeString(directory.resolve("readis.sock"), "left behind");
+        Path path = Files.createFile(directory.resolve("readis.sock"));
         try (UnixListener listener = UnixListener.open(path, 0600, 1);
                 SocketChannel client = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             Path opened = ((UnixDomainSocketAddress) listener.channel().getLocalAddress()).getPath();
@@ -37,5 +37,12 @@ class UnixListenerTest {
         Path tooLong = directory.resolve("x".repeat(300));
         assertThatThrownBy(() -> UnixListener.open(tooLong, 0600, 1)).isInstanceOf(IOException.class);
         assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void aFileWithDataIsNotReplaced() throws IOException {
+        Path path = Files.writeString(directory.resolve("dump.rdb"), "data");
+        assertThatThrownBy(() -> UnixListener.open(path, 0, 1)).hasMessageContaining("is not a socket");
+        assertThat(path).hasContent("data");
     }
 }
