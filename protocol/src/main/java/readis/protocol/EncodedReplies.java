@@ -20,17 +20,11 @@ public final class EncodedReplies extends AbstractList<Reply> {
         private static final int MANY = 64;
         private static final int LONG = 1024;
 
-        /// How long a piece becomes; the next one begins with a buffer of its own.
-        private static final int PIECE = 15 * 1024;
-
         private enum Form { FEW_OBJECTS, ENCODED, OBJECTS }
 
         private final List<Reply> objects = new ArrayList<>();
-        private final List<WireBuffer> pieces = new ArrayList<>(1);
-        private final long expected;
-        private WireBuffer encoded = new WireBuffer();
+        private final WireBuffer encoded = new WireBuffer();
         private Form form;
-        private int length;
         private int size;
 
         public Builder() {
@@ -39,7 +33,6 @@ public final class EncodedReplies extends AbstractList<Reply> {
 
         /// @param expected how many replies will be added, as far as that is known
         public Builder(long expected) {
-            this.expected = expected;
             form = expected < MANY ? Form.FEW_OBJECTS : Form.ENCODED;
         }
 
@@ -67,7 +60,6 @@ public final class EncodedReplies extends AbstractList<Reply> {
                 return add(Reply.bulk(Bytes.copyOf(source, offset, stringLength)));
             }
             ReplyEncoder.encodeBulk(source, offset, stringLength, encoded);
-            makeRoom();
             size++;
             return this;
         }
@@ -82,16 +74,6 @@ public final class EncodedReplies extends AbstractList<Reply> {
 
         private void encode(Reply reply) {
             ReplyEncoder.encode(reply, RespVersion.RESP2, encoded);
-            makeRoom();
-        }
-
-        /// There is room for the next reply: after the first one for all, since elements of a list are mostly alike.
-        private void makeRoom() {
-            if (size == 0) {
-                encoded.reserve((int) Math.min(PIECE, expected * encoded.size()));
-            } else if (encoded.size() >= PIECE) {
-                endPiece();
-            }
         }
 
         private static boolean hasOneForm(Reply reply) {
@@ -114,15 +96,8 @@ public final class EncodedReplies extends AbstractList<Reply> {
             return true;
         }
 
-        private void endPiece() {
-            length = Math.addExact(length, encoded.size());
-            pieces.add(encoded);
-            encoded = new WireBuffer();
-        }
-
         private EncodedReplies encoded() {
-            endPiece();
-            return new EncodedReplies(pieces, length, size);
+            return new EncodedReplies(encoded, size);
         }
 
         public int size() {
@@ -135,14 +110,12 @@ public final class EncodedReplies extends AbstractList<Reply> {
         }
     }
 
-    private final List<WireBuffer> pieces;
-    private final int length;
+    private final WireBuffer encoded;
     private final int size;
     private Optional<List<Reply>> objects = Optional.empty();
 
-    private EncodedReplies(List<WireBuffer> pieces, int length, int size) {
-        this.pieces = pieces;
-        this.length = length;
+    private EncodedReplies(WireBuffer encoded, int size) {
+        this.encoded = encoded;
         this.size = size;
     }
 
@@ -152,7 +125,7 @@ public final class EncodedReplies extends AbstractList<Reply> {
     }
 
     void writeTo(WireBuffer out) {
-        out.write(pieces, length);
+        out.write(encoded);
     }
 
     @Override
@@ -171,8 +144,7 @@ public final class EncodedReplies extends AbstractList<Reply> {
     private List<Reply> decoded() {
         List<Reply> replies = new ArrayList<>(size);
         ReplyDecoder decoder = new ReplyDecoder();
-        for (WireBuffer piece : pieces) {
-            ByteBuffer input = piece.waiting();
+        for (ByteBuffer input : encoded.first(encoded.length())) {
             while (input.hasRemaining()) {
                 if (decoder.decode(input) instanceof Decoded.Complete<Reply>(Reply reply)) {
                     replies.add(reply);

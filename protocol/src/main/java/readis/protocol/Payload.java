@@ -5,11 +5,13 @@ import java.util.Arrays;
 
 /// The body of one bulk string in the making: a known number of bytes and the two that end it.
 ///
-/// The length is a stranger's word. Memory is taken as the bytes really come: at most twice as much as has arrived.
+/// The length is a stranger's word. Memory is taken as the bytes really come: the array doubles until an eighth of
+/// the body has arrived, and then takes its final size, so that most bytes are copied only once.
 final class Payload {
 
     private static final int LINE_END = 2;
     private static final int FIRST_GUESS = 1024;
+    private static final int TRUSTED_FRACTION = 8;
     private static final byte[] NOTHING = new byte[0];
 
     private byte[] bytes = NOTHING;
@@ -55,7 +57,7 @@ final class Payload {
         long needed = (long) filled + count;
         if (needed > bytes.length) {
             long roomy = Math.max(needed, Math.max(FIRST_GUESS, 2L * bytes.length));
-            bytes = Arrays.copyOf(bytes, (int) Math.min(length, roomy));
+            bytes = Arrays.copyOf(bytes, needed >= length / TRUSTED_FRACTION ? length : (int) Math.min(length, roomy));
         }
     }
 

@@ -155,9 +155,8 @@ final class MasterRole {
     }
 
     private void passOnEncoded() {
-        int size = encoded.size();
-        passOn(encoded.waiting());
-        encoded.taken(size);
+        encoded.last(encoded.length()).forEach(this::passOn);
+        encoded.clear();
     }
 
     /// Appends to the stream.
@@ -245,7 +244,7 @@ final class MasterRole {
         if (replica.state == State.ONLINE && replica.isFree && replica.wantsOnlySnapshot) {
             drop(replica, now);
         } else if (replica.takesStream() && replica.sent < history.offset()) {
-            ByteBuffer piece = history.backlog().orElseThrow().read(replica.sent, LARGEST_PIECE);
+            ByteBuffer piece = history.read(replica.sent, LARGEST_PIECE);
             replica.sent += piece.remaining();
             replica.isFree = false;
             actions.accept(new Send(replica.client(), piece));

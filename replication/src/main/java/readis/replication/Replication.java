@@ -217,7 +217,7 @@ public final class Replication implements Subsystem {
 
     /// How many bytes of memory the backlog takes: more than its size as long as a replica needs it.
     public long backlogMemory() {
-        return node.history().backlog().map(ReplicationBacklog::capacity).orElse(0);
+        return node.history().backlog().map(backlog -> backlog.end() - backlog.start()).orElse(0L);
     }
 
     /// How many bytes of the stream a replica has not been sent yet.

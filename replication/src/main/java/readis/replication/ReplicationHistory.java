@@ -76,6 +76,15 @@ final class ReplicationHistory {
         backlog.ifPresent(kept -> kept.append(bytes, needed));
     }
 
+    /// A copy of at most `limit` bytes of the stream from offset `from` on, which the backlog must cover.
+    ByteBuffer read(long from, int limit) {
+        ByteBuffer piece = ByteBuffer.allocate((int) Math.min(limit, offset - from));
+        while (piece.hasRemaining()) {
+            piece.put(backlog.orElseThrow().read(from + piece.position(), piece.remaining()));
+        }
+        return piece.flip();
+    }
+
     /// Something has happened that is in no stream, since no replica has ever asked for one.
     void count() {
         offset++;

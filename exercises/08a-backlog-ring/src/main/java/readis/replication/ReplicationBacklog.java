@@ -2,31 +2,34 @@ package readis.replication;
 
 import java.nio.ByteBuffer;
 
-/// The last bytes of the replication stream, in a ring: a replica whose link was cut gets from here what it has missed.
+/// The most recent bytes of the replication stream. A replica that reconnects reads what it missed from here.
 ///
-/// Places in the stream are counted in bytes since its beginning. A byte at place `p` lies at `p % ring.length`, so new
-/// bytes take the place of the oldest ones, and nothing is ever moved:
+/// The stream is cut into chunks of equal size: offset `p` is byte `p % CHUNK` of chunk number `p / CHUNK`. The retained
+/// chunks form a queue, stored as a ring buffer: chunk `n` is in slot `n % ring.length`. With chunks of two bytes:
 ///
-///     stream   ... a b c d e f g h i j       ring of 4:   i j g h
-///                          |     start         |     end       ^ start
+///     stream    a b | c d | e f | g h | i          ring of 4 slots:   [i _] [   ] [e f] [g h]
+///                             ^ start     ^ end           chunk:        4           2     3
 ///
-/// The replicas that are attached read from here too, each from its own place: a slow one costs no copy of the stream. As
-/// long as it needs bytes that are older than the backlog's size, the ring is longer than that.
+/// Attached replicas read from here too, each at its own offset, so they share one copy of the stream. While a slow replica
+/// needs older bytes, the backlog exceeds its size. A larger ring copies only references to chunks, never bytes.
 ///
-/// Differs from Redis in: Redis keeps a list of blocks that know how many replicas refer to them (`replBufBlock`).
+/// Differs from Redis in: Redis keeps a list of reference-counted blocks (`replBufBlock`) and a radix tree to index it.
 ///
 /// Owned by the command thread.
 final class ReplicationBacklog {
 
-    private static final int SMALLEST = 4096;
-    private static final int LARGEST = 1 << 30;
+    private static final int CHUNK = 4096;
 
     private long size;
-    private byte[] ring = new byte[SMALLEST];
+    /// Slots outside the retained chunks are null.
+    private byte[][] ring = new byte[2][];
+    /// The ring holds the chunks from this number up to, but not including, `endChunk`.
+    private long firstChunk;
+    private long endChunk;
     private long start;
     private long end;
 
-    /// An empty backlog at place `end` of the stream.
+    /// An empty backlog at offset `end` of the stream.
     ///
     /// @param size how many bytes it keeps (`repl-backlog-size`)
     ReplicationBacklog(long size, long end) {
@@ -35,70 +38,80 @@ final class ReplicationBacklog {
         this.end = end;
     }
 
-    /// The place of the first byte that is still there.
+    /// The offset of the oldest retained byte.
     long start() {
         return start;
     }
 
-    /// The place behind the last byte.
+    /// The offset after the last byte.
     long end() {
         return end;
     }
 
-    /// How much memory it takes, in bytes.
-    int capacity() {
-        return ring.length;
+    /// The bytes of memory in its chunks.
+    long capacity() {
+        return (endChunk - firstChunk) * CHUNK;
     }
 
-    /// Whether all bytes from `place` on are there.
-    boolean covers(long place) {
-        return start <= place && place <= end;
+    /// Whether all bytes from `offset` on are retained.
+    boolean covers(long offset) {
+        return start <= offset && offset <= end;
     }
 
-    /// From now on keeps so many bytes.
+    /// Sets the size, which takes effect at the next append or trim.
     void resize(long bytes) {
         size = bytes;
     }
 
     /// Appends the bytes of `source`.
     ///
-    /// @param needed the place from which on a replica still needs the stream: what lies there is kept
+    /// @param needed the oldest offset that an attached replica still needs
     void append(ByteBuffer source, long needed) {
         throw new UnsupportedOperationException("08a task 1: The ring keeps the last bytes");
     }
 
-    /// Forgets what is older than the backlog's size, but for what a replica still needs from `needed` on.
+    /// Discards the bytes that exceed the backlog's size, except those from `needed` on.
     void trim(long needed) {
         throw new UnsupportedOperationException("08a task 3: What a lost replica needed is let go");
     }
 
-    private int index(long place) {
-        return (int) (place % ring.length);
+    /// A view of at most `most` bytes from `offset` on, ending with their chunk at the latest.
+    ///
+    /// @param offset of a retained byte
+    ByteBuffer read(long offset, int most) {
+        throw new UnsupportedOperationException("08a task 1: The ring keeps the last bytes");
     }
 
-    /// Makes the ring longer when `bytes` do not fit, and shorter when it was long for a slow replica that has caught up.
-    private void fit(int bytes) {
-        boolean isTooLong = ring.length > 4 * Math.max(size, SMALLEST) && bytes <= size;
-        if (bytes > ring.length || isTooLong) {
-            byte[] fitting = new byte[length(bytes)];
-            copyTo(fitting);
-            ring = fitting;
+    private byte[] chunk(long offset) {
+        return ring[slot(offset / CHUNK, ring)];
+    }
+
+    private static int index(long offset) {
+        return (int) (offset % CHUNK);
+    }
+
+    private static int slot(long number, byte[][] slots) {
+        return (int) (number % slots.length);
+    }
+
+    /// Releases the chunks before `start`, and allocates chunks for the offsets before `next`.
+    private void fit(long next) {
+        for (long number = firstChunk; number < Math.min(start / CHUNK, endChunk); number++) {
+            ring[slot(number, ring)] = null;
+        }
+        firstChunk = start / CHUNK;
+        for (endChunk = Math.max(endChunk, firstChunk); endChunk * CHUNK < next; endChunk++) {
+            if (endChunk - firstChunk == ring.length) {
+                byte[][] larger = new byte[2 * ring.length][];
+                copyTo(larger);
+                ring = larger;
+            }
+            ring[slot(endChunk, ring)] = new byte[CHUNK];
         }
     }
 
-    private void copyTo(byte[] target) {
+    /// Puts each retained chunk into its slot in `target`.
+    private void copyTo(byte[][] target) {
         throw new UnsupportedOperationException("08a task 2: A slow replica makes the ring longer");
-    }
-
-    /// At least twice as long as before, so that a byte is copied a constant number of times on average; but not longer
-    /// than the backlog is to be, as long as that suffices.
-    private int length(int bytes) {
-        long doubled = Math.max(SMALLEST, Long.highestOneBit(Math.max(1, bytes - 1)) * 2);
-        return (int) (bytes <= size ? Math.min(doubled, size) : Math.min(doubled, LARGEST));
-    }
-
-    /// The bytes from `place` on: at most `most` of them, and no further than the ring's end. Valid until the next append.
-    ByteBuffer read(long place, int most) {
-        throw new UnsupportedOperationException("08a task 1: The ring keeps the last bytes");
     }
 }

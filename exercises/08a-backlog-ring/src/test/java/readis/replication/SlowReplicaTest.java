@@ -28,6 +28,14 @@ class SlowReplicaTest {
 
     @Test
     @Task(2)
+    void theRingCanGrowAfterItHasWrappedAround() {
+        appendWhileNeeded(NOBODY);
+        appendWhileNeeded(ALL.length());
+        assertThat(text.from(ALL.length())).isEqualTo(ALL);
+    }
+
+    @Test
+    @Task(2)
     void nothingOlderIsKept() {
         for (int i = 0; i < ALL.length(); i += 1000) {
             text.append(ALL.substring(i, i + 1000), Math.max(0, i - 7000));

@@ -42,6 +42,14 @@ public interface SnapshotFormat {
         }
     }
 
+    /// An entry that was set aside, to be written later.
+    @FunctionalInterface
+    interface Captured {
+
+        /// Writes it as [SnapshotFormat#entry] would have when it was captured.
+        Pieces begin(Sink sink);
+    }
+
     /// Writes what stands before all entries. The keyspace is as it will be in the snapshot.
     void begin(Sink sink);
 
@@ -49,6 +57,12 @@ public interface SnapshotFormat {
     ///
     /// @param deadline in Unix time in ms, or [Value#NEVER]
     Pieces entry(int database, Bytes key, Value value, long deadline, Sink sink);
+
+    /// Sets an entry aside with a [copy][Value#copy()] of its value, so that the key may change before it is written.
+    default Captured capture(int database, Bytes key, Value value, long deadline) {
+        Value copy = value.copy();
+        return sink -> entry(database, key, copy, deadline, sink);
+    }
 
     /// Writes what stands behind all entries.
     void end(Sink sink);

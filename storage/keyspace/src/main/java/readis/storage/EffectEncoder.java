@@ -57,12 +57,12 @@ public final class EffectEncoder {
     /// Appends what `group` has for this reader to `out`: all of it, or nothing when that fails, as it does when memory
     /// ends.
     public void encode(List<Effect> group, WireBuffer out) {
-        int size = out.size();
+        long length = out.length();
         int selected = database;
         try {
             encodeAll(group, out);
         } catch (RuntimeException | OutOfMemoryError failed) {
-            out.cut(size);
+            out.truncate(length);
             database = selected;
             throw failed;
         }

@@ -47,14 +47,29 @@ final class CommandFormat implements SnapshotFormat {
 
     @Override
     public Pieces entry(int database, Bytes key, Value value, long deadline, Sink sink) {
+        return prepare(database, key, value, deadline).begin(sink);
+    }
+
+    @Override
+    public Captured capture(int database, Bytes key, Value value, long deadline) {
+        return prepare(database, key, value.copy(), deadline);
+    }
+
+    private Captured prepare(int database, Bytes key, Value value, long deadline) {
+        Pieces pieces = new RequestPieces(ValueRequests.of(key, value, deadline), modules.isEmpty()
+                ? Collections.emptyIterator() : modules.saved(database, key).iterator());
+        return sink -> {
+            select(database, sink);
+            pieces.next(sink);
+            return pieces;
+        };
+    }
+
+    private void select(int database, Sink sink) {
         if (database != selected) {
             selected = database;
             write(Request.of("SELECT", String.valueOf(database)), sink);
         }
-        Pieces pieces = new RequestPieces(ValueRequests.of(key, value, deadline), modules.isEmpty()
-                ? Collections.emptyIterator() : modules.saved(database, key).iterator());
-        pieces.next(sink);
-        return pieces;
     }
 
     @Override
@@ -63,8 +78,8 @@ final class CommandFormat implements SnapshotFormat {
 
     private void write(Request request, Sink sink) {
         RequestEncoder.encode(request, encoded);
-        byte[] bytes = encoded.takeAll();
-        sink.write(bytes, 0, bytes.length);
+        sink.write(encoded);
+        encoded.clear();
     }
 
     /// What is left of the commands that make one value.
@@ -85,8 +100,8 @@ final class CommandFormat implements SnapshotFormat {
 
         @Override
         public void next(Sink sink) {
-            int enough = sink.size() + PIECE;
-            while (!isOver() && sink.size() < enough) {
+            long enough = sink.length() + PIECE;
+            while (!isOver() && sink.length() < enough) {
                 write(requests.hasNext() ? requests.next() : ofModules.next(), sink);
             }
         }

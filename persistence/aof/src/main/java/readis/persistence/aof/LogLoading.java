@@ -58,11 +58,6 @@ public final class LogLoading {
         return new UnrecoverableException(reason);
     }
 
-    /// How many bytes there are to be read in all.
-    long total() {
-        return total;
-    }
-
     /// Reads on for a little while; true when all is done.
     ///
     /// @throws UnrecoverableException when the log cannot be used; why is in the server's log

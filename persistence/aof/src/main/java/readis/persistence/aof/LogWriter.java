@@ -3,6 +3,7 @@ package readis.persistence.aof;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -33,6 +34,8 @@ final class LogWriter {
     private static final long SECOND_MS = 1000;
     private static final long PATIENCE_MS = 2000;
     private static final long SILENCE_MS = 30_000;
+    /// Up to this size the chunks are joined for one system call, so that a killed process rarely leaves half a command.
+    private static final int LARGEST_SINGLE_WRITE = 1 << 20;
 
     private final AofSettings settings;
     private final InstantSource clock;
@@ -169,7 +172,7 @@ final class LogWriter {
                 failed -> notices.warning("Fail to fsync the AOF file: " + failed.getMessage()));
         background.run(last::close, _ -> { });
         file = Optional.empty();
-        buffer.takeAll();
+        buffer.clear();
         written = 0;
         synced = 0;
         postponed = false;
@@ -224,28 +227,38 @@ final class LogWriter {
     /// Writes the whole buffer; false when that failed, and will be tried again.
     private boolean write(Disk.Output output) {
         postponed = false;
-        ByteBuffer bytes = buffer.waiting();
-        int size = bytes.remaining();
+        long size = buffer.length();
+        List<ByteBuffer> chunks = size <= LARGEST_SINGLE_WRITE ? List.of(buffer.waiting()) : buffer.first(size);
         try {
-            output.writeAll(bytes);
+            for (ByteBuffer chunk : chunks) {
+                output.writeAll(chunk);
+            }
         } catch (IOException failed) {
-            recover(output, size - bytes.remaining(), size, failed.getMessage());
+            recover(output, size - remaining(chunks), size, failed.getMessage());
             return false;
         } catch (OutOfMemoryError error) {
-            takeBack(output, size - bytes.remaining(), false);
+            takeBack(output, size - remaining(chunks), false);
             throw error;
         }
         if (hasWriteFailure()) {
             notices.warning("AOF write error looks solved. The server can write again.");
             writeFailure = Optional.empty();
         }
-        buffer.taken(size);
+        buffer.skip(size);
         written += size;
         return true;
     }
 
+    private static long remaining(List<ByteBuffer> chunks) {
+        long remaining = 0;
+        for (ByteBuffer chunk : chunks) {
+            remaining += chunk.remaining();
+        }
+        return remaining;
+    }
+
     /// What was written of a group that was not written whole is taken back.
-    private void recover(Disk.Output output, int done, int size, String reason) {
+    private void recover(Disk.Output output, long done, long size, String reason) {
         boolean tells = clock.millis() - lastComplaint >= SILENCE_MS;
         if (tells) {
             lastComplaint = clock.millis();
@@ -260,14 +273,14 @@ final class LogWriter {
     }
 
     /// Cuts off the `done` bytes that were written; if they stay, they need not be written once more.
-    private void takeBack(Disk.Output output, int done, boolean tells) {
+    private void takeBack(Disk.Output output, long done, boolean tells) {
         if (done == 0) {
             return;
         }
         try {
             output.truncate(written);
         } catch (IOException failed) {
-            buffer.taken(done);
+            buffer.skip(done);
             written += done;
             if (tells) {
                 notices.warning("Could not remove short write from the append-only file. The server may refuse to load "

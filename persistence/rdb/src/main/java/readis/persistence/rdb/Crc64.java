@@ -2,7 +2,9 @@ package readis.persistence.rdb;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import readis.persistence.Sink;
 
 /// The checksum at the end of a file or a payload: a cyclic redundancy check of 64 bits, with the polynomial of Jones.
 ///
@@ -54,5 +56,14 @@ public final class Crc64 {
             sum = TABLE[(int) (sum ^ source[at]) & 0xFF] ^ sum >>> Byte.SIZE;
         }
         return sum;
+    }
+
+    /// Continues `sum` over the bytes of `sink` from offset `from` to its end.
+    static long update(long sum, Sink sink, long from) {
+        long updated = sum;
+        for (ByteBuffer chunk : sink.last(sink.length() - from)) {
+            updated = update(updated, chunk.array(), chunk.position(), chunk.limit());
+        }
+        return updated;
     }
 }

@@ -20,7 +20,7 @@ public final class DumpPayload {
     static Bytes seal(int version, Sink sink) {
         sink.writeByte(version);
         sink.writeByte(version >> Byte.SIZE);
-        sink.writeLong(Crc64.update(0, sink.lend(), 0, sink.size()));
+        sink.writeLong(Crc64.update(0, sink, 0));
         return sink.bytes();
     }
 

@@ -80,7 +80,7 @@ public final class IncomingSnapshot extends InputStream {
             tooFew = sinceMark;
             throw new MissingBytesException();
         }
-        if (offset == pieces.get(piece).length) {
+        while (offset == pieces.get(piece).length) {
             piece++;
             offset = 0;
         }
@@ -116,5 +116,7 @@ public final class IncomingSnapshot extends InputStream {
         offset = markedOffset;
         unread += sinceMark;
         sinceMark = 0;
+        // The entry may be larger than MOST_UNREAD: the sender must then continue, or both sides would wait for ever.
+        regulate();
     }
 }

@@ -28,6 +28,7 @@ final class Lzf {
     private static final int SHORT_LENGTH = 7;
     private static final int LONGEST_WORD = 4;
     private static final int LARGEST_GAIN = 88;
+    private static final int LARGEST_KEPT = 1 << 20;
 
     private final int[] table = new int[1 << HASH_BITS];
     private byte[] target = {};
@@ -66,6 +67,13 @@ final class Lzf {
     /// The array whose beginning is the result; good until the next call.
     byte[] compressed() {
         return target;
+    }
+
+    /// Drops the result if it is large, so that one DUMP does not hold that memory for ever.
+    void release() {
+        if (target.length > LARGEST_KEPT) {
+            target = new byte[0];
+        }
     }
 
     private static int hash(byte[] source, int at) {

@@ -59,7 +59,7 @@ public final class RdbFormat implements SnapshotFormat {
 
     @Override
     public void begin(Sink sink) {
-        int from = sink.size();
+        long from = sink.length();
         sink.write(Bytes.ofLatin1("REDIS%04d".formatted(version)));
         auxiliary(sink, "redis-ver", facts.redisVersion());
         auxiliary(sink, "redis-bits", "64");
@@ -93,26 +93,50 @@ public final class RdbFormat implements SnapshotFormat {
         commands.forEach(command -> auxiliary(sink, ModuleCommand.FIELD, ModuleCommand.encode(command)));
     }
 
-    private void addUp(Sink sink, int from) {
+    private void addUp(Sink sink, long from) {
         if (checks) {
-            sum = Crc64.update(sum, sink.lend(), from, sink.size());
+            sum = Crc64.update(sum, sink, from);
         }
     }
 
     @Override
     public Pieces entry(int database, Bytes key, Value value, long deadline, Sink sink) {
-        int from = sink.size();
+        prefix(database, ofModules(database, key), value, deadline, sink);
+        return body(key, value, sink);
+    }
+
+    /// The access statistics come from `value` itself, because a copy has none.
+    @Override
+    public Captured capture(int database, Bytes key, Value value, long deadline) {
+        List<Request> ofModules = ofModules(database, key);
+        Value copy = value.copy();
+        return sink -> {
+            prefix(database, ofModules, value, deadline, sink);
+            return body(key, copy, sink);
+        };
+    }
+
+    private List<Request> ofModules(int database, Bytes key) {
+        return modules.isEmpty() ? List.of() : modules.saved(database, key);
+    }
+
+    /// Writes the opcodes that precede a key.
+    private void prefix(int database, List<Request> ofModules, Value value, long deadline, Sink sink) {
+        long from = sink.length();
         if (database != selected) {
             select(database, sink);
         }
-        if (!modules.isEmpty()) {
-            modules(modules.saved(database, key), sink);
-        }
+        modules(ofModules, sink);
         if (deadline != Value.NEVER) {
             sink.writeByte(Opcode.EXPIRES_MS);
             sink.writeLong(deadline);
         }
         use(value, sink);
+        addUp(sink, from);
+    }
+
+    private Pieces body(Bytes key, Value value, Sink sink) {
+        long from = sink.length();
         RdbType type = values.type(value);
         sink.writeByte(type.code());
         output.string(sink, key);
@@ -148,7 +172,7 @@ public final class RdbFormat implements SnapshotFormat {
 
     @Override
     public void end(Sink sink) {
-        int from = sink.size();
+        long from = sink.length();
         sink.writeByte(Opcode.END);
         addUp(sink, from);
         sink.writeLong(sum);
@@ -170,7 +194,7 @@ public final class RdbFormat implements SnapshotFormat {
 
         @Override
         public void next(Sink sink) {
-            int from = sink.size();
+            long from = sink.length();
             pieces.next(sink);
             addUp(sink, from);
         }

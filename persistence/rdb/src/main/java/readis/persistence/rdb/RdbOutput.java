@@ -60,18 +60,28 @@ final class RdbOutput {
     }
 
     void string(Sink sink, Bytes string) {
-        string(sink, string.lend(), string.length());
+        if (!encoded(sink, string.lend(), string.length())) {
+            length(sink, string.length());
+            sink.write(string);
+        }
     }
 
     /// Writes the string that the first `length` bytes of `array` are: a small number as one, a long string compressed.
     void string(Sink sink, byte[] array, int length) {
-        OptionalLong number = length <= LONGEST_NUMBER ? Integers.parse(array, 0, length) : OptionalLong.empty();
-        if (number.isPresent() && number.getAsLong() == (int) number.getAsLong()) {
-            number(sink, (int) number.getAsLong());
-        } else if (!compressed(sink, array, length)) {
+        if (!encoded(sink, array, length)) {
             length(sink, length);
             sink.write(array, 0, length);
         }
+    }
+
+    /// Writes the string as a number or compressed; false if neither form applies.
+    private boolean encoded(Sink sink, byte[] array, int length) {
+        OptionalLong number = length <= LONGEST_NUMBER ? Integers.parse(array, 0, length) : OptionalLong.empty();
+        if (number.isPresent() && number.getAsLong() == (int) number.getAsLong()) {
+            number(sink, (int) number.getAsLong());
+            return true;
+        }
+        return compressed(sink, array, length);
     }
 
     private static void number(Sink sink, int number) {
@@ -93,6 +103,7 @@ final class RdbOutput {
             length(sink, length);
             sink.write(lzf.compressed(), 0, size);
         }
+        lzf.release();
         return size > 0;
     }
 }

@@ -2,6 +2,7 @@ package readis.persistence.rdb;
 
 import readis.persistence.Sink;
 import readis.persistence.SnapshotFormat.Pieces;
+import readis.storage.strings.RawString;
 import readis.storage.strings.StringValue;
 
 /// A string of many bytes that is written part by part, as it is.
@@ -19,7 +20,11 @@ final class StringPieces implements Pieces {
     /// Writes a string; of one that is too long to be compressed only the length.
     static Pieces write(StringValue value, RdbOutput output, Sink sink) {
         if (value.length() <= Math.max(Budget.BYTES, output.longestCompressed())) {
-            output.string(sink, value.lend(), value.length());
+            if (value instanceof RawString) {
+                output.string(sink, value.lend(), value.length());
+            } else {
+                output.string(sink, value.bytes());
+            }
             return NONE;
         }
         RdbOutput.length(sink, value.length());

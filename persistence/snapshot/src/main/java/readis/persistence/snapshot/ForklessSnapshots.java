@@ -11,9 +11,11 @@ import readis.persistence.Disk;
 import readis.persistence.FileReplacement;
 import readis.persistence.SnapshotFormat;
 import readis.persistence.Snapshots;
+import readis.protocol.Bytes;
 import readis.protocol.command.Directive;
 import readis.protocol.command.InfoPage;
 import readis.storage.ChangeGuard;
+import readis.storage.Contents;
 import readis.storage.Keyspace;
 
 /// Snapshots that are written while clients go on: the command thread writes a slice of the keyspace into memory whenever it
@@ -26,7 +28,7 @@ import readis.storage.Keyspace;
 public final class ForklessSnapshots implements Snapshots {
 
     private static final long SLICE_NS = 1_000_000;
-    private static final int CHUNK = 1 << 20;
+    private static final int CHUNK = 256 * 1024;
 
     private final Keyspace keyspace;
     private final Disk disk;
@@ -70,7 +72,7 @@ public final class ForklessSnapshots implements Snapshots {
         Snapshot snapshot = new Snapshot(keyspace, format);
         Draft begun = new Draft(snapshot, target, done);
         draft = Optional.of(begun);
-        keyspace.guardBy(snapshot);
+        keyspace.guardBy(begun);
         target.begin(begun::fail);
     }
 
@@ -80,8 +82,8 @@ public final class ForklessSnapshots implements Snapshots {
         try (FileReplacement replacement = new FileReplacement(disk, file)) {
             while (!snapshot.isOver()) {
                 snapshot.step();
-                if (snapshot.written() >= CHUNK || snapshot.isOver()) {
-                    replacement.output().writeAll(snapshot.take().buffer());
+                while (snapshot.written() >= (snapshot.isOver() ? 1 : CHUNK)) {
+                    replacement.output().writeAll(snapshot.take(CHUNK).buffer());
                 }
             }
             replacement.output().sync();
@@ -95,6 +97,11 @@ public final class ForklessSnapshots implements Snapshots {
             forget();
             unwanted.target.close();
         });
+    }
+
+    /// Makes the running snapshot fail at its next slice, and releases its memory at once.
+    public void failForLackOfMemory() {
+        draft.filter(running -> !running.complete).ifPresent(Draft::abandon);
     }
 
     private void forget() {
@@ -128,12 +135,13 @@ public final class ForklessSnapshots implements Snapshots {
     }
 
     /// A snapshot on its way to its target.
-    private final class Draft {
+    private final class Draft implements ChangeGuard {
 
         private final Snapshot snapshot;
         private final SnapshotTarget target;
         private final Consumer<Optional<IOException>> done;
         private boolean complete;
+        private boolean isOutOfMemory;
 
         Draft(Snapshot snapshot, SnapshotTarget target, Consumer<Optional<IOException>> done) {
             this.snapshot = snapshot;
@@ -143,27 +151,58 @@ public final class ForklessSnapshots implements Snapshots {
             pace.begin();
         }
 
+        @Override
+        public void beforeChange(Contents contents, Bytes key) {
+            try {
+                snapshot.beforeChange(contents, key);
+            } catch (OutOfMemoryError full) {
+                abandon();
+            }
+        }
+
+        /// A snapshot only reads the data, so the server can continue without it. The next slice reports the failure,
+        /// because a command may be running now.
+        void abandon() {
+            snapshot.abandon();
+            isOutOfMemory = true;
+        }
+
         /// As long as the target is busy with one chunk the next one is made, and no more.
         boolean mayGoOn() {
-            return !complete && pace.allows(snapshot.done())
+            return isOutOfMemory || !complete && pace.allows(snapshot.done())
                     && (!snapshot.isOver() && snapshot.written() < CHUNK || target.isReady());
         }
 
         void slice() {
             long begin = stopwatch.getAsLong();
-            while (!snapshot.isOver() && mayGoOn() && stopwatch.getAsLong() - begin < SLICE_NS) {
-                if (snapshot.written() >= CHUNK) {
-                    target.write(snapshot.take());
-                }
-                snapshot.step();
+            while (!isOutOfMemory && !isLastChunk() && mayGoOn() && stopwatch.getAsLong() - begin < SLICE_NS) {
+                step();
             }
-            if (snapshot.isOver() && target.isReady()) {
+            if (isOutOfMemory) {
+                fail(new IOException("Out of memory. Raise the heap limit (-Xmx in READIS_JAVA_OPTS) or set maxmemory."));
+            } else if (isLastChunk() && target.isReady()) {
                 complete = true;
                 keyspace.guardBy(ChangeGuard.NONE);
                 target.write(snapshot.take());
                 target.complete(() -> end(Optional.empty()));
             }
             longestSlice = Math.max(longestSlice, stopwatch.getAsLong() - begin);
+        }
+
+        private boolean isLastChunk() {
+            return snapshot.isOver() && snapshot.written() <= CHUNK;
+        }
+
+        private void step() {
+            try {
+                if (snapshot.written() >= CHUNK) {
+                    target.write(snapshot.take(CHUNK));
+                } else {
+                    snapshot.step();
+                }
+            } catch (OutOfMemoryError full) {
+                abandon();
+            }
         }
 
         /// The first failure ends it.

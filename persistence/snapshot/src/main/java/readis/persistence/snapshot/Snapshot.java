@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import readis.persistence.Sink;
 import readis.persistence.SnapshotFormat;
@@ -15,6 +16,11 @@ import readis.storage.ChangeGuard;
 import readis.storage.Contents;
 import readis.storage.Database;
 import readis.storage.Keyspace;
+import readis.storage.Value;
+import readis.storage.lists.ListValue;
+import readis.storage.streams.StreamValue;
+import readis.storage.strings.RawString;
+import readis.storage.strings.StringValue;
 
 /// The keyspace of one moment, written down while it changes.
 ///
@@ -29,8 +35,11 @@ import readis.storage.Keyspace;
 ///     early       { f }                       when the walk comes to f, it passes over it
 ///
 /// A key that comes into being behind the cursor is noted as early, too, and nothing is written of it.
-/// What is kept beside the data is one name for each key that has changed ahead of the walk (law PER-41),
-/// and nothing else: not a second keyspace.
+/// What is kept beside the data is one name for each key that has changed ahead of the walk (law PER-41), and its old entry
+/// until that has been taken.
+///
+/// Writing early ignores back-pressure and makes a client wait. So a large value whose copy shares its memory is *captured*
+/// instead: the copy waits in a queue and is written piece by piece. Sets, hashes and sorted sets have no such copy.
 ///
 /// Owned by the command thread.
 public final class Snapshot implements ChangeGuard {
@@ -43,14 +52,26 @@ public final class Snapshot implements ChangeGuard {
     private record Reached(Part part, Bytes key) {
     }
 
+    /// A captured entry, and the memory usage of its value.
+    private record Waiting(SnapshotFormat.Captured entry, long weight) {
+    }
+
+    /// Smaller values take less memory encoded than captured.
+    private static final int SMALLEST_CAPTURED = 1024;
+    /// A stream's copy shares its entries, but not the pending entries of its groups.
+    private static final int MOST_PENDING_COPIED = 10_000;
+
     private final SnapshotFormat format;
     private final List<Part> parts;
     private final Map<Contents, Part> byContents = new HashMap<>();
     private final Deque<Reached> reached = new ArrayDeque<>();
-    private Sink sink = new Sink();
+    private final Deque<Waiting> captured = new ArrayDeque<>();
+    private final Sink sink = new Sink();
     private int current;
     private long cursor;
-    private Bytes unfinished = Bytes.EMPTY;
+    /// The key whose live value `pieces` reads; empty when they read a copy.
+    private Optional<Reached> unfinished = Optional.empty();
+    private long unfinishedWeight;
     private Pieces pieces = Pieces.NONE;
     private boolean over;
     private final long keys;
@@ -97,18 +118,35 @@ public final class Snapshot implements ChangeGuard {
 
     /// Takes what has been written since the last time.
     public Sink take() {
-        Sink full = sink;
-        sink = new Sink();
-        return full;
+        return take(Long.MAX_VALUE);
+    }
+
+    /// Takes at most `limit` of those bytes.
+    Sink take(long limit) {
+        Sink taken = new Sink();
+        sink.moveTo(taken, limit);
+        return taken;
+    }
+
+    /// Releases the unwritten data of a snapshot that has failed, without allocating.
+    void abandon() {
+        over = true;
+        sink.clear();
+        captured.clear();
+        pieces = Pieces.NONE;
     }
 
     /// Goes on by one entry, a piece of a large one, or a bucket with nothing in it.
     public void step() {
         if (!pieces.isOver()) {
             pieces.next(sink);
+        } else if (!captured.isEmpty()) {
+            Waiting next = captured.removeFirst();
+            unfinished = Optional.empty();
+            unfinishedWeight = next.weight();
+            pieces = next.entry().begin(sink);
         } else if (!reached.isEmpty()) {
-            Reached next = reached.removeFirst();
-            begin(next.part(), next.key());
+            begin(reached.removeFirst());
         } else if (current < parts.size()) {
             walkOn();
         } else if (!over) {
@@ -131,12 +169,33 @@ public final class Snapshot implements ChangeGuard {
         }
     }
 
-    private void begin(Part part, Bytes key) {
-        part.contents().value(key).ifPresent(value -> {
+    /// Captures the entry or begins to write it. Entries cannot interleave: while another one is unfinished, this one is
+    /// copied if it is the smaller of the two, and otherwise the other one is finished first.
+    private void begin(Reached entry) {
+        Part part = entry.part();
+        part.contents().value(entry.key()).ifPresent(value -> {
             done++;
-            unfinished = key;
-            pieces = format.entry(part.database(), key, value, part.contents().deadline(key), sink);
+            long deadline = part.contents().deadline(entry.key());
+            long weight = value.weight();
+            if (weight >= SMALLEST_CAPTURED && hasCheapCopy(value) || !pieces.isOver() && weight < unfinishedWeight) {
+                captured.add(new Waiting(format.capture(part.database(), entry.key(), value, deadline), weight));
+            } else {
+                pieces.finish(sink);
+                unfinished = Optional.of(entry);
+                unfinishedWeight = weight;
+                pieces = format.entry(part.database(), entry.key(), value, deadline, sink);
+            }
         });
+    }
+
+    private static boolean hasCheapCopy(Value value) {
+        return switch (value) {
+            case RawString _ -> false;
+            case StringValue _, ListValue _ -> true;
+            case StreamValue stream ->
+                    stream.groups().values().stream().mapToLong(group -> group.pending().size()).sum() < MOST_PENDING_COPIED;
+            default -> false;
+        };
     }
 
     @Override
@@ -145,13 +204,12 @@ public final class Snapshot implements ChangeGuard {
         if (part == null || over) {
             return;
         }
-        boolean passed = isPassed(part, key);
-        boolean due = passed ? reached.remove(new Reached(part, key)) : part.early().add(key);
-        if (due || key.equals(unfinished)) {
-            pieces.finish(sink);
-        }
+        Reached entry = new Reached(part, key);
+        boolean due = isPassed(part, key) ? reached.remove(entry) : part.early().add(key);
         if (due) {
-            begin(part, key);
+            begin(entry);
+        }
+        if (unfinished.equals(Optional.of(entry))) {
             pieces.finish(sink);
         }
     }

@@ -15,7 +15,7 @@ import readis.persistence.Sink;
 /// Owned by the command thread, but for what it gives to the background.
 final class SnapshotFile implements SnapshotTarget {
 
-    private static final int MOST_UNDERWAY = 16 << 20;
+    private static final int MOST_UNDERWAY = 8 << 20;
     /// So that no sync takes long, behind which one of the log may have to wait.
     private static final int MOST_UNSYNCED = 4 << 20;
 
@@ -51,9 +51,10 @@ final class SnapshotFile implements SnapshotTarget {
 
     @Override
     public void write(Sink chunk) {
-        underway += chunk.size();
-        background.run(() -> write(chunk.buffer()), failure -> {
-            underway -= chunk.size();
+        ByteBuffer bytes = chunk.buffer();
+        underway += bytes.limit();
+        background.run(() -> write(bytes), failure -> {
+            underway -= bytes.limit();
             failure.ifPresent(failed);
         });
     }

@@ -37,9 +37,11 @@ public final class Listpack {
     private static final int TIGHT = 256;
     private static final int LARGEST = 1 << 30;
 
-    private static final long ITSELF = JavaHeap.object(JavaHeap.REFERENCE);
+    private static final long ITSELF = JavaHeap.object(JavaHeap.REFERENCE + 1);
 
     private byte[] array;
+    /// Whether a [copy][#copy()] may be using the same array.
+    private boolean isShared;
 
     /// A listpack without entries.
     public Listpack() {
@@ -334,9 +336,20 @@ public final class Listpack {
         return Bytes.copyOf(array, 0, byteSize());
     }
 
-    /// A listpack of its own with the same entries.
+    /// A listpack of its own with the same entries. Both share the array until they change (copy-on-write), so a snapshot
+    /// can copy a long list or stream without doubling its memory.
     public Listpack copy() {
-        return new Listpack(Arrays.copyOf(array, roomFor(byteSize(), 0)));
+        Listpack copy = new Listpack(array);
+        copy.isShared = true;
+        isShared = true;
+        return copy;
+    }
+
+    private void unshare() {
+        if (isShared) {
+            array = array.clone();
+            isShared = false;
+        }
     }
 
     private int orNone(int offset) {
@@ -367,12 +380,14 @@ public final class Listpack {
     }
 
     private void setSize(int size) {
+        unshare();
         SHORT.set(array, SIZE_OFFSET, (short) Math.min(size, UNCOUNTED));
     }
 
     /// Lets `length` bytes stand where those from `from` to `to` stood; what is behind them moves. The array changes when
     /// it is too small, or much too large.
     private void resize(int from, int to, int length) {
+        unshare();
         int oldSize = byteSize();
         int newSize = Math.addExact(oldSize, length - (to - from));
         byte[] target = array;

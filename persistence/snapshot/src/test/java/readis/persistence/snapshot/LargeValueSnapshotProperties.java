@@ -1,0 +1,87 @@
+package readis.persistence.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import readis.laws.Law;
+import readis.persistence.Archive;
+import readis.storage.Conversation;
+
+/// Values of several pieces change before, while and after the snapshot writes them.
+class LargeValueSnapshotProperties {
+
+    private static final String FILLER = new Random(1).ints(2000, 'a', 'z')
+            .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
+
+    /// The snapshot takes `steps`, and then `command` runs.
+    record Turn(int steps, String command) {
+    }
+
+    @Property(tries = 60)
+    @Law("PER-40")
+    void showsOneMoment(@ForAll("turns") List<Turn> turns) {
+        Conversation client = filled();
+        Map<String, Conversation.Held> moment = client.contents();
+        Snapshot snapshot = begin(client);
+        for (Turn turn : turns) {
+            for (int i = 0; i < turn.steps(); i++) {
+                snapshot.step();
+            }
+            client.ask(turn.command());
+        }
+        while (!snapshot.isOver()) {
+            snapshot.step();
+        }
+        assertThat(Archive.load(snapshot.take().bytes(), List.of()).contents()).isEqualTo(moment);
+    }
+
+    @Example
+    @Law("PER-41")
+    void changesToListsStreamsAndStringsEncodeNothing() {
+        for (String command : List.of("RPUSH list x", "XADD stream * f v", "EXPIRE string 100")) {
+            Conversation client = filled();
+            Snapshot snapshot = begin(client);
+            while (!snapshot.isOver()) {
+                snapshot.take();
+                client.ask(command);
+                assertThat(snapshot.written()).as(command).isZero();
+                snapshot.step();
+            }
+        }
+    }
+
+    private static Snapshot begin(Conversation client) {
+        Snapshot snapshot = new Snapshot(client.keyspace(), Archive.format(client));
+        client.keyspace().guardBy(snapshot);
+        return snapshot;
+    }
+
+    private static Conversation filled() {
+        Conversation client = new Conversation(Archive.rooms());
+        client.ask("MSET small 1 string " + FILLER);
+        for (int i = 0; i < 80; i++) {
+            for (String command : List.of("RPUSH list ", "XADD stream * f ", "SADD set ", "ZADD zset 1 ", "APPEND raw ")) {
+                client.ask(command + i + FILLER);
+            }
+            client.ask("HSET hash " + i + " " + FILLER);
+        }
+        return client;
+    }
+
+    @Provide
+    Arbitrary<List<Turn>> turns() {
+        Arbitrary<String> commands = Arbitraries.of("RPUSH list x", "LSET list 70 y", "RPOP list", "XADD stream * f v",
+                "XTRIM stream MAXLEN 3", "SPOP set 40", "ZPOPMIN zset", "HDEL hash 1 2 3 4 5 6", "SETRANGE raw 150000 x",
+                "APPEND string x", "INCR small", "EXPIRE list 100", "RENAME set other", "SPOP other 40", "DEL zset");
+        return Combinators.combine(Arbitraries.integers().between(0, 3), commands).as(Turn::new).list().ofSize(16);
+    }
+}
