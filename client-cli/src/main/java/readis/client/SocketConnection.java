@@ -81,7 +81,7 @@ final class SocketConnection implements Connection {
     public void send(Request request) throws IOException {
         RequestEncoder.encode(request, output);
         while (!output.isEmpty()) {
-            output.taken(channel.write(output.waiting()));
+            output.writeTo(channel);
         }
     }
 

@@ -85,7 +85,7 @@ public class ChunkQueue {
 
     /// Appends the content of `other`, which keeps it too.
     public final void write(ChunkQueue other) {
-        other.sealed.forEach(chunk -> share(chunk.array(), chunk.position(), chunk.remaining()));
+        other.sealed.forEach(chunk -> share(chunk.array(), chunk.arrayOffset() + chunk.position(), chunk.remaining()));
         write(other.tail, other.start, other.end - other.start);
     }
 

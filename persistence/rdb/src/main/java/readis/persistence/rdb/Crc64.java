@@ -62,7 +62,8 @@ public final class Crc64 {
     static long update(long sum, Sink sink, long from) {
         long updated = sum;
         for (ByteBuffer chunk : sink.last(sink.length() - from)) {
-            updated = update(updated, chunk.array(), chunk.position(), chunk.limit());
+            int start = chunk.arrayOffset() + chunk.position();
+            updated = update(updated, chunk.array(), start, start + chunk.remaining());
         }
         return updated;
     }

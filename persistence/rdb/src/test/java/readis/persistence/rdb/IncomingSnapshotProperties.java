@@ -99,6 +99,19 @@ class IncomingSnapshotProperties {
     }
 
     @Example
+    void theSenderResumesWhenOneEntryExceedsTheBuffer() {
+        Conversation original = new Conversation(Archive.rooms());
+        original.ask("SETRANGE long 20000000 x");
+        List<Boolean> holds = new ArrayList<>();
+        IncomingSnapshot snapshot = new IncomingSnapshot(holds::add);
+        snapshot.write(ByteBuffer.wrap(Archive.save(original).lend(), 0, 18_000_000));
+
+        readOn(reader(new Conversation(Archive.rooms()), snapshot), snapshot);
+
+        assertThat(holds).containsExactly(true, false);
+    }
+
+    @Example
     void aSenderThatIsTooFastHasToWait() throws IOException {
         List<Boolean> orders = new ArrayList<>();
         IncomingSnapshot snapshot = new IncomingSnapshot(orders::add);

@@ -7,8 +7,8 @@ import readis.protocol.WireBuffer;
 
 /// How much memory the bytes on their way from and to a client take, in bytes, as CLIENT LIST shows it.
 ///
-/// Redis keeps the first 16 KB of waiting replies in a buffer of the client's own, and more in a list of blocks. Readis has
-/// one buffer that grows; what is beyond 16 KB is shown as one block.
+/// Redis keeps the first 16 KB of waiting replies in a buffer of the client's own, and more in a list of blocks. Readis
+/// has a queue of chunks; what is beyond 16 KB is shown as one block.
 ///
 /// @param input of requests that wait to be completed or to be run
 /// @param spare allocated for more of them

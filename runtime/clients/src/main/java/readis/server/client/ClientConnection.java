@@ -59,7 +59,8 @@ public interface ClientConnection {
     default void savePackets() {
     }
 
-    /// Sends a message that answers no request, in the client's version of the protocol.
+    /// Sends a message that answers no request, in the client's version of the protocol. The array must not change
+    /// afterwards: the output buffers of several clients may share it.
     default void push(byte[] message) {
     }
 

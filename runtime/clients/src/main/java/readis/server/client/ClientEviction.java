@@ -96,6 +96,7 @@ public final class ClientEviction implements Subsystem {
 
     private void evict() {
         Iterator<Client> largestFirst = clients.all().stream().filter(client -> !client.state().isEvictionProof())
+                .filter(client -> client.state().role() != ClientType.REPLICA)
                 .sorted(Comparator.comparingLong(Client::bufferBytes).reversed()).toList().iterator();
         while (clients.bufferBytes() >= allowed() && largestFirst.hasNext()) {
             Client client = largestFirst.next();

@@ -34,7 +34,7 @@ public final class Clients implements ClientNames {
 
     /// The buffers of `client` are these by now.
     public void weigh(Client client, ClientBuffers buffers) {
-        bufferBytes += client.weigh(buffers.total());
+        bufferBytes += client.weigh(client.state().role() == ClientType.REPLICA ? 0 : buffers.total());
         inputPeak.note(buffers.input() + buffers.spare() + buffers.words());
         outputPeak.note(buffers.capacity());
     }
@@ -55,15 +55,15 @@ public final class Clients implements ClientNames {
         return outputPeak.most();
     }
 
-    /// How many bytes the buffers of all clients take.
+    /// The memory of all client buffers, except those of replicas: as in Redis, these never cause an eviction.
     public long bufferBytes() {
         return bufferBytes;
     }
 
-    /// How many bytes of them belong to replicas.
+    /// The memory of the replicas' own buffers.
     public long replicaBufferBytes() {
-        return all().stream().filter(client -> client.state().role() == ClientType.REPLICA).mapToLong(Client::bufferBytes)
-                .sum();
+        return all().stream().filter(client -> client.state().role() == ClientType.REPLICA)
+                .mapToLong(client -> client.connection().buffers().total()).sum();
     }
 
     public Optional<Client> find(long id) {

@@ -76,9 +76,8 @@ final class MigrationLine implements Courier.Line {
     public void send(List<Request> requests) throws IOException {
         WireBuffer encoded = new WireBuffer();
         requests.forEach(request -> RequestEncoder.encode(request, encoded));
-        ByteBuffer bytes = ByteBuffer.wrap(encoded.takeAll());
-        while (bytes.hasRemaining()) {
-            if (socket.write(bytes) == 0) {
+        while (!encoded.isEmpty()) {
+            if (encoded.writeTo(socket) == 0) {
                 await(Interest.WRITE);
             }
         }

@@ -84,7 +84,7 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
         long reserved = active + heap.getNonHeapMemoryUsage().getCommitted();
         long beside = clients.bufferBytes() + scripting.textBytes();
         return new Figures(used, peak, keyspace.weightOfNothing(), keyspace.overhead() + beside,
-                clients.bufferBytes() - clients.replicaBufferBytes(),
+                clients.bufferBytes(),
                 keyspace.databases().stream().mapToLong(Database::size).sum(),
                 heap.getHeapMemoryUsage().getUsed(), active, reserved, ProcessReport.residentBytes().orElse(reserved));
     }

@@ -25,7 +25,6 @@ final class Connection implements ClientConnection {
 
     private static final Log LOG = Log.of(Connection.class);
     private static final long MOMENT_MS = 1000;
-    private static final int LARGEST_PIECE = 256 * 1024;
 
     /// The maximum number of reads per round, so that other clients get their turn.
     private static final int MOST_READS = 16;
@@ -134,24 +133,18 @@ final class Connection implements ClientConnection {
         return true;
     }
 
-    /// Writes in pieces, because Java copies all that it is given even if the socket accepts little. Output above the
-    /// client's limit is never sent.
+    /// Output above the client's limit is never sent.
     private void write() throws IOException {
         pipeline.notePeak();
         WireBuffer output = pipeline.output();
-        boolean goesOn = !output.isEmpty() && !pipeline.isOverLimit();
-        while (goesOn) {
-            ByteBuffer waiting = output.waiting();
-            int piece = Math.min(waiting.remaining(), LARGEST_PIECE);
-            int count = socket.write(waiting.limit(waiting.position() + piece));
+        if (!output.isEmpty() && !pipeline.isOverLimit()) {
+            long count = output.writeTo(socket);
             services.statistics().bytesWritten += count;
             services.statistics().replicationBytesWritten += client.state().role() == ClientType.REPLICA ? count : 0;
             services.statistics().writes++;
-            output.taken(count);
             if (count > 0) {
                 client.active(services.clock().millis());
             }
-            goesOn = count == piece && !output.isEmpty();
         }
     }
 

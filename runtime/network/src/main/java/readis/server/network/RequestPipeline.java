@@ -32,6 +32,9 @@ public final class RequestPipeline {
     private static final int MOST_WAITING = 1 << 30;
     private static final int KEPT_WHILE_WAITING = 64 * 1024;
 
+    /// More than replication sends before it waits for the output to drain.
+    private static final int IN_FLIGHT_TO_REPLICA = 512 * 1024;
+
     /// For how long the largest number of waiting bytes is remembered.
     private static final long PEAK_MS = 5000;
 
@@ -49,6 +52,7 @@ public final class RequestPipeline {
     private boolean overLimit;
     private long answered;
     private LongSupplier waitingElsewhere = () -> 0;
+    private int uncounted = ClientBuffers.OWN;
     private int peak;
     private long peakSince;
 
@@ -107,14 +111,16 @@ public final class RequestPipeline {
                 && answered < TURN;
     }
 
-    /// How many of the waiting bytes count against limits: all but the first 16 KB, as in Redis.
+    /// How many of the waiting bytes count against limits: all but the first 16 KB, as in Redis, and for a replica all but
+    /// the piece in flight, which may belong to a snapshot.
     private long counted() {
-        return Math.max(0, output.size() + waitingElsewhere.getAsLong() - ClientBuffers.OWN);
+        return Math.max(0, output.length() - uncounted) + waitingElsewhere.getAsLong();
     }
 
     /// Bytes that wait for this client outside the output count against its limit as well.
     void countAlso(LongSupplier waiting) {
         waitingElsewhere = waiting;
+        uncounted = IN_FLIGHT_TO_REPLICA;
     }
 
     /// A new round of the loop begins: all clients have had their turn.
@@ -141,7 +147,7 @@ public final class RequestPipeline {
         } else if (aboveSoftSince.isEmpty()) {
             aboveSoftSince = OptionalLong.of(now);
         }
-        overLimit = overLimit || counted() > MOST_WAITING || limit.isExceeded(counted(), aboveSoftSince, now);
+        overLimit = overLimit || output.length() > MOST_WAITING || limit.isExceeded(counted(), aboveSoftSince, now);
     }
 
     /// Remembers how much waits, if it is more than before.
@@ -182,9 +188,9 @@ public final class RequestPipeline {
     /// Adds the reply to a request that is over, and the messages that have waited for it.
     void answer(Reply reply) {
         if (!overLimit) {
-            int before = output.size();
+            long before = output.length();
             ReplyEncoder.encode(reply, session.version(), output);
-            answered += output.size() - before;
+            answered += output.length() - before;
             checkLimit();
         }
         client.state().runsCommand(false);
@@ -199,7 +205,7 @@ public final class RequestPipeline {
         if (client.state().runsCommand()) {
             pushes.write(message);
         } else if (!overLimit) {
-            output.write(message);
+            output.share(message, 0, message.length);
             checkLimit();
         }
     }

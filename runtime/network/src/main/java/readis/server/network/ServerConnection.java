@@ -82,9 +82,7 @@ public final class ServerConnection {
 
     private void write() throws IOException {
         if (!output.isEmpty()) {
-            int count = socket.write(output.waiting());
-            output.taken(count);
-            listener.written(count);
+            listener.written(Math.clamp(output.writeTo(socket), 0, Integer.MAX_VALUE));
         }
     }
 
@@ -110,14 +108,15 @@ public final class ServerConnection {
         socket.watch(interest());
     }
 
+    /// Sends `bytes`, which must not change afterwards: several links may share them.
     public void send(byte[] bytes) {
-        output.write(bytes);
+        output.share(bytes, 0, bytes.length);
         socket.watch(interest());
     }
 
     /// How many bytes have not been written yet.
     public long waiting() {
-        return output.size();
+        return output.length();
     }
 
     /// Stops reading until [#readOn], which makes TCP slow the sender down.
