@@ -11,6 +11,8 @@ final class AttachedReplica {
         NONE(""),
         /// Waits for a snapshot to begin.
         WAITING("wait_bgsave"),
+        /// Has been sent an error instead of a snapshot, and is dropped at the next tick.
+        REFUSED("wait_bgsave"),
         /// Its snapshot is being written.
         SNAPSHOT("wait_bgsave"),
         /// Is being sent the file.

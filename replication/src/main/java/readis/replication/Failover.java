@@ -1,49 +1,47 @@
 package readis.replication;
 
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import readis.persistence.Notices;
+import readis.replication.Handshake.Outcome;
 import readis.replication.ReplicationAction.HoldWrites;
+import readis.replication.ReplicationEvent.FailoverWanted;
 
-/// A planned change of the master, in which no write is lost (Redis: `failoverCommand`, `updateFailoverStatus`):
+/// A coordinated failover, which loses no write (Redis: `failoverCommand`, `updateFailoverStatus`):
 ///
-///     NONE --> WAITING        writes wait, until a replica has confirmed all that there is
-///                 |
-///                 v
-///              IN_PROGRESS    this server is that replica's replica, and asks it to be the master
-///                 |
-///                 v
-///              NONE           it is; the writes that have waited are refused, and their clients go there
+///     Idle --> WaitingForSync    writes are paused until a replica has acknowledged the whole stream
+///                   |
+///                   v
+///              InProgress        this server has demoted itself, and sends that replica PSYNC ... FAILOVER
+///                |      |
+///                |      v
+///                |   Refused     this server must become the master again
+///                v      v
+///                  Idle          the paused writes run; on what is now a replica, they fail with READONLY
 ///
 /// Owned by the command thread.
 final class Failover {
 
-    enum State {
-        NONE("no-failover"), WAITING("waiting-for-sync"), IN_PROGRESS("failover-in-progress");
+    private sealed interface State {
+    }
 
-        private final String shown;
+    private record Idle() implements State {
+    }
 
-        State(String shown) {
-            this.shown = shown;
-        }
+    private record WaitingForSync(FailoverWanted options) implements State {
+    }
 
-        /// The word that INFO has for it.
-        @Override
-        public String toString() {
-            return shown;
-        }
+    private record InProgress(MasterAddress target) implements State {
+    }
+
+    private record Refused(MasterAddress target) implements State {
     }
 
     private final ReplicationHistory history;
     private final MasterRole replicas;
     private final Notices notices;
     private final Consumer<ReplicationAction> actions;
-    private State state = State.NONE;
-    private Optional<MasterAddress> target = Optional.empty();
-    private OptionalLong deadline = OptionalLong.empty();
-    private boolean isForced;
-    private boolean isRefused;
+    private State state = new Idle();
 
     Failover(ReplicationHistory history, MasterRole replicas, Notices notices, Consumer<ReplicationAction> actions) {
         this.history = history;
@@ -52,90 +50,93 @@ final class Failover {
         this.actions = actions;
     }
 
-    State state() {
-        return state;
+    /// The value of `master_failover_state` in INFO.
+    String state() {
+        return switch (state) {
+            case Idle _ -> "no-failover";
+            case WaitingForSync _ -> "waiting-for-sync";
+            case InProgress _, Refused _ -> "failover-in-progress";
+        };
     }
 
-    /// Whether the stream has to stand still: a replica could never confirm all of it otherwise.
+    /// Whether a failover is running. The stream must not grow meanwhile, or no replica could acknowledge all of it.
     boolean isOn() {
-        return state != State.NONE;
+        return !(state instanceof Idle);
     }
 
-    /// Whether this server has given up its role, and nobody has taken it yet.
+    /// Whether this server has demoted itself and the target has not answered yet.
     boolean isInProgress() {
-        return state == State.IN_PROGRESS;
+        return state instanceof InProgress;
     }
 
-    /// Lets writes wait, from now on.
-    void begin(ReplicationEvent.FailoverWanted wanted) {
-        target = wanted.target();
-        deadline = wanted.deadline();
-        isForced = wanted.isForced();
-        state = State.WAITING;
-        notices.notice("FAILOVER requested to " + name() + ".");
+    boolean isRefused() {
+        return state instanceof Refused;
+    }
+
+    void begin(FailoverWanted options) {
+        if (isOn()) {
+            throw new IllegalStateException("FailoverWanted in state " + state());
+        }
+        state = new WaitingForSync(options);
+        notices.notice("FAILOVER requested to " + targetName() + ".");
         actions.accept(new HoldWrites(true));
     }
 
-    private String name() {
-        return target.map(MasterAddress::toString).orElse("any replica");
+    private String targetName() {
+        return switch (state) {
+            case WaitingForSync(FailoverWanted options) ->
+                    options.target().map(MasterAddress::toString).orElse("any replica");
+            case InProgress(MasterAddress target) -> target.toString();
+            case Refused(MasterAddress target) -> target.toString();
+            case Idle() -> throw new IllegalStateException("no failover is running");
+        };
     }
 
-    /// Whose replica this server is to become now, if the time for it has come.
+    /// Returns the replica to hand over to, once it has caught up or FORCE's timeout has passed.
     Optional<MasterAddress> next(long now) {
-        if (state != State.WAITING) {
+        if (!(state instanceof WaitingForSync(FailoverWanted options))) {
             return Optional.empty();
         }
-        boolean isLate = deadline.isPresent() && now >= deadline.getAsLong();
-        if (isLate && !isForced) {
+        boolean isLate = now >= options.deadline().orElse(Long.MAX_VALUE);
+        if (isLate && !options.isForced()) {
             abort("Replica never caught up before timeout");
             return Optional.empty();
         }
-        Optional<MasterAddress> chosen = isLate ? target : synced();
-        chosen.ifPresent(successor -> {
-            notices.notice(isLate ? "FAILOVER to %s time out exceeded, failing over.".formatted(successor)
-                    : "Failover target %s is synced, failing over.".formatted(successor));
-            state = State.IN_PROGRESS;
-            target = chosen;
+        Optional<MasterAddress> chosen = isLate ? options.target() : caughtUp(options.target());
+        chosen.ifPresent(target -> {
+            notices.notice(isLate ? "FAILOVER to %s time out exceeded, failing over.".formatted(target)
+                    : "Failover target %s is synced, failing over.".formatted(target));
+            state = new InProgress(target);
         });
         return chosen;
     }
 
-    private Optional<MasterAddress> synced() {
+    private Optional<MasterAddress> caughtUp(Optional<MasterAddress> target) {
         return replicas.replicas().stream()
                 .filter(replica -> target.isEmpty() || replica.isAt(target.get()))
                 .filter(replica -> replica.hasAll(history.offset()))
                 .map(AttachedReplica::address).findFirst();
     }
 
-    /// Learns what the chosen server says to a PSYNC with FAILOVER. False when it will not be the master.
-    ///
-    /// When its consent was lost on the way, it says next time that it is a master already. Redis takes this for a refusal,
-    /// and then there are two masters.
-    boolean learns(Handshake.Outcome answer) {
-        switch (answer) {
-            case Handshake.Outcome.Continue _, Handshake.Outcome.FullResync _, Handshake.Outcome.AlreadyMaster _ -> end();
-            case Handshake.Outcome.OldMaster _, Handshake.Outcome.NotYet _ -> isRefused = true;
-            case Handshake.Outcome.Failure _ -> { }
+    /// If the target's acceptance was lost, it answers the retry with "already a master". Redis treats that as a refusal
+    /// and ends up with two masters; here it completes the failover.
+    void onPsyncReply(Outcome reply) {
+        if (state instanceof InProgress(MasterAddress target)) {
+            switch (reply) {
+                case Outcome.Continue _, Outcome.FullResync _, Outcome.AlreadyMaster _ -> end();
+                case Outcome.Unsupported _, Outcome.TryLater _ -> state = new Refused(target);
+                case Outcome.Failure _ -> { }
+            }
         }
-        return !isRefused;
     }
 
-    /// Whether the chosen server will not be the master, so that this one has to be it again.
-    boolean isRefused() {
-        return isRefused;
-    }
-
-    /// Gives up.
     void abort(String reason) {
-        notices.notice("FAILOVER to %s aborted: %s".formatted(name(), reason));
+        notices.notice("FAILOVER to %s aborted: %s".formatted(targetName(), reason));
         end();
     }
 
     private void end() {
-        state = State.NONE;
-        target = Optional.empty();
-        deadline = OptionalLong.empty();
-        isRefused = false;
+        state = new Idle();
         actions.accept(new HoldWrites(false));
     }
 }

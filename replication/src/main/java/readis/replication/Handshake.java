@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import readis.persistence.Notices;
+import readis.persistence.rdb.ReplicationPosition;
 import readis.protocol.Bytes;
 import readis.protocol.Integers;
 import readis.protocol.Request;
@@ -39,11 +40,11 @@ final class Handshake {
         }
 
         /// The master has no PSYNC: it is asked for a snapshot in the old way.
-        record OldMaster() implements Outcome {
+        record Unsupported() implements Outcome {
         }
 
         /// The master can do nothing now, but will soon.
-        record NotYet() implements Outcome {
+        record TryLater() implements Outcome {
         }
 
         /// A PSYNC with FAILOVER was to make a master of a server that is one.
@@ -57,7 +58,7 @@ final class Handshake {
 
     private final ReplicationSettings settings;
     private final long port;
-    private final Request synchronization;
+    private final Request psync;
     private final Consumer<Request> master;
     private final Notices notices;
     private final ReplyLine lines = new ReplyLine();
@@ -65,15 +66,15 @@ final class Handshake {
     private Optional<Outcome> outcome = Optional.empty();
 
     /// @param port on which this replica listens
-    /// @param synchronization the PSYNC to send at the end
+    /// @param psync the PSYNC to send at the end
     /// @param master sends a request to the master
-    Handshake(ReplicationSettings settings, long port, Request synchronization, Consumer<Request> master, Notices notices) {
+    Handshake(ReplicationSettings settings, long port, Request psync, Consumer<Request> master, Notices notices) {
         this.settings = settings;
-        this.port = port;
-        this.synchronization = synchronization;
+        this.port = settings.announcedPort().value() == 0 ? port : settings.announcedPort().value();
+        this.psync = psync;
         this.master = master;
         this.notices = notices;
-        ask(this::takePong, "PING");
+        ask(this::onPong, "PING");
     }
 
     /// Reads answers, and goes on as they say. An outcome, once there is one, stands before the bytes that are left.
@@ -97,7 +98,7 @@ final class Handshake {
         master.accept(request);
     }
 
-    private void takePong(String reply) {
+    private void onPong(String reply) {
         if (!reply.matches("\\+.*|-NOAUTH.*|-NOPERM.*|-ERR operation not permitted.*")) {
             fail("Error reply to PING from master: '" + reply + "'");
             return;
@@ -110,7 +111,7 @@ final class Handshake {
         if (!settings.announcedHost().value().isEmpty()) {
             ask(tolerating("ip-address"), "REPLCONF", "ip-address", settings.announcedHost().value());
         }
-        ask(tolerating("capa").andThen(_ -> synchronize()), "REPLCONF", "capa", "eof", "capa", "psync2",
+        ask(tolerating("capa").andThen(_ -> sendPsync()), "REPLCONF", "capa", "eof", "capa", "psync2",
                 "capa", "readis");
     }
 
@@ -136,26 +137,26 @@ final class Handshake {
         };
     }
 
-    private void synchronize() {
-        ask(this::takeDecision, synchronization);
+    private void sendPsync() {
+        ask(this::onPsyncReply, psync);
     }
 
-    private void takeDecision(String reply) {
-        String[] words = reply.split(" ");
+    private void onPsyncReply(String reply) {
+        String[] words = reply.split(" ", -1);
         switch (words[0]) {
-            case "+FULLRESYNC" -> resynchronize(words);
+            case "+FULLRESYNC" -> onFullResync(words);
             case "+CONTINUE" -> {
                 notices.notice("Successful partial resynchronization with master.");
                 outcome = Optional.of(new Outcome.Continue(words.length > 1 ? id(words[1]) : Optional.empty()));
             }
             case "-NOMASTERLINK", "-LOADING" -> {
                 notices.notice("Master is currently unable to PSYNC but should be in the future: " + reply);
-                outcome = Optional.of(new Outcome.NotYet());
+                outcome = Optional.of(new Outcome.TryLater());
             }
             default -> {
                 notices.notice("Master does not support PSYNC or is in error state (reply: " + reply + ")");
                 outcome = Optional.of(reply.equals("-" + SyncRequests.ALREADY_MASTER.text())
-                        ? new Outcome.AlreadyMaster() : new Outcome.OldMaster());
+                        ? new Outcome.AlreadyMaster() : new Outcome.Unsupported());
             }
         }
     }
@@ -164,10 +165,10 @@ final class Handshake {
         return Optional.of(word).filter(digits -> digits.length() == ReplicationId.LENGTH).map(ReplicationId::new);
     }
 
-    private void resynchronize(String[] words) {
+    private void onFullResync(String[] words) {
         Optional<ReplicationId> id = words.length > 2 ? id(words[1]) : Optional.empty();
         OptionalLong offset = words.length > 2 ? Integers.parse(Bytes.of(words[2])) : OptionalLong.empty();
-        if (id.isEmpty() || offset.isEmpty()) {
+        if (id.isEmpty() || !ReplicationPosition.isValidOffset(offset.orElse(-1))) {
             fail("Master replied with wrong +FULLRESYNC syntax.");
         } else {
             notices.notice("Full resync from master: %s:%d".formatted(id.get(), offset.getAsLong()));

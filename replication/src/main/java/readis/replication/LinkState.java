@@ -1,18 +1,13 @@
 package readis.replication;
 
-/// How far a replica has come with its master.
+import java.util.Locale;
+
+/// The state of the [link to the master][MasterLink], as ROLE reports it.
 enum LinkState {
-    NONE("none"), CONNECT("connect"), CONNECTING("connecting"), HANDSHAKE("handshake"), SYNC("sync"), CONNECTED("connected");
+    CONNECT, CONNECTING, HANDSHAKE, SYNC, CONNECTED;
 
-    private final String shown;
-
-    LinkState(String shown) {
-        this.shown = shown;
-    }
-
-    /// The word that ROLE has for it.
     @Override
     public String toString() {
-        return shown;
+        return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -255,8 +255,7 @@ final class MasterRole {
     void fileSent(long client, long now) {
         AttachedReplica replica = clients.get(client);
         if (replica != null) {
-            replica.lastHeard = now;
-            snapshots.finish(replica);
+            snapshots.finish(replica, now);
             took(client, now);
         }
     }
@@ -292,7 +291,12 @@ final class MasterRole {
     /// A second has passed.
     void tick(boolean isMaster, long now) {
         for (AttachedReplica replica : replicas()) {
-            if (snapshots.isWaiting(replica)) {
+            if (replica.isFree) {
+                replica.lastFree = now;
+            }
+            if (replica.state == State.REFUSED) {
+                drop(replica, now);
+            } else if (snapshots.isWaiting(replica)) {
                 actions.accept(new Send(replica.client(), ByteBuffer.wrap(new byte[] {'\n'})));
             } else if (replica.isSilent(now, settings.timeoutMillis())) {
                 notices.warning("Disconnecting timedout replica (%s sync): %s".formatted(
@@ -307,7 +311,7 @@ final class MasterRole {
     /// Without replicas the backlog is kept only for a while, and with it the history: what comes next is in no stream.
     private void forgetBacklog(boolean isMaster, long now) {
         long seconds = settings.backlogSeconds().value();
-        boolean isUseful = !isMaster || seconds == 0 || hasReplicas() || now - aloneSince <= seconds * 1000;
+        boolean isUseful = !isMaster || seconds == 0 || hasReplicas() || (now - aloneSince) / 1000 <= seconds;
         if (!isUseful && history.backlog().isPresent()) {
             history.begin();
             notices.notice("Replication backlog freed after %d seconds without connected replicas.".formatted(seconds));

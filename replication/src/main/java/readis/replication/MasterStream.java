@@ -10,41 +10,40 @@ import readis.protocol.RequestDecoder;
 import readis.protocol.RequestLimits;
 import readis.protocol.WireBuffer;
 
-/// The stream of the master, cut into units that are applied as a whole: a command, or all from MULTI to EXEC.
+/// Splits the master's stream into units that are applied atomically: one command, or everything from MULTI to EXEC.
 ///
-/// A unit counts once its last byte has come. So when a link breaks, at whatever byte, the replica stands between two
-/// units, and asks the next master for all from there on.
+/// A unit counts only once its last byte has arrived. Wherever a link breaks, the replica's offset therefore lies between
+/// two units.
 ///
 /// Owned by the command thread.
 final class MasterStream {
 
     private static final RequestLimits NO_LIMITS = new RequestLimits(true, Integer.MAX_VALUE, Long.MAX_VALUE);
 
-    /// @param requests what must happen as one
-    /// @param bytes the same as the master sent it; good until the next unit is asked for
+    /// @param bytes the requests exactly as the master sent them; valid until the next call of [#next]
     record Unit(List<Request> requests, ByteBuffer bytes) {
     }
 
     private final RequestDecoder decoder = new RequestDecoder();
-    private final WireBuffer begun = new WireBuffer();
-    private List<Request> requests = new ArrayList<>();
+    private final WireBuffer incomplete = new WireBuffer();
     private final WireBuffer postponed = new WireBuffer();
+    private List<Request> requests = new ArrayList<>();
+    private boolean isInsideRequest;
     private boolean isBroken;
 
-    /// Whether something has come that no master sends.
+    /// Whether the master has violated the protocol.
     boolean isBroken() {
         return isBroken;
     }
 
-    /// How many bytes there are of a unit that is not complete.
-    int begun() {
-        return begun.size();
+    /// How many bytes of an incomplete unit have arrived.
+    int incomplete() {
+        return incomplete.size();
     }
 
-    /// Keeps a unit that must not be applied yet, and all behind it: [#takePostponed()] gives them, to be read again.
-    void postpone(Unit unit, ByteBuffer rest) {
-        postponed.write(copy(unit.bytes()));
-        postponed.write(copy(rest));
+    /// Buffers bytes that cannot be applied yet. Later bytes queue up after them until [#takePostponed()].
+    void postpone(ByteBuffer bytes) {
+        postponed.write(copy(bytes));
     }
 
     /// How many bytes are postponed.
@@ -52,29 +51,41 @@ final class MasterStream {
         return postponed.size();
     }
 
-    byte[] takePostponed() {
-        return postponed.takeAll();
+    ByteBuffer takePostponed() {
+        return ByteBuffer.wrap(postponed.takeAll());
     }
 
-    /// The next unit, if `bytes` complete one. Otherwise they are taken and kept.
+    /// Returns the next unit if `bytes` complete one. Otherwise consumes and buffers them.
     Optional<Unit> next(ByteBuffer bytes) {
         if (!postponed.isEmpty()) {
-            postponed.write(copy(bytes));
+            postpone(bytes);
             return Optional.empty();
         }
         int start = bytes.position();
         while (bytes.hasRemaining() && !isBroken) {
-            switch (decoder.decode(bytes, NO_LIMITS)) {
-                case Decoded.Complete<Request>(Request request) -> requests.add(request);
-                case Decoded.Incomplete<Request>() -> { }
-                case Decoded.Malformed<Request>(_) -> isBroken = true;
-            }
+            decode(bytes);
             if (isWhole()) {
-                return unit(bytes.slice(start, bytes.position() - start));
+                return Optional.of(unit(bytes.slice(start, bytes.position() - start)));
             }
         }
-        begun.write(copy(bytes.slice(start, bytes.position() - start)));
+        incomplete.write(copy(bytes.slice(start, bytes.position() - start)));
         return Optional.empty();
+    }
+
+    /// Only empty lines may occur between requests. An inline command would be the middle of some value.
+    private void decode(ByteBuffer bytes) {
+        if (!isInsideRequest && bytes.get(bytes.position()) != '*') {
+            isBroken = "\r\n".indexOf(bytes.get()) < 0;
+            return;
+        }
+        switch (decoder.decode(bytes, NO_LIMITS)) {
+            case Decoded.Complete<Request>(Request request) -> {
+                requests.add(request);
+                isInsideRequest = false;
+            }
+            case Decoded.Incomplete<Request>() -> isInsideRequest = true;
+            case Decoded.Malformed<Request>(_) -> isBroken = true;
+        }
     }
 
     private boolean isWhole() {
@@ -82,17 +93,15 @@ final class MasterStream {
                 || requests.getLast().name().equalsIgnoreCase("exec"));
     }
 
-    /// A master never sends a command as a typed line: that would be the middle of something else.
-    private Optional<Unit> unit(ByteBuffer last) {
+    private Unit unit(ByteBuffer last) {
         ByteBuffer bytes = last;
-        if (!begun.isEmpty()) {
-            begun.write(copy(last));
-            bytes = ByteBuffer.wrap(begun.takeAll());
+        if (!incomplete.isEmpty()) {
+            incomplete.write(copy(last));
+            bytes = ByteBuffer.wrap(incomplete.takeAll());
         }
-        isBroken = "*\r\n".indexOf(bytes.get(0)) < 0;
-        List<Request> whole = requests;
+        Unit unit = new Unit(requests, bytes);
         requests = new ArrayList<>();
-        return isBroken ? Optional.empty() : Optional.of(new Unit(whole, bytes));
+        return unit;
     }
 
     private static byte[] copy(ByteBuffer bytes) {

@@ -27,13 +27,14 @@ public final class ReplicaCondition {
 
     /// How far the data set is: nowhere on a replica that waits for its first one, or gets a new one.
     public long offset() {
-        return node.isMaster() || node.replicaRole().hasDataset() ? node.history().offset() : 0;
+        ReplicaRole role = node.replicaRole();
+        return node.isMaster() || role.mayContinue() && role.state() != LinkState.SYNC ? node.history().offset() : 0;
     }
 
     /// For how long nothing has come from the master, in ms.
     public long masterSilence() {
         ReplicaRole role = node.replicaRole();
-        return clock.millis() - (role.state() == LinkState.CONNECTED ? role.lastHeard() : role.downSince());
+        return clock.millis() - (role.state() == LinkState.CONNECTED ? role.lastReceived() : role.downSince());
     }
 
     /// How often a master says something when it has nothing to say, in ms.

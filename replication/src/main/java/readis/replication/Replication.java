@@ -34,6 +34,15 @@ public final class Replication implements Subsystem {
         /// Whether these requests of the master have to wait, as clients do: they are paused.
         boolean mustWait(List<Request> requests);
 
+        /// Whether clients are paused. WAIT then sends no GETACK, which would move the offset.
+        default boolean isPaused() {
+            return false;
+        }
+
+        /// Delivers what the master sent while a script was running.
+        default void deliverDeferred() {
+        }
+
         /// Ends what clients wait for that only a master can give them.
         void becomeReplica();
 
@@ -232,6 +241,7 @@ public final class Replication implements Subsystem {
 
     private void perform(ReplicationAction action) {
         if (action instanceof ReplicationAction.ChangeRole(Optional<MasterAddress> master)) {
+            serveWaiting(); // the ACK that completes a FAILOVER may also satisfy a WAIT
             master.ifPresentOrElse(_ -> port.becomeReplica(), this::becomeMaster);
             replicaSettings.master().take(master.map(address -> address.host() + " " + address.port()).orElse(""));
         } else {
@@ -264,7 +274,7 @@ public final class Replication implements Subsystem {
 
     /// Becomes a replica of `master`, or a master. False when this changes nothing.
     public boolean follow(Optional<MasterAddress> master) {
-        boolean isNew = !node.replicaRole().master().equals(master);
+        boolean isNew = master.isEmpty() ? !isMaster() : node.replicaRole().master().filter(master.get()::isSame).isEmpty();
         if (isNew) {
             happen(master.<ReplicationEvent>map(ReplicationEvent.Follow::new).orElse(new ReplicationEvent.Promote()));
         }
@@ -302,17 +312,18 @@ public final class Replication implements Subsystem {
     }
 
     /// Whether the commands of a master are being run.
-    boolean isApplying() {
+    public boolean isApplying() {
         return isApplying;
     }
 
     /// Runs something that the master has decided: meanwhile no key is expired, since the master would have said so.
     public void apply(Runnable commands) {
+        boolean wasApplying = isApplying;
         isApplying = true;
         try {
             commands.run();
         } finally {
-            isApplying = false;
+            isApplying = wasApplying;
         }
     }
 
@@ -358,6 +369,11 @@ public final class Replication implements Subsystem {
     }
 
     @Override
+    public void beforeSleep() {
+        port.deliverDeferred();
+    }
+
+    @Override
     public void tick() {
         if (!isMaster()) {
             ownKeys.expire(data().databases());
@@ -384,12 +400,12 @@ public final class Replication implements Subsystem {
 
     /// Sends the replicas what has come into the stream, and answers the clients that have waited for them.
     public void flush() {
-        if (writes.takeQuestion()) {
+        if (!port.isPaused() && writes.takeQuestion()) {
             askReplicas();
         }
         serveWaiting();
         long offset = node.history().offset();
-        if (offset != sent) {
+        if (offset != sent || node.replicaRole().isAckDue()) {
             sent = offset;
             happen(new ReplicationEvent.StreamGrew());
         }

@@ -67,6 +67,10 @@ public sealed interface ReplicationEvent {
     record MasterLost(String reason) implements ReplicationEvent {
     }
 
+    /// The old data set is being deleted to make way for the master's snapshot. The load can no longer be cancelled.
+    record DatasetDiscarded() implements ReplicationEvent {
+    }
+
     /// The master's snapshot is what is in memory now.
     record SnapshotLoaded() implements ReplicationEvent {
     }
@@ -92,6 +96,10 @@ public sealed interface ReplicationEvent {
 
     /// A snapshot for the waiting replicas has begun: it shows the data set as it is at this very moment.
     record SnapshotBegan() implements ReplicationEvent {
+    }
+
+    /// The requested snapshot cannot be written, and waiting will not help.
+    record SnapshotRefused(String reason) implements ReplicationEvent {
     }
 
     /// A piece of the snapshot that goes directly to the replicas.

@@ -1,5 +1,6 @@
 package readis.replication;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -84,42 +85,49 @@ public final class ReplicationNode implements Effects.Listener {
 
     /// Learns of `event`, which happens at `now` (Unix ms); gives what is to be done, in this order.
     public List<ReplicationAction> on(ReplicationEvent event, long now) {
+        handle(event, now);
+        advanceFailover(now);
+        List<ReplicationAction> result = actions;
+        actions = new ArrayList<>();
+        return result;
+    }
+
+    private void handle(ReplicationEvent event, long now) {
         switch (event) {
-            case ReplicationEvent.Started(var position, var master) -> start(position, master, now);
+            case ReplicationEvent.Started started -> start(started.position(), started.master(), now);
             case ReplicationEvent.SecondPassed() -> tick(now);
-            case ReplicationEvent.StreamGrew() -> masterRole.feedAll(now);
+            case ReplicationEvent.StreamGrew() -> flush(now);
             case ReplicationEvent.Follow(MasterAddress master) -> replicaRole.follow(master, now);
             case ReplicationEvent.Promote() -> promote(now);
             case ReplicationEvent.FailoverWanted wanted -> failover.begin(wanted);
             case ReplicationEvent.FailoverUnwanted() -> endFailover("Failover manually aborted", now);
             case ReplicationEvent.MomentPassed() -> { }
             case ReplicationEvent.MasterConnected() -> replicaRole.connected(now);
-            case ReplicationEvent.MasterSent(var bytes) -> replicaRole.take(bytes, now);
-            case ReplicationEvent.PauseEnded() -> replicaRole.goOn(now);
+            case ReplicationEvent.MasterSent(ByteBuffer bytes) -> replicaRole.receive(bytes, now);
+            case ReplicationEvent.PauseEnded() -> replicaRole.resumeAfterPause(now);
             case ReplicationEvent.MasterLost(String reason) -> replicaRole.lost(reason, now);
+            case ReplicationEvent.DatasetDiscarded() -> replicaRole.datasetDiscarded(now);
             case ReplicationEvent.SnapshotLoaded() -> replicaRole.loaded(now);
-            case ReplicationEvent.SnapshotUnusable(String reason) -> replicaRole.failedToLoad(reason);
+            case ReplicationEvent.SnapshotUnusable(String reason) -> replicaRole.failedToLoad(reason, now);
             case ReplicationEvent.ClientAsked(long client, Request request) -> ask(client, request, now);
             case ReplicationEvent.ReplicaHeard(long replica) -> masterRole.heard(replica, now);
             case ReplicationEvent.ReplicaTook(long replica) -> masterRole.took(replica, now);
             case ReplicationEvent.ClientLeft(long client) -> masterRole.left(client, now);
             case ReplicationEvent.SnapshotBegan() -> masterRole.snapshots().began();
-            case ReplicationEvent.SnapshotPiece(var bytes) -> masterRole.snapshots().pass(bytes);
-            case ReplicationEvent.SnapshotCompleted(long size) -> masterRole.snapshots().completed(size);
+            case ReplicationEvent.SnapshotRefused(String reason) -> masterRole.snapshots().refused(reason);
+            case ReplicationEvent.SnapshotPiece(ByteBuffer bytes) -> masterRole.snapshots().pass(bytes);
+            case ReplicationEvent.SnapshotCompleted(long size) -> masterRole.snapshots().completed(size, now);
             case ReplicationEvent.SnapshotFailed(String reason) -> masterRole.snapshotFailed(reason, now);
             case ReplicationEvent.SnapshotFileSent(long replica) -> masterRole.fileSent(replica, now);
         }
-        goOnWithFailover(now);
-        return takeActions();
     }
 
-    private List<ReplicationAction> takeActions() {
-        List<ReplicationAction> wanted = actions;
-        actions = new ArrayList<>();
-        return wanted;
+    private void flush(long now) {
+        replicaRole.flushAck();
+        masterRole.feedAll(now);
     }
 
-    private void goOnWithFailover(long now) {
+    private void advanceFailover(long now) {
         failover.next(now).ifPresent(successor -> replicaRole.follow(successor, now));
         if (failover.isRefused()) {
             endFailover("Failover target rejected psync request", now);
@@ -156,8 +164,8 @@ public final class ReplicationNode implements Effects.Listener {
 
     /// GETACK asks this server as a replica, and everything else as a master.
     private void ask(long client, Request request, long now) {
-        if (request.size() > 1 && request.word(1).equalsIgnoreCase("getack")) {
-            replicaRole.acknowledge();
+        if (ReplicaRole.isGetAck(request)) {
+            replicaRole.scheduleAck();
             return;
         }
         boolean synchronizes = !request.name().equalsIgnoreCase("replconf") && !masterRole.isAttached(client);
@@ -186,7 +194,7 @@ public final class ReplicationNode implements Effects.Listener {
     /// The replicas come back at once and learn the new name of the history.
     private void promote(long now) {
         if (!isMaster()) {
-            replicaRole.promote();
+            replicaRole.promote(now);
             masterRole.dropAll(now);
             masterRole.selectAnew();
             masterRole.beginAlone(now);

@@ -14,6 +14,8 @@ final class ReplicationReport {
 
     private static final long SECOND_MS = 1000;
     private static final String SECTION = "Replication";
+    /// What Redis reports for a replica that has no position. Sentinel ranks replicas by this field.
+    private static final long UNKNOWN_OFFSET = 1;
 
     private final ReplicationNode node;
     private final ReplicationSettings settings;
@@ -65,11 +67,12 @@ final class ReplicationReport {
         add(page, "master_host", master.host());
         add(page, "master_port", master.port());
         add(page, "master_link_status", isConnected ? "up" : "down");
-        add(page, "master_last_io_seconds_ago", isConnected ? secondsSince(role.lastHeard()) : -1);
+        add(page, "master_last_io_seconds_ago", isConnected ? secondsSince(role.lastReceived()) : -1);
         add(page, "master_sync_in_progress", role.state() == LinkState.SYNC ? 1 : 0);
-        add(page, "slave_read_repl_offset", role.readOffset());
-        add(page, "slave_repl_offset", node.history().offset());
-        role.snapshot().ifPresent(snapshot -> reportSnapshot(page, snapshot));
+        long applied = role.mayContinue() ? node.history().offset() : UNKNOWN_OFFSET;
+        add(page, "slave_read_repl_offset", isConnected ? role.readOffset() : applied);
+        add(page, "slave_repl_offset", applied);
+        role.link().fullSync().ifPresent(sync -> reportSnapshot(page, sync.receiver()));
         if (!isConnected) {
             add(page, "master_link_down_since_seconds", role.downSince() == 0 ? -1 : secondsSince(role.downSince()));
         }
@@ -79,12 +82,12 @@ final class ReplicationReport {
     }
 
     private void reportSnapshot(InfoPage page, SnapshotReceiver snapshot) {
-        double percent = snapshot.total() == 0 ? 0 : 100.0 * snapshot.received() / snapshot.total();
+        double percent = snapshot.total() == 0 ? 0 : 100.0 * snapshot.read() / snapshot.total();
         add(page, "master_sync_total_bytes", snapshot.total());
-        add(page, "master_sync_read_bytes", snapshot.received());
-        add(page, "master_sync_left_bytes", snapshot.total() - snapshot.received());
+        add(page, "master_sync_read_bytes", snapshot.read());
+        add(page, "master_sync_left_bytes", snapshot.total() - snapshot.read());
         add(page, "master_sync_perc", String.format(Locale.ROOT, "%.2f", percent));
-        add(page, "master_sync_last_io_seconds_ago", secondsSince(node.replicaRole().lastHeard()));
+        add(page, "master_sync_last_io_seconds_ago", secondsSince(node.replicaRole().lastReceived()));
     }
 
     private void reportReplicas(InfoPage page) {

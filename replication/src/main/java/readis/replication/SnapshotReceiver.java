@@ -29,7 +29,7 @@ final class SnapshotReceiver {
     private State state = State.WAITING;
     private Optional<byte[]> mark = Optional.empty();
     private byte[] tail = new byte[0];
-    private long total;
+    private long total = -1;
     private long received;
 
     /// @param storage gets the snapshot, piece by piece
@@ -38,19 +38,14 @@ final class SnapshotReceiver {
         this.notices = notices;
     }
 
-    /// Whether its end is marked: then the master waits for a word before it goes on.
-    boolean isMarked() {
-        return mark.isPresent();
-    }
-
     /// How many bytes there will be; 0 when that is not known.
     long total() {
         return total;
     }
 
     /// How many bytes have come.
-    long received() {
-        return received;
+    long read() {
+        return received + tail.length;
     }
 
     /// Takes what belongs to the snapshot; what stands behind it stays in `bytes`.
@@ -59,7 +54,7 @@ final class SnapshotReceiver {
             lines.next(bytes).filter(line -> !line.isEmpty()).ifPresent(this::begin);
         }
         if (bytes.hasRemaining() && state == State.RECEIVING) {
-            if (isMarked()) {
+            if (mark.isPresent()) {
                 takeMarked(bytes);
             } else {
                 takeCounted(bytes);
@@ -70,6 +65,7 @@ final class SnapshotReceiver {
 
     private void begin(String line) {
         if (line.startsWith(MARKED) && line.length() == MARKED.length() + ReplicationId.LENGTH) {
+            total = 0;
             mark = Optional.of(Bytes.ofLatin1(line.substring(MARKED.length())).toArray());
             state = State.RECEIVING;
             notices.notice("MASTER <-> REPLICA sync: receiving streamed RDB from master with EOF");

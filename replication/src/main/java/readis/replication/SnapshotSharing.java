@@ -30,7 +30,7 @@ final class SnapshotSharing {
     ///
     /// @param offset of the history at its moment
     /// @param mark what stands behind it when it is direct
-    private record Running(boolean isDirect, SnapshotFilter filter, long offset, String mark) {
+    private record Running(boolean isDirect, SnapshotFilter filter, ReplicationId id, long offset, String mark) {
     }
 
     private final ReplicationHistory history;
@@ -75,7 +75,7 @@ final class SnapshotSharing {
 
     /// Whether this snapshot is a file, and the stream is still kept from its moment on.
     private boolean mayJoin(AttachedReplica replica, Running snapshot) {
-        return !snapshot.isDirect() && snapshot.filter().equals(replica.filter)
+        return !snapshot.isDirect() && snapshot.filter().equals(replica.filter) && snapshot.id().equals(history.id())
                 && history.backlog().filter(kept -> kept.covers(snapshot.offset())).isPresent();
     }
 
@@ -105,8 +105,17 @@ final class SnapshotSharing {
         notices.notice("Starting BGSAVE for SYNC with target: " + (begun.direct() ? "replicas sockets" : "disk"));
         stream.selectAnew();
         String mark = begun.direct() ? ReplicationId.random(random).digits() : "";
-        running = Optional.of(new Running(begun.direct(), begun.filter(), history.offset(), mark));
+        running = Optional.of(new Running(begun.direct(), begun.filter(), history.id(), history.offset(), mark));
         in(State.WAITING).stream().filter(replica -> replica.filter.equals(begun.filter())).forEach(this::join);
+    }
+
+    /// The requested snapshot cannot be written: sends the waiting replicas an error.
+    void refused(String reason) {
+        notices.warning("BGSAVE for replication failed: " + reason);
+        for (AttachedReplica replica : in(State.WAITING)) {
+            replica.state = State.REFUSED;
+            send(replica, "-ERR BGSAVE failed, replication can't continue\r\n");
+        }
     }
 
     private void join(AttachedReplica replica) {
@@ -137,7 +146,7 @@ final class SnapshotSharing {
     }
 
     /// The snapshot is complete: what stands behind it follows, or the file with it.
-    void completed(long size) {
+    void completed(long size, long now) {
         Running snapshot = running.orElseThrow();
         running = Optional.empty();
         if (snapshot.isDirect()) {
@@ -148,7 +157,7 @@ final class SnapshotSharing {
             if (snapshot.isDirect()) {
                 send(replica, snapshot.mark());
                 replica.mustConfirm = true;
-                finish(replica);
+                finish(replica, now);
             } else {
                 replica.state = State.FILE;
                 send(replica, "$%d\r\n".formatted(size));
@@ -159,8 +168,9 @@ final class SnapshotSharing {
     }
 
     /// This replica has the snapshot; the stream comes next.
-    void finish(AttachedReplica replica) {
+    void finish(AttachedReplica replica, long now) {
         replica.state = State.ONLINE;
+        replica.lastHeard = now;
         if (replica.wantsOnlySnapshot) {
             notices.notice("RDB transfer completed, rdb only replica (" + replica.name()
                     + ") should be disconnected asap");

@@ -3,6 +3,7 @@ package readis.replication;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import readis.storage.Database;
 import readis.storage.KeyspaceEvent;
@@ -16,6 +17,7 @@ import readis.storage.Place;
 final class WritableReplicaKeys implements KeyspaceListener {
 
     private static final int MOST_AT_ONCE = 1000;
+    private static final Set<String> MAY_SET_TTL = Set.of("expire", "restore", "rename_to", "move_to", "copy_to");
 
     private final BooleanSupplier isWrittenHere;
     private final SequencedSet<Place> places = new LinkedHashSet<>();
@@ -33,7 +35,7 @@ final class WritableReplicaKeys implements KeyspaceListener {
     /// A key that the master writes over is the master's from then on.
     @Override
     public void on(KeyspaceEvent event) {
-        if (!event.name().equals("expire")) {
+        if (!MAY_SET_TTL.contains(event.name())) {
             return;
         }
         if (isWrittenHere.getAsBoolean()) {

@@ -89,6 +89,9 @@ final class SimulatedServer {
 
     private void happen(ReplicationEvent event) {
         node.on(event, network.now()).forEach(action -> perform(mutation.apply(action)));
+        if (node.replicaRole().isAckDue()) {
+            happen(new ReplicationEvent.StreamGrew());
+        }
     }
 
     /// From now on does other things than the node wants: a planted bug.
@@ -270,6 +273,7 @@ final class SimulatedServer {
 
     /// Loading takes a while, in which nothing is read from the master.
     private void load() {
+        happen(new ReplicationEvent.DatasetDiscarded());
         isLoading = true;
         writes = new ArrayList<>();
         byte[] snapshot = received.takeAll();

@@ -6,33 +6,26 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import readis.persistence.Notices;
 import readis.protocol.Request;
-import readis.protocol.WireBuffer;
-import readis.replication.ReplicationAction.Apply;
-import readis.replication.ReplicationAction.ChangeRole;
-import readis.replication.ReplicationAction.Connect;
-import readis.replication.ReplicationAction.DiscardSnapshot;
-import readis.replication.ReplicationAction.Disconnect;
-import readis.replication.ReplicationAction.HoldMaster;
-import readis.replication.ReplicationAction.KeepMasterAlive;
-import readis.replication.ReplicationAction.LoadSnapshot;
-import readis.replication.ReplicationAction.ReceiveSnapshot;
-import readis.replication.ReplicationAction.SendToMaster;
-import readis.replication.ReplicationAction.StoreSnapshot;
+import readis.replication.Handshake.Outcome;
+import readis.replication.MasterLink.Connecting;
+import readis.replication.MasterLink.Disconnected;
+import readis.replication.MasterLink.FullSync;
+import readis.replication.MasterLink.Handshaking;
+import readis.replication.MasterLink.Loading;
+import readis.replication.MasterLink.Received;
+import readis.replication.MasterLink.Streaming;
+import readis.replication.MasterLink.Transferring;
 
-/// What a server does as a replica: finds its master, gets what it lacks, and applies the stream.
+/// The replica's side of replication: connects to the master, resynchronizes, and applies the stream.
 ///
-///     CONNECT -> CONNECTING -> HANDSHAKE -> CONNECTED          a few bytes were missing
-///        ^                         |            ^
-///        |                         +-> SYNC ----+              everything was
-///        +---- whenever a link breaks, from any state
+/// [MasterLink] draws the states; this class holds the transitions. A replica always asks for the bytes after its own
+/// [offset][ReplicationHistory#offset], and the master chooses between a partial and a full resync.
 ///
-/// It always asks for what follows its own [history][ReplicationHistory]; whether that is possible is for the master to
-/// say.
+/// Bad input from the master closes the link. An event that is impossible in the current state is a bug in the caller, and
+/// throws [IllegalStateException].
 ///
 /// Owned by the command thread.
 final class ReplicaRole {
-
-    private static final long UNKNOWN_OFFSET = -1;
 
     private final ReplicationHistory history;
     private final MasterRole replicas;
@@ -43,20 +36,15 @@ final class ReplicaRole {
     private final Notices notices;
     private final Consumer<ReplicationAction> actions;
     private Optional<MasterAddress> master = Optional.empty();
-    private LinkState state = LinkState.NONE;
-    private boolean mayContinue;
-    private boolean isLoading;
-    private boolean isOldMaster;
-    private long lastHeard;
-    private long downSince;
-    private Optional<Handshake> handshake = Optional.empty();
-    private Optional<Handshake.Outcome.FullResync> announced = Optional.empty();
-    private Optional<SnapshotReceiver> snapshot = Optional.empty();
+    private MasterLink link = new Disconnected();
     private MasterStream stream = new MasterStream();
-    private final WireBuffer early = new WireBuffer();
+    private boolean mayContinue;
+    private boolean isAckDue;
+    private long lastReceived;
+    private long downSince;
 
-    /// @param replicas those of this very server, which get the same stream
-    /// @param port on which this server listens
+    /// @param replicas this server's own replicas, to which it forwards the stream
+    /// @param port this server's listening port
     ReplicaRole(ReplicationHistory history, MasterRole replicas, Failover failover, ReplicationSettings settings,
             LongSupplier port, Dataset dataset, Notices notices, Consumer<ReplicationAction> actions) {
         this.history = history;
@@ -74,321 +62,318 @@ final class ReplicaRole {
         return master;
     }
 
+    MasterLink link() {
+        return link;
+    }
+
     LinkState state() {
-        return state;
+        return link.reported();
     }
 
-    /// The snapshot that is being received, if one is.
-    Optional<SnapshotReceiver> snapshot() {
-        return snapshot;
+    /// When the master last sent anything, in Unix ms.
+    long lastReceived() {
+        return lastReceived;
     }
 
-    /// When the master was last heard, in Unix ms.
-    long lastHeard() {
-        return lastHeard;
-    }
-
-    /// Since when there is no link, in Unix ms; 0 when there is one, or never was.
+    /// When the link went down, in Unix ms; 0 if it is up or never was.
     long downSince() {
         return downSince;
     }
 
-    /// Whether its data set is a known place of a history, from which a master can continue.
+    /// Whether the replication ID and offset describe the data set, so that a partial resync may succeed (Redis:
+    /// `cached_master`).
     boolean mayContinue() {
         return mayContinue;
     }
 
-    /// Whether there is such a data set, and no other one is on its way.
-    boolean hasDataset() {
-        return mayContinue && state != LinkState.SYNC;
-    }
-
-    /// How much of the stream has come, be it applied or not.
+    /// How much of the stream has been received, applied or not (Redis: `read_reploff`).
     long readOffset() {
-        return history.offset() + stream.begun() + stream.postponed();
+        return history.offset() + stream.incomplete() + stream.postponed();
     }
 
-    /// Is a replica from the start.
+    /// Starts as a replica.
     ///
-    /// @param isResumed whether the data set comes from a file that names its history
-    void start(MasterAddress address, boolean isResumed, long now) {
-        mayContinue = isResumed;
-        master = Optional.of(address);
-        connect(now);
+    /// @param hasPosition whether the data set came from a file with a replication ID and offset
+    void start(MasterAddress address, boolean hasPosition, long now) {
+        follow(address, now);
+        mayContinue = hasPosition;
     }
 
-    /// Becomes a replica, or that of another master. What this server was is perhaps the beginning of what the master is.
+    /// REPLICAOF. A former master keeps its replication ID and offset, so a partial resync may succeed.
     void follow(MasterAddress address, long now) {
-        actions.accept(new ChangeRole(Optional.of(address)));
-        mayContinue = mayContinue || master.isEmpty();
-        hangUp();
+        actions.accept(new ReplicationAction.ChangeRole(Optional.of(address)));
+        leaveMaster(now);
+        mayContinue |= master.isEmpty() && !(link instanceof Loading);
         master = Optional.of(address);
         connect(now);
     }
 
-    /// Becomes a master, and goes on with a history of its own.
-    void promote() {
-        hangUp();
-        actions.accept(new ChangeRole(Optional.empty()));
+    /// REPLICAOF NO ONE: continues the history under a new replication ID.
+    void promote(long now) {
+        leaveMaster(now);
+        actions.accept(new ReplicationAction.ChangeRole(Optional.empty()));
         master = Optional.empty();
-        state = LinkState.NONE;
         downSince = 0;
         history.fork();
         notices.notice("Setting secondary replication ID to %s, valid up to offset: %d. New replication ID is %s"
                 .formatted(history.secondId(), history.secondEnd() + 1, history.id()));
     }
 
-    /// Connects to the master; while a snapshot is being loaded that has to wait.
+    /// Discards even a complete snapshot, which would otherwise erase what clients write from now on.
+    private void leaveMaster(long now) {
+        disconnect(now);
+        if (link instanceof Received) {
+            actions.accept(new ReplicationAction.DiscardSnapshot());
+            link = new Disconnected();
+        }
+    }
+
+    /// Connects, unless a snapshot has to be loaded first.
     private void connect(long now) {
-        if (isLoading) {
-            return;
+        if (link instanceof Disconnected) {
+            notices.notice("Connecting to MASTER " + master.orElseThrow());
+            actions.accept(new ReplicationAction.Connect(master.orElseThrow()));
+            link = new Connecting();
+            lastReceived = now;
+            notices.notice("MASTER <-> REPLICA sync started");
         }
-        notices.notice("Connecting to MASTER " + master.orElseThrow());
-        actions.accept(new Connect(master.orElseThrow()));
-        state = LinkState.CONNECTING;
-        lastHeard = now;
-        notices.notice("MASTER <-> REPLICA sync started");
     }
 
-    private void hangUp() {
-        if (state.compareTo(LinkState.CONNECTING) >= 0) {
-            actions.accept(new Disconnect());
+    private void disconnect(long now) {
+        if (link.isOpen()) {
+            actions.accept(new ReplicationAction.Disconnect());
         }
-        abandonLink();
-    }
-
-    private void abandonLink() {
-        snapshot.ifPresent(_ -> actions.accept(new DiscardSnapshot()));
-        snapshot = Optional.empty();
-        handshake = Optional.empty();
-        early.takeAll();
-        state = LinkState.CONNECT;
-    }
-
-    /// The connection stands: introduces itself.
-    void connected(long now) {
-        lastHeard = now;
-        state = LinkState.HANDSHAKE;
-        notices.notice(mayContinue
-                ? "Trying a partial resynchronization (request %s:%d).".formatted(history.id(), history.offset() + 1)
-                : "Partial resynchronization not possible (no cached master)");
-        long announcedPort = settings.announcedPort().value();
-        handshake = Optional.of(new Handshake(settings, announcedPort == 0 ? port.getAsLong() : announcedPort,
-                synchronization(), this::send, notices));
-    }
-
-    private Request synchronization() {
-        if (!mayContinue) {
-            return Request.of("PSYNC", "?", String.valueOf(UNKNOWN_OFFSET));
-        }
-        String id = history.id().digits();
-        String next = String.valueOf(readOffset() + 1);
-        return failover.isInProgress() ? Request.of("PSYNC", id, next, "FAILOVER") : Request.of("PSYNC", id, next);
-    }
-
-    private void send(Request request) {
-        actions.accept(new SendToMaster(request));
-    }
-
-    /// The link is gone. One that was good is made anew at once, so that the master still has what is missing.
-    void lost(String reason, long now) {
-        boolean wasGood = state.compareTo(LinkState.SYNC) >= 0;
-        notices.warning(wasGood ? "Connection with master lost." : "Error condition on socket for SYNC: " + reason);
-        if (state == LinkState.CONNECTED) {
+        if (link instanceof Transferring) {
+            actions.accept(new ReplicationAction.DiscardSnapshot());
+        } else if (link instanceof Streaming) {
             downSince = now;
         }
-        abandonLink();
-        if (wasGood) {
+        link = link.closed();
+    }
+
+    /// The connection broke. A link that worked is reopened at once, while the backlog still holds the missing bytes.
+    void lost(String reason, long now) {
+        boolean worked = link.isOpen() && state().compareTo(LinkState.SYNC) >= 0;
+        notices.warning(worked ? "Connection with master lost." : "Error condition on socket for SYNC: " + reason);
+        disconnect(now);
+        if (worked) {
             connect(now);
         }
     }
 
-    private void giveUp() {
-        actions.accept(new Disconnect());
-        abandonLink();
+    /// The TCP connection is established: starts the handshake.
+    void connected(long now) {
+        if (!(link instanceof Connecting)) {
+            throw illegal("MasterConnected");
+        }
+        lastReceived = now;
+        link = new Handshaking(new Handshake(settings, port.getAsLong(), psync(), this::send, notices));
+        stream = new MasterStream();
     }
 
-    /// Takes what the master has sent, as far as the state allows; what came early is kept.
-    void take(ByteBuffer bytes, long now) {
-        lastHeard = now;
-        boolean goesOn = true;
-        while (goesOn && bytes.hasRemaining()) {
-            goesOn = !isLoading && switch (state) {
-                case HANDSHAKE -> shakeHands(bytes, now);
-                case SYNC -> receive(bytes, now);
-                case CONNECTED -> apply(bytes);
-                default -> false;
-            };
+    private Request psync() {
+        if (!mayContinue) {
+            notices.notice("Partial resynchronization not possible (no cached master)");
+            return Request.of("PSYNC", "?", "-1");
         }
-        if (isLoading) {
-            byte[] rest = new byte[bytes.remaining()];
-            bytes.get(rest);
-            early.write(rest);
-        }
-        if (isHoldingMaster()) {
-            actions.accept(new HoldMaster(true));
-        }
+        String id = history.id().digits();
+        String next = String.valueOf(readOffset() + 1);
+        notices.notice("Trying a partial resynchronization (request %s:%s).".formatted(id, next));
+        return failover.isInProgress() ? Request.of("PSYNC", id, next, "FAILOVER") : Request.of("PSYNC", id, next);
     }
 
-    /// Whether so much of the stream waits for the end of a pause that nothing more is read from the master.
-    private boolean isHoldingMaster() {
-        return state == LinkState.CONNECTED && stream.postponed() > settings.backlogSize().value();
+    private void send(Request request) {
+        actions.accept(new ReplicationAction.SendToMaster(request));
     }
 
-    /// A pause is over: applies what has waited for that.
-    void goOn(long now) {
-        if (state == LinkState.CONNECTED && stream.postponed() > 0) {
-            actions.accept(new HoldMaster(false));
-            take(ByteBuffer.wrap(stream.takePostponed()), now);
-        }
-    }
-
-    private boolean shakeHands(ByteBuffer bytes, long now) {
-        Optional<Handshake.Outcome> outcome = handshake.orElseThrow().take(bytes);
-        outcome.ifPresent(decision -> {
-            boolean isRefused = failover.isInProgress() && !failover.learns(decision);
-            switch (decision) {
-                case Handshake.Outcome.Continue(Optional<ReplicationId> id) -> goOn(id, now);
-                case Handshake.Outcome.FullResync resync -> expectSnapshot(resync);
-                case Handshake.Outcome.OldMaster() when !isRefused -> askInTheOldWay();
-                default -> giveUp();
+    /// Handles bytes from the master. One buffer may span several states: `+CONTINUE` and the first commands, for example.
+    void receive(ByteBuffer bytes, long now) {
+        lastReceived = now;
+        while (bytes.hasRemaining() && link.isOpen()) {
+            switch (link) {
+                case Handshaking(Handshake handshake) -> handshake.take(bytes).ifPresent(end -> finishHandshake(end, now));
+                case Transferring(FullSync sync) -> receiveSnapshot(sync, bytes, now);
+                case Received _, Loading _ -> stream.postpone(bytes);
+                case Streaming _ -> applyNext(bytes, now);
+                case Disconnected _, Connecting _ -> throw illegal("MasterSent");
             }
-        });
-        return outcome.isPresent();
+        }
+        if (isBufferFull()) {
+            actions.accept(new ReplicationAction.HoldMaster(true));
+        }
     }
 
-    private void goOn(Optional<ReplicationId> id, long now) {
-        id.filter(named -> !named.equals(history.id())).ifPresent(named -> {
-            notices.notice("Master replication ID changed to " + named);
-            history.rename(named);
+    /// Whether a pause has postponed so much of the stream that reading stops.
+    private boolean isBufferFull() {
+        return link instanceof Streaming && stream.postponed() > settings.backlogSize().value();
+    }
+
+    void resumeAfterPause(long now) {
+        if (link instanceof Streaming && stream.postponed() > 0) {
+            actions.accept(new ReplicationAction.HoldMaster(false));
+            receive(stream.takePostponed(), now);
+        }
+    }
+
+    private void finishHandshake(Outcome outcome, long now) {
+        failover.onPsyncReply(outcome);
+        switch (outcome) {
+            case Outcome.Continue(Optional<ReplicationId> id) when mayContinue -> acceptPartialResync(id, now);
+            case Outcome.FullResync position -> startFullSync(Optional.of(position));
+            case Outcome.Unsupported() when !failover.isRefused() -> {
+                notices.notice("Retrying with SYNC...");
+                send(Request.of("SYNC"));
+                startFullSync(Optional.empty());
+            }
+            default -> disconnect(now);
+        }
+    }
+
+    /// If the master has a new replication ID, this server's own replicas must reconnect to learn it.
+    private void acceptPartialResync(Optional<ReplicationId> id, long now) {
+        id.filter(announced -> !announced.equals(history.id())).ifPresent(announced -> {
+            notices.notice("Master replication ID changed to " + announced);
+            history.rename(announced);
             replicas.dropAll(now);
         });
         notices.notice("MASTER <-> REPLICA sync: Master accepted a Partial Resynchronization.");
-        beginStream();
+        startStreaming(true);
     }
 
-    private void beginStream() {
-        handshake = Optional.empty();
-        state = LinkState.CONNECTED;
+    private void startStreaming(boolean sendsAcks) {
+        link = new Streaming(sendsAcks);
         downSince = 0;
-        mayContinue = !isOldMaster;
-        stream = new MasterStream();
         history.keepBacklog(settings.backlogSize().value());
     }
 
-    private void askInTheOldWay() {
-        notices.notice("Retrying with SYNC...");
-        send(Request.of("SYNC"));
-        expectSnapshot(new Handshake.Outcome.FullResync(ReplicationId.NONE, 0));
-        isOldMaster = true;
+    private void startFullSync(Optional<Outcome.FullResync> position) {
+        boolean isSameHistory = position.filter(announced -> announced.id().equals(history.id())).isPresent();
+        actions.accept(new ReplicationAction.ReceiveSnapshot(isSameHistory));
+        link = new Transferring(new FullSync(position,
+                new SnapshotReceiver(piece -> actions.accept(new ReplicationAction.StoreSnapshot(piece)), notices)));
     }
 
-    private void expectSnapshot(Handshake.Outcome.FullResync resync) {
-        handshake = Optional.empty();
-        announced = Optional.of(resync);
-        isOldMaster = false;
-        state = LinkState.SYNC;
-        actions.accept(new ReceiveSnapshot(resync.id().equals(history.id())));
-        snapshot = Optional.of(new SnapshotReceiver(piece -> actions.accept(new StoreSnapshot(piece)), notices));
-    }
-
-    private boolean receive(ByteBuffer bytes, long now) {
-        switch (snapshot.orElseThrow().take(bytes)) {
-            case COMPLETE -> load(now);
-            case REFUSED -> giveUp();
-            default -> { }
+    private void receiveSnapshot(FullSync sync, ByteBuffer bytes, long now) {
+        switch (sync.receiver().take(bytes)) {
+            case COMPLETE -> {
+                link = new Received(sync, true);
+                actions.accept(new ReplicationAction.LoadSnapshot());
+            }
+            case REFUSED -> disconnect(now);
+            case WAITING, RECEIVING -> { }
         }
-        return state == LinkState.SYNC;
     }
 
-    /// The old data set ends here, and with it its history: the replicas of this replica need a snapshot, too.
-    private void load(long now) {
-        isLoading = true;
+    /// The old data set is being deleted, and its history with it: this server's own replicas need a full sync too.
+    void datasetDiscarded(long now) {
+        FullSync sync = link.fullSync().orElseThrow(() -> illegal("DatasetDiscarded"));
+        boolean endedEarly = link instanceof Transferring;
+        link = new Loading(sync, link.isOpen());
         mayContinue = false;
         replicas.dropAll(now);
         history.begin();
-        actions.accept(new LoadSnapshot());
+        if (endedEarly) {
+            notices.warning("The snapshot from MASTER ended before its announced length or EOF marker.");
+            disconnect(now);
+        }
     }
 
-    /// The master's data set is that of this server now. What the master has sent meanwhile comes next; if it was lost
-    /// meanwhile, or this server has got another one, it goes on from here.
+    /// The snapshot is now the data set. Continues with the stream, or reconnects if the link closed meanwhile.
     void loaded(long now) {
-        Handshake.Outcome.FullResync resync = announced.orElseThrow();
-        isLoading = false;
-        history.adopt(resync.id(), resync.offset());
+        if (!(link instanceof Loading)) {
+            datasetDiscarded(now);
+        }
+        FullSync sync = link.fullSync().orElseThrow();
+        sync.position().ifPresent(position -> history.adopt(position.id(), position.offset()));
+        mayContinue = true;
         notices.notice("MASTER <-> REPLICA sync: Finished with success");
-        if (snapshot.isEmpty()) {
-            mayContinue = !isOldMaster;
+        if (link.isOpen()) {
+            startStreaming(sync.position().isPresent());
+            scheduleAck();
+            receive(stream.takePostponed(), now);
+        } else {
+            link = new Disconnected();
             master.ifPresentOrElse(_ -> connect(now), history::fork);
+        }
+    }
+
+    /// The retry waits for the next [tick][#tick]: it may fail again, and each attempt costs the master a snapshot.
+    void failedToLoad(String reason, long now) {
+        notices.warning(reason);
+        disconnect(now);
+        link = new Disconnected();
+    }
+
+    private void applyNext(ByteBuffer bytes, long now) {
+        stream.next(bytes).ifPresent(this::apply);
+        if (stream.isBroken()) {
+            notices.warning("Protocol error in the stream from MASTER: discarding the cached master state.");
+            mayContinue = false;
+            disconnect(now);
+        }
+    }
+
+    private void apply(MasterStream.Unit unit) {
+        if (dataset.mustWait(unit.requests())) {
+            stream.postpone(unit.bytes());
             return;
         }
-        boolean mustConfirm = snapshot.get().isMarked();
-        snapshot = Optional.empty();
-        beginStream();
-        if (mustConfirm) {
-            acknowledge();
+        if (isGetAck(unit.requests().getFirst())) {
+            scheduleAck();
+        } else {
+            actions.accept(new ReplicationAction.Apply(unit.requests()));
         }
-        take(ByteBuffer.wrap(early.takeAll()), now);
+        replicas.passOn(unit.bytes());
     }
 
-    /// The snapshot was of no use. [#tick(long)] begins anew within a second: the next one may be of no use either, and
-    /// costs the master as much.
-    void failedToLoad(String reason) {
-        isLoading = false;
-        notices.warning(reason);
-        giveUp();
-    }
-
-    private boolean apply(ByteBuffer bytes) {
-        Optional<MasterStream.Unit> unit = stream.next(bytes);
-        if (unit.isPresent() && dataset.mustWait(unit.get().requests())) {
-            stream.postpone(unit.get(), bytes);
-            return false;
-        }
-        unit.ifPresent(whole -> {
-            if (isQuestion(whole.requests().getFirst())) {
-                acknowledge();
-            } else {
-                actions.accept(new Apply(whole.requests()));
-            }
-            replicas.passOn(whole.bytes());
-        });
-        if (stream.isBroken()) {
-            notices.warning("The master has sent something that is no command: discarding its state.");
-            mayContinue = false;
-            giveUp();
-        }
-        return unit.isPresent();
-    }
-
-    private static boolean isQuestion(Request request) {
-        return request.name().equalsIgnoreCase("replconf") && request.size() > 1
+    static boolean isGetAck(Request request) {
+        return request.size() == 3 && request.name().equalsIgnoreCase("replconf")
                 && request.word(1).equalsIgnoreCase("getack");
     }
 
-    /// Tells the master how much has been applied.
-    void acknowledge() {
-        if (state == LinkState.CONNECTED && !isOldMaster) {
+    /// Like a reply to a client, an ACK waits until the AOF has been written: see [#flushAck].
+    void scheduleAck() {
+        isAckDue = true;
+    }
+
+    boolean isAckDue() {
+        return isAckDue;
+    }
+
+    /// Reports the applied offset, and the fsynced one if there is an AOF.
+    void flushAck() {
+        if (isAckDue && link instanceof Streaming(boolean sendsAcks) && sendsAcks) {
             String applied = String.valueOf(history.offset());
             long synced = dataset.hasAof() ? dataset.syncedOffset() : -1;
             send(synced < 0 ? Request.of("REPLCONF", "ACK", applied)
                     : Request.of("REPLCONF", "ACK", applied, "FACK", String.valueOf(synced)));
         }
+        isAckDue = false;
     }
 
-    /// A second has passed: says that it lives, tries again what has failed, and gives up a master that says nothing.
+    /// Once per second: reconnects, times out a silent master, and sends a heartbeat (Redis: `replicationCron`).
     void tick(long now) {
-        if (isLoading) {
-            actions.accept(new KeepMasterAlive());
-        } else if (state.compareTo(LinkState.CONNECTING) >= 0 && now - lastHeard > settings.timeoutMillis()
-                && !isHoldingMaster()) {
-            notices.warning(state == LinkState.CONNECTED ? "MASTER timeout: no data nor PING received..."
-                    : "Timeout connecting to the MASTER...");
-            actions.accept(new Disconnect());
+        switch (link) {
+            case Disconnected _ -> connect(now);
+            case Received _, Loading _ -> actions.accept(new ReplicationAction.KeepMasterAlive());
+            case Connecting _, Handshaking _ -> checkTimeout("Timeout connecting to the MASTER...", now);
+            case Transferring _ -> checkTimeout("Timeout receiving bulk data from MASTER... Raise repl-timeout.", now);
+            case Streaming _ -> {
+                scheduleAck();
+                checkTimeout("MASTER timeout: no data nor PING received...", now);
+            }
+        }
+    }
+
+    private void checkTimeout(String warning, long now) {
+        if (now - lastReceived > settings.timeoutMillis() && !isBufferFull()) {
+            notices.warning(warning);
             lost("timeout", now);
-        } else if (state == LinkState.CONNECT) {
             connect(now);
         }
-        acknowledge();
+    }
+
+    private IllegalStateException illegal(String event) {
+        return new IllegalStateException(event + " in state " + link.getClass().getSimpleName());
     }
 }

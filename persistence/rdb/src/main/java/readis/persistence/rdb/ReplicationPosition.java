@@ -15,15 +15,20 @@ public record ReplicationPosition(String id, long offset, int database) {
 
     private static final int DIGITS = 40;
 
-    /// What a file has told about itself, if it has told this.
+    /// Whether a stream can continue from `offset` without overflowing.
+    public static boolean isValidOffset(long offset) {
+        return offset >= 0 && offset <= Long.MAX_VALUE / 2;
+    }
+
+    /// The position in an RDB file's auxiliary fields, if they hold a valid one.
     public static Optional<ReplicationPosition> of(Map<Bytes, Bytes> auxiliaries) {
         String id = auxiliaries.getOrDefault(Bytes.of("repl-id"), Bytes.EMPTY).toLatin1();
         OptionalLong offset = number(auxiliaries, "repl-offset");
-        OptionalLong database = number(auxiliaries, "repl-stream-db");
-        if (id.length() != DIGITS || offset.isEmpty() || database.isEmpty()) {
+        long database = number(auxiliaries, "repl-stream-db").orElse(-1);
+        if (id.length() != DIGITS || !isValidOffset(offset.orElse(-1)) || database < 0 || database > Integer.MAX_VALUE) {
             return Optional.empty();
         }
-        return Optional.of(new ReplicationPosition(id, offset.getAsLong(), (int) database.getAsLong()));
+        return Optional.of(new ReplicationPosition(id, offset.getAsLong(), (int) database));
     }
 
     private static OptionalLong number(Map<Bytes, Bytes> auxiliaries, String name) {
