@@ -39,15 +39,15 @@ class FiguresTest {
     @Test
     void theHitRatesAreThoseOfTheChapter() throws IOException {
         Requests requests = Requests.byPowerLaw(REQUESTS, new SplittableRandom(seed));
-        agree("hit-rates.svg", new Plot("How often a cache of 10 000 possible keys has what is asked for",
-                "room for so many keys", "hits, %", capacities(), lines(requests, true), 40, 100), FiguresTest::sameLine);
+        agree("hit-rates.svg", new Plot("Hit rate for 10,000 keys with Zipf-distributed requests",
+                "cache capacity, keys", "hits, %", capacities(), lines(requests, true), 40, 100), FiguresTest::sameLine);
     }
 
     @Test
     void theHitRatesAfterScansAreThoseOfTheChapter() throws IOException {
         Requests requests = Requests.byPowerLaw(REQUESTS, new SplittableRandom(seed)).withScans(20_000);
-        agree("hit-rates-scanned.svg", new Plot("The same when somebody reads all keys after every 20 000 requests",
-                "room for so many keys", "hits, %", capacities(), lines(requests, false), 40, 100), FiguresTest::sameLine);
+        agree("hit-rates-scanned.svg", new Plot("Hit rate with a scan of all keys every 20,000 requests",
+                "cache capacity, keys", "hits, %", capacities(), lines(requests, false), 40, 100), FiguresTest::sameLine);
     }
 
     @Test
@@ -56,7 +56,7 @@ class FiguresTest {
         IntStream.of(1, 5, 10).forEach(effort -> lines.put("effort " + effort, new ExpiryTrial(effort, seed).stale()));
         List<Double> seconds = IntStream.range(0, ExpiryTrial.SECONDS * ExpiryTrial.POINTS_A_SECOND)
                 .mapToObj(point -> (double) point / ExpiryTrial.POINTS_A_SECOND).toList();
-        agree("stale-keys.svg", new Plot("Dead keys that nobody has buried yet, by active-expire-effort", "seconds",
+        agree("stale-keys.svg", new Plot("Expired keys not yet deleted, by active-expire-effort", "seconds",
                 "of all keys, %", seconds, lines, 0, 40), FiguresTest::sameHeight);
         assertThat(mean(lines.get("effort 1"))).isGreaterThan(mean(lines.get("effort 5")));
         assertThat(mean(lines.get("effort 5"))).isGreaterThan(mean(lines.get("effort 10")));
