@@ -21,6 +21,11 @@ interface Dataset {
         return false;
     }
 
+    /// Whether writes are paused until a replica reaches the current offset, as in CLUSTER FAILOVER.
+    default boolean isFrozen() {
+        return false;
+    }
+
     /// Up to which offset the AOF has everything safe on the disk; -1 when that is nothing.
     default long syncedOffset() {
         return -1;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import readis.persistence.Notices;
 import readis.persistence.aof.AppendOnlyLog;
@@ -18,6 +19,7 @@ import readis.protocol.command.Session;
 import readis.protocol.command.Subsystem;
 import readis.storage.DeadlinePolicy;
 import readis.storage.Effect;
+import readis.storage.Effects;
 import readis.storage.Keyspace;
 
 /// What replication adds to the server: commands, settings, statistics, and what a replica refuses (Redis:
@@ -36,6 +38,11 @@ public final class Replication implements Subsystem {
 
         /// Whether clients are paused. WAIT then sends no GETACK, which would move the offset.
         default boolean isPaused() {
+            return false;
+        }
+
+        /// Whether writes are paused for a manual failover, such as CLUSTER FAILOVER.
+        default boolean isFailingOver() {
             return false;
         }
 
@@ -129,6 +136,11 @@ public final class Replication implements Subsystem {
         }
 
         @Override
+        public boolean isFrozen() {
+            return port.isFailingOver();
+        }
+
+        @Override
         public long syncedOffset() {
             return aof.orElseThrow().safePlace();
         }
@@ -204,7 +216,7 @@ public final class Replication implements Subsystem {
 
     /// Asks the replicas to confirm at once what they have. During a failover the stream has to stand still.
     public void askReplicas() {
-        if (node.hasStream() && !node.failover().isOn()) {
+        if (node.hasStream() && !node.isFrozen()) {
             node.masterRole().say(GETACK);
         }
     }
@@ -297,11 +309,14 @@ public final class Replication implements Subsystem {
         }
     }
 
-    /// Where the data set stands, for a snapshot: unknown when no stream continues it.
+    /// The replication ID and offset to store in a snapshot. Empty if no stream continues from here, or in the middle of a
+    /// write (FLUSHALL saves), when no offset describes the data.
     ///
     /// @param selected the database that the master's stream has selected, if this is a replica
     public Optional<ReplicationPosition> position(int selected) {
-        return node.position(selected);
+        Effects effects = data().effects();
+        boolean isMidWrite = isApplying || effects.isInside() || effects.isRunning() && effects.hasChanged();
+        return isMidWrite ? Optional.empty() : node.position(selected);
     }
 
     /// Replicas are to run `request`, and this server does not: they differ from then on.
@@ -312,16 +327,24 @@ public final class Replication implements Subsystem {
     }
 
     /// Whether the commands of a master are being run.
-    public boolean isApplying() {
+    boolean isApplying() {
         return isApplying;
     }
 
     /// Runs something that the master has decided: meanwhile no key is expired, since the master would have said so.
     public void apply(Runnable commands) {
+        replay(() -> {
+            commands.run();
+            return Reply.NONE;
+        });
+    }
+
+    /// Like [#apply], for a command whose reply is needed.
+    public Reply replay(Supplier<Reply> command) {
         boolean wasApplying = isApplying;
         isApplying = true;
         try {
-            commands.run();
+            return command.get();
         } finally {
             isApplying = wasApplying;
         }
@@ -330,6 +353,11 @@ public final class Replication implements Subsystem {
     /// The same expirations as by `policy`, but a replica deletes nothing: it hides what is expired until the master's DEL.
     public DeadlinePolicy hiding(DeadlinePolicy policy) {
         return new ReplicaExpirations(this, policy, replicaSettings.ignoresMemoryLimit());
+    }
+
+    /// The same limit, except for the master's commands: they passed the master's limit.
+    public LongSupplier lifting(LongSupplier limit) {
+        return () -> isApplying ? Integer.MAX_VALUE : limit.getAsLong();
     }
 
     @Override

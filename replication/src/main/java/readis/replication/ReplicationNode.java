@@ -201,9 +201,14 @@ public final class ReplicationNode implements Effects.Listener {
         }
     }
 
+    /// Whether a failover waits for a replica to reach the current offset. Even a PING would move that target.
+    boolean isFrozen() {
+        return failover.isOn() || dataset.isFrozen();
+    }
+
     private void tick(long now) {
         if (isMaster()) {
-            if (seconds++ % settings.pingSeconds().value() == 0 && masterRole.hasReplicas() && !failover.isOn()) {
+            if (seconds++ % settings.pingSeconds().value() == 0 && masterRole.hasReplicas() && !isFrozen()) {
                 masterRole.say(PING);
             }
         } else {

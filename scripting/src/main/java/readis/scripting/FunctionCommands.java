@@ -101,7 +101,7 @@ final class FunctionCommands {
                 throw LibraryText.refused("Unknown option given: " + Errors.shown(request.word(i)));
             }
         }
-        Reply name = Reply.bulk(libraries.load(request.word(last), last > 2));
+        Reply name = Reply.bulk(libraries.load(request.word(last), last > 2, session.isReplay()));
         effects.changed(1);
         return name;
     }

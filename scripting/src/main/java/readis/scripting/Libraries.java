@@ -52,13 +52,14 @@ final class Libraries {
     /// Loads the library of this text and gives its name.
     ///
     /// @param replaces whether it may take the place of another one of its name
+    /// @param isReplay lifts the time limit: the library has already been accepted by the master, or before a restart
     /// @throws CommandException when it is refused
-    Bytes load(Bytes source, boolean replaces) {
+    Bytes load(Bytes source, boolean replaces, boolean isReplay) {
         LibraryText text = LibraryText.of(source);
         if (!replaces && current.library(text.name()).isPresent()) {
             throw LibraryText.refused("Library '" + text.name() + "' already exists");
         }
-        take(List.of(source), LibraryPolicy.REPLACE, OptionalLong.of(PATIENCE));
+        take(List.of(source), LibraryPolicy.REPLACE, isReplay ? OptionalLong.empty() : OptionalLong.of(PATIENCE));
         return text.name();
     }
 

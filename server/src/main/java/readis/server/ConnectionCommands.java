@@ -10,6 +10,7 @@ import static readis.protocol.command.CommandFlag.STALE;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -35,11 +36,13 @@ final class ConnectionCommands implements Subsystem {
     private final Predicate<Session> listening;
     private final Consumer<Session> forgetting;
     private final Supplier<ServerMode> mode;
+    private final BooleanSupplier isMaster;
 
     /// @param listening whether a client listens to messages
     /// @param forgetting lets all rooms forget what they know of a client
     ConnectionCommands(Authentication authentication, Predicate<Session> listening, Consumer<Session> forgetting,
-            Supplier<ServerMode> mode) {
+            Supplier<ServerMode> mode, BooleanSupplier isMaster) {
+        this.isMaster = isMaster;
         this.mode = mode;
         this.authentication = authentication;
         this.listening = listening;
@@ -118,7 +121,7 @@ final class ConnectionCommands implements Subsystem {
                 Reply.entry("id", Reply.integer(session.id())),
                 Reply.entry("mode", Reply.bulk(mode.get().toString()))));
         if (mode.get() != ServerMode.SENTINEL) {
-            facts.add(Reply.entry("role", Reply.bulk("master")));
+            facts.add(Reply.entry("role", Reply.bulk(isMaster.getAsBoolean() ? "master" : "replica")));
         }
         facts.add(Reply.entry("modules", Reply.EMPTY_ARRAY));
         return new Reply.Map(facts);

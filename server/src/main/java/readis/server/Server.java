@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import readis.expiration.ClockDeadlines;
@@ -178,7 +179,7 @@ public class Server {
         eviction = new Eviction(keyspace, this::bytesBesideKeys, clock::nanoTime, dice);
         clientEviction = new ClientEviction(clients, clock, eviction::limit, environment.heapLimit());
         MemoryReport memory = joinedMemory();
-        Storage storage = new Storage(keyspace, clock, dice, loading.lifting(settings.bulkLength()::value), memory);
+        Storage storage = new Storage(keyspace, clock, dice, bulkLimit(loading), memory);
         files = new ServerPersistence(disk, environment.background(), storage, keyspace, clock, loading, scripting, modules,
                 transactions, replay);
         replication.join(keyspace, files, lifecycle, unblocker);
@@ -202,7 +203,8 @@ public class Server {
                 new CollectorPauses(observability.latency()),
                 scripting, files.formats(), files, replication.module(), cluster.module(),
                 security, debug, xray, modules,
-                new ConnectionCommands(new Authentication(security), pubSub::isListening, lifecycle::reset, mode),
+                new ConnectionCommands(new Authentication(security), pubSub::isListening, lifecycle::reset, mode,
+                        replication.module()::isMaster),
                 new ClientCommands(new ClientList(clients, clock, security::user), pubSub.trackingCommands(), pause,
                         unblocker),
                 new ServerCommands(this::table, this::configuration,
@@ -323,6 +325,11 @@ public class Server {
         Reply reply = executor.execute(UNBLOCKED, session, table.find(request).orElseThrow(), request);
         ClientState.of(session).ranUpTo(replication.module().offset());
         return reply;
+    }
+
+    /// `proto-max-bulk-len` limits clients, not the AOF or a master.
+    private LongSupplier bulkLimit(Loading loading) {
+        return replication.module().lifting(loading.lifting(settings.bulkLength()::value));
     }
 
     /// Expired by the clock; but not while a pause, a load or a master says otherwise.

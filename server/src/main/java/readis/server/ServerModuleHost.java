@@ -72,9 +72,10 @@ record ServerModuleHost(Server server, InstantSource clock, RandomGenerator rand
                 ? refusal : runner.run(inner, command.get(), request);
     }
 
+    /// A replica loads expired keys too, and their module data must not be lost: the master may have renewed the TTL.
     @Override
     public Reply replay(Session session, Command command, Request request) {
-        return replay.run(session, command, request);
+        return server.replication().module().replay(() -> replay.run(session, command, request));
     }
 
     @Override

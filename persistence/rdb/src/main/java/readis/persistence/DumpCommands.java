@@ -99,7 +99,7 @@ final class DumpCommands {
         Value value = keyspace.accessClock().own(value(request.word(3)));
         boolean replaced = options.replace() && database.erase(key);
         long deadline = lifetime == 0 || options.absolute() ? lifetime : clock.millis() + lifetime;
-        if (deadline != 0 && deadline <= clock.millis()) {
+        if (deadline != 0 && keyspace.diesAtOnce(deadline, clock.millis())) {
             bury(session, key, replaced);
         } else {
             database.set(key, value);

@@ -10,15 +10,20 @@ import readis.protocol.command.Gate.Verdict;
 import readis.protocol.command.Session;
 import readis.replication.ReplicationGates;
 import readis.server.client.ClientPause;
+import readis.server.client.ClientState;
+import readis.server.client.ClientType;
 import readis.transactions.Transactions;
 
 /// The gates that look into a transaction: to them an EXEC is what it holds. They are open nearly always, and then look at
 /// nothing.
 public record TransactionGates(Transactions transactions, ClientPause pause, ReplicationGates replication) {
 
-    /// See [ClientPause#check].
+    /// See [ClientPause#check]. Replicas are never paused: WAIT and failovers depend on their ACKs.
     public Verdict checkPause(Session session, Command command, Request request) {
-        return !pause.isOn() ? Verdict.PASS : pause.check(session, transactions.has(session, command, request, WRITE)
+        if (!pause.isOn() || ClientState.of(session).role() == ClientType.REPLICA) {
+            return Verdict.PASS;
+        }
+        return pause.check(session, transactions.has(session, command, request, WRITE)
                 || transactions.has(session, command, request, MAY_REPLICATE));
     }
 

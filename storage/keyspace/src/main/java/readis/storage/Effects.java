@@ -40,6 +40,7 @@ public final class Effects {
     private long changes;
     private long changesBefore;
     private boolean rewritten;
+    private boolean isMuted;
     private boolean areSeparate;
     private Audience audience = Audience.ALL;
 
@@ -56,6 +57,22 @@ public final class Effects {
     /// From now on effects are for `chosen` only.
     public void addressTo(Audience chosen) {
         audience = chosen;
+    }
+
+    /// Runs `loading` without producing effects: commands that load a file must reach neither the AOF nor replicas.
+    public <T> T muted(Supplier<T> loading) {
+        boolean wasMuted = isMuted;
+        isMuted = true;
+        try {
+            return loading.get();
+        } finally {
+            isMuted = wasMuted;
+        }
+    }
+
+    /// Whether a command is running.
+    public boolean isRunning() {
+        return running;
     }
 
     /// How many changes there have been since the start (Redis: `dirty`).
@@ -125,7 +142,7 @@ public final class Effects {
     }
 
     private boolean isHeard() {
-        if (audience == Audience.NOBODY) {
+        if (isMuted || audience == Audience.NOBODY) {
             return false;
         }
         for (Listener listener : listeners) {

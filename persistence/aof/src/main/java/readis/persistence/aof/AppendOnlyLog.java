@@ -134,6 +134,10 @@ public final class AppendOnlyLog implements Effects.Listener {
     /// Forgets all that is in memory, and reads the log instead (Redis: DEBUG LOADAOF).
     /// False when it cannot be read; why is in the server's log.
     public boolean reload() {
+        return house.effects().muted(this::replaceDataset);
+    }
+
+    private boolean replaceDataset() {
         try {
             writer.flush(true);
             files.read();

@@ -42,6 +42,10 @@ public final class ClientPause {
         return !holders.isEmpty() || isWanted();
     }
 
+    public boolean isHeldBy(Holder holder) {
+        return holders.contains(holder);
+    }
+
     private boolean isWanted() {
         return clock.millis() < end;
     }

@@ -28,7 +28,6 @@ import readis.server.client.ProtectedAction;
 import readis.server.process.Log;
 import readis.storage.Contents;
 import readis.storage.Database;
-import readis.storage.Effects;
 import readis.storage.modules.LoadableModule;
 
 /// The modules from jars that are loaded. To the rest of the server they are one subsystem (Redis: `module.c`).
@@ -270,12 +269,7 @@ public final class Modules implements Subsystem, ModuleState {
         }
         Session session = Session.forReplay();
         session.select(database);
-        host.keyspace().effects().addressTo(Effects.Audience.NOBODY);
-        try {
-            host.replay(session, command.get(), request);
-        } finally {
-            host.keyspace().effects().addressTo(Effects.Audience.ALL);
-        }
+        host.keyspace().effects().muted(() -> host.replay(session, command.get(), request));
     }
 
     private void skip(Request request) {

@@ -50,6 +50,7 @@ public final class DatasetLoader {
     private final TestPace pace;
     private Optional<Step> next = Optional.empty();
     private Optional<RdbReader> lastReader = Optional.empty();
+    private boolean isAofBase;
     private List<Effect> expired = new ArrayList<>();
     private Runnable whenLoaded = () -> { };
     private Optional<IncomingSnapshot> incoming = Optional.empty();
@@ -104,6 +105,7 @@ public final class DatasetLoader {
 
     private SnapshotLoading begun(SnapshotLoading snapshot) {
         lastReader = Optional.of(snapshot.reader());
+        isAofBase = false;
         pace.begin();
         return snapshot;
     }
@@ -121,6 +123,7 @@ public final class DatasetLoader {
     RdbReader aofBaseReader(InputStream source) {
         RdbReader reader = persistence.logBaseReader(source);
         lastReader = Optional.of(reader);
+        isAofBase = true;
         return reader;
     }
 
@@ -245,9 +248,11 @@ public final class DatasetLoader {
         return all;
     }
 
-    /// Where in its history the data set stands that was read last, if a file has told.
+    /// The replication ID and offset of the last snapshot loaded. A position in an AOF's base does not count, because the
+    /// commands after the base have moved the data on.
     public Optional<ReplicationPosition> position() {
-        return lastReader.flatMap(reader -> ReplicationPosition.of(reader.auxiliaries()));
+        return lastReader.filter(_ -> !isAofBase).flatMap(reader -> ReplicationPosition.of(reader.auxiliaries()))
+                .filter(position -> position.database() < keyspace.databases().size());
     }
 
     /// Reads the last snapshot at once. False when it cannot be used; why is in the server's log.
@@ -260,7 +265,8 @@ public final class DatasetLoader {
             functions.clear();
         }
         try {
-            SnapshotLoading all = snapshot(saves, false, merges);
+            boolean keepsExpired = !keyspace.mayBury();
+            SnapshotLoading all = snapshot(saves, keepsExpired, merges);
             while (!all.step()) {
                 clock.refresh();
             }

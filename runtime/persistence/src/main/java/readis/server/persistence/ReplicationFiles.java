@@ -31,6 +31,16 @@ public record ReplicationFiles(Disk disk, Background background, Persistence per
         return !snapshots.isRunning() && !effects.isInside() && !loader.isLoading();
     }
 
+    /// Why no snapshot can be written, if `rdb-save-version` cannot represent the data.
+    public Optional<String> snapshotObstacle() {
+        try {
+            persistence.snapshot(false);
+            return Optional.empty();
+        } catch (UnsupportedOperationException tooOld) {
+            return Optional.of(tooOld.getMessage());
+        }
+    }
+
     /// Begins a snapshot that goes to replicas, and into no file.
     public void beginDirect(SnapshotTarget target) {
         snapshots.begin(persistence.snapshot(false), target, _ -> { });
@@ -84,13 +94,25 @@ public record ReplicationFiles(Disk disk, Background background, Persistence per
     /// @param isSameHistory whether the data set at hand is an earlier state of the master's: then clients may be served
     ///     from it meanwhile
     /// @param hold is told whether the master has to wait
+    /// @param discarding runs just before the old data set is deleted; until then the snapshot can be discarded instead
     /// @param done is told when the snapshot is the data set, or why it cannot be
     public ReceivedSnapshot receive(TransferSettings settings, boolean isSameHistory, Consumer<Boolean> hold,
-            Consumer<Optional<String>> done) {
+            Runnable discarding, Consumer<Optional<String>> done) {
+        Runnable beforeInstall = () -> {
+            discarding.run();
+            stopWriting();
+        };
         if (settings.isDiskless(loader.isEmpty())) {
-            return new StreamedSnapshot(loader, settings.servesMeanwhile() && isSameHistory, hold, this::stopWriting, done);
+            return new StreamedSnapshot(loader, settings.servesMeanwhile() && isSameHistory, hold, beforeInstall, done);
         }
-        return new SnapshotInFile(disk, background, saves.file(), this::stopWriting, failure -> load(failure, done));
+        return new SnapshotInFile(disk, background, saves.file(), beforeInstall, failure -> load(failure, done));
+    }
+
+    /// @deprecated use the overload that reports when the old data set is deleted
+    @Deprecated
+    public ReceivedSnapshot receive(TransferSettings settings, boolean isSameHistory, Consumer<Boolean> hold,
+            Consumer<Optional<String>> done) {
+        return receive(settings, isSameHistory, hold, () -> { }, done);
     }
 
     /// From now on the data set is another one: what is being written of the old one is of no use. The AOF begins anew when

@@ -20,6 +20,7 @@ final class SnapshotInFile implements ReceivedSnapshot {
     private final Consumer<Optional<IOException>> done;
     private Optional<FileReplacement> replacement = Optional.empty();
     private Optional<IOException> failure = Optional.empty();
+    private boolean isDiscarded;
 
     /// @param stopWriting is called just before the file takes its name: it ends a snapshot that would take the same
     /// @param done is told when the file has its name and is safe on the disk, or why that has failed
@@ -49,6 +50,9 @@ final class SnapshotInFile implements ReceivedSnapshot {
             return;
         }
         background.run(() -> replacement.orElseThrow().output().sync(), unsynced -> {
+            if (isDiscarded) {
+                return;
+            }
             Optional<IOException> problem = unsynced.or(this::install);
             discard();
             done.accept(problem);
@@ -63,6 +67,7 @@ final class SnapshotInFile implements ReceivedSnapshot {
     /// Deletes the file unless it is in its place.
     @Override
     public void discard() {
+        isDiscarded = true;
         background.run(() -> {
             if (replacement.isPresent()) {
                 replacement.get().close();

@@ -2,8 +2,10 @@ package readis.server.replication;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import readis.protocol.Request;
+import readis.protocol.WireBuffer;
 import readis.replication.MasterAddress;
 import readis.replication.ReplicationEvent;
 import readis.server.client.ClientConnection;
@@ -17,18 +19,23 @@ import readis.server.statistics.Statistics;
 /// Owned by the event loop's thread.
 final class MasterConnection implements ClientConnection, ServerConnection.Listener {
 
-    private static final byte[] SIGN = {'\n'};
+    private static final byte[] NEWLINE = {'\n'};
 
     private final Consumer<ReplicationEvent> events;
     private final Statistics statistics;
+    private final BooleanSupplier isBusy;
     private final ServerConnection connection;
+    private final WireBuffer deferred = new WireBuffer();
+    private boolean isHeld;
 
     /// Begins to connect; `events` learns whether that has worked.
     ///
+    /// @param isBusy whether a command is running: a slow script serves sockets while it runs
     /// @throws IOException when there is no such host, or no way to it
-    MasterConnection(MasterAddress master, PeerNetwork network, Statistics statistics,
+    MasterConnection(MasterAddress master, PeerNetwork network, Statistics statistics, BooleanSupplier isBusy,
             Consumer<ReplicationEvent> events) throws IOException {
         this.statistics = statistics;
+        this.isBusy = isBusy;
         this.events = events;
         connection = network.connect(master.host(), master.port(), this);
     }
@@ -43,7 +50,23 @@ final class MasterConnection implements ClientConnection, ServerConnection.Liste
         statistics.reads++;
         statistics.bytesRead += bytes.remaining();
         statistics.replicationBytesRead += bytes.remaining();
-        events.accept(new ReplicationEvent.MasterSent(bytes));
+        if (isBusy.getAsBoolean() || !deferred.isEmpty()) {
+            byte[] copy = new byte[bytes.remaining()];
+            bytes.get(copy);
+            deferred.write(copy);
+            hold(isHeld);
+        } else {
+            events.accept(new ReplicationEvent.MasterSent(bytes));
+        }
+    }
+
+    /// Delivers the bytes that arrived during a script. Applying them at once would have broken the script's atomicity.
+    void deliverDeferred() {
+        if (!deferred.isEmpty()) {
+            ByteBuffer bytes = ByteBuffer.wrap(deferred.takeAll());
+            hold(isHeld);
+            events.accept(new ReplicationEvent.MasterSent(bytes));
+        }
     }
 
     @Override
@@ -62,17 +85,18 @@ final class MasterConnection implements ClientConnection, ServerConnection.Liste
     }
 
     /// Sends an empty line.
-    void sendSign() {
-        connection.send(SIGN);
+    void sendNewline() {
+        connection.send(NEWLINE);
     }
 
-    /// Reads nothing until it is [to go on][#readOn].
-    void pause() {
-        connection.pause();
-    }
-
-    void readOn() {
-        connection.readOn();
+    /// Stops or resumes reading. Deferred bytes also stop it, which bounds their number.
+    void hold(boolean wanted) {
+        isHeld = wanted;
+        if (isHeld || !deferred.isEmpty()) {
+            connection.pause();
+        } else {
+            connection.readOn();
+        }
     }
 
     /// Closes the connection, as the state machine wants.

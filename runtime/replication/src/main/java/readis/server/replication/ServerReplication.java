@@ -162,6 +162,21 @@ public final class ServerReplication implements Replication.Port {
     }
 
     @Override
+    public boolean isPaused() {
+        return pause.isOn();
+    }
+
+    @Override
+    public boolean isFailingOver() {
+        return pause.isHeldBy(ClientPause.Holder.FAILOVER);
+    }
+
+    @Override
+    public void deliverDeferred() {
+        master.ifPresent(MasterConnection::deliverDeferred);
+    }
+
+    @Override
     public void becomeReplica() {
         unblocker.orElseThrow().disconnectAll();
     }
@@ -206,14 +221,13 @@ public final class ServerReplication implements Replication.Port {
             case ReplicationAction.HoldWrites(boolean wanted) -> pause.holdWrites(ClientPause.Holder.FAILOVER, wanted);
             case ReplicationAction.Connect(MasterAddress address) -> connect(address);
             case ReplicationAction.SendToMaster(Request request) -> master.ifPresent(link -> link.send(request));
-            case ReplicationAction.KeepMasterAlive() -> master.ifPresent(MasterConnection::sendSign);
+            case ReplicationAction.KeepMasterAlive() -> master.ifPresent(MasterConnection::sendNewline);
             case ReplicationAction.HoldMaster(boolean wanted) -> holdMaster(wanted);
             case ReplicationAction.Disconnect() -> {
                 master.ifPresent(MasterConnection::disconnect);
                 forgetMaster();
             }
-            case ReplicationAction.ReceiveSnapshot(boolean isSameHistory) -> received = Optional.of(files().receive(
-                    module.transfers(), isSameHistory, this::holdMaster, this::replaced));
+            case ReplicationAction.ReceiveSnapshot(boolean isSameHistory) -> receive(isSameHistory);
             case ReplicationAction.StoreSnapshot(ByteBuffer bytes) -> received.ifPresent(file -> file.write(bytes));
             case ReplicationAction.LoadSnapshot() -> load();
             case ReplicationAction.DiscardSnapshot() -> {
@@ -235,7 +249,8 @@ public final class ServerReplication implements Replication.Port {
 
     private void connect(MasterAddress address) {
         try {
-            master = Optional.of(new MasterConnection(address, network, statistics, this::happen));
+            master = Optional.of(
+                    new MasterConnection(address, network, statistics, files().effects()::isRunning, this::happen));
         } catch (IOException failed) {
             LOG.warning("Unable to connect to MASTER: {}", failed.getMessage());
             happen(new ReplicationEvent.MasterLost(failed.getMessage()));
@@ -268,21 +283,25 @@ public final class ServerReplication implements Replication.Port {
         }
     }
 
+    private void receive(boolean isSameHistory) {
+        received = Optional.of(files().receive(module.transfers(), isSameHistory, this::holdMaster,
+                () -> happen(new ReplicationEvent.DatasetDiscarded()), this::replaced));
+    }
+
     private void holdMaster(boolean wanted) {
-        master.ifPresent(wanted ? MasterConnection::pause : MasterConnection::readOn);
+        master.ifPresent(link -> link.hold(wanted));
     }
 
     /// The snapshot replaces the data set as soon as it can; nothing else comes from the master before.
     private void load() {
         holdMaster(true);
-        ReceivedSnapshot complete = received.orElseThrow();
-        received = Optional.empty();
-        complete.complete();
+        received.orElseThrow().complete();
     }
 
     /// The data set is the master's, or there is a reason why it is not. A replica that has none writes no AOF: what the old
     /// one holds is worth more.
     private void replaced(Optional<String> failure) {
+        received = Optional.empty();
         failure.ifPresentOrElse(reason -> happen(new ReplicationEvent.SnapshotUnusable(reason)), this::takeOver);
         if (failure.isEmpty() || module.isMaster()) {
             files().aof().reopen();
@@ -293,8 +312,8 @@ public final class ServerReplication implements Replication.Port {
         session = Session.forReplay();
         files().loader().position().ifPresent(position -> session.select(position.database()));
         deleteUnneededFile();
-        happen(new ReplicationEvent.SnapshotLoaded());
         holdMaster(false);
+        happen(new ReplicationEvent.SnapshotLoaded());
     }
 
     /// The bytes are copied: they lie in a buffer that is used again.
@@ -361,8 +380,11 @@ public final class ServerReplication implements Replication.Port {
         if (!files().canSnapshot()) {
             return;
         }
+        Optional<String> obstacle = files().snapshotObstacle();
         ReplicaSnapshotTarget replicas = new ReplicaSnapshotTarget(module);
-        if (!isDirect) {
+        if (obstacle.isPresent()) {
+            happen(new ReplicationEvent.SnapshotRefused(obstacle.get()));
+        } else if (!isDirect) {
             if (files().save(this::saved)) {
                 happen(new ReplicationEvent.SnapshotBegan());
             }
