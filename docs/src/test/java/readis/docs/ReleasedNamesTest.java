@@ -1,15 +1,26 @@
 package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
-import java.util.HashSet;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import readis.build.PublicApi;
 import readis.protocol.Reply;
+import readis.server.Oracle;
 import readis.server.TestServer;
 import readis.server.WireClient;
 
@@ -19,15 +30,26 @@ class ReleasedNamesTest {
 
     private static final Pattern EXERCISE = Pattern.compile("\\d\\d[a-z]");
 
-    private static final TestServer SERVER = TestServer.start();
+    private static final int ADMIN_PORT = Oracle.freePort();
+
+    private static TestServer server;
+
+    /// Some fields and metrics appear only with an AOF, a key, a namespace, an error or a slow command.
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        server = ReleasedFiles.startWithModules(folder, "--admin-port", String.valueOf(ADMIN_PORT), "--appendonly", "yes",
+                "--slowlog-log-slower-than", "0");
+        await(() -> ask("SET k v").equals(Reply.OK));
+        Stream.of("INCR k", "NSCREATE shop", "NSCREATE blog").forEach(ReleasedNamesTest::ask);
+    }
 
     @AfterAll
     static void stop() {
-        SERVER.close();
+        server.close();
     }
 
     private static Reply ask(String line) {
-        try (WireClient client = SERVER.connect()) {
+        try (WireClient client = server.connect()) {
             return client.call(line);
         }
     }
@@ -62,14 +84,32 @@ class ReleasedNamesTest {
     void everyExerciseIsStillThere() {
         assertThat(Repository.here().root().resolve("exercises").toFile().list())
                 .extracting(folder -> folder.replaceFirst("-.*", "")).filteredOn(EXERCISE.asMatchPredicate())
-                .contains("01a", "01b", "02a", "02b", "02c", "03a", "03b", "04a", "05a", "07a");
+                .contains("01a", "01b", "02a", "02b", "02c", "03a", "03b", "04a", "05a", "07a", "08a", "08b",
+                        "08c", "09a", "09b", "10a", "11a", "11b", "12a");
     }
 
     @Test
     void everyTypeAndMemberIsStillThere() {
-        Set<String> offered = new HashSet<>();
-        List<String> released = ReleasedFiles.lines("api.txt");
-        released.stream().filter(line -> !line.contains("#")).flatMap(PublicApi::of).forEach(offered::add);
-        assertThat(offered).containsAll(released);
+        assertThat(PublicApi.missing(ReleasedFiles.lines("api.txt"))).isEmpty();
+    }
+
+    @Test
+    void everyMetricIsStillThere() throws Exception {
+        assertThat(get("/metrics").body().lines().map(line -> line.replaceFirst("[ {].*", "")))
+                .containsAll(ReleasedFiles.lines("metrics.txt"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/", "/health", "/info", "/keys", "/key?key=k", "/memory", "/clients", "/slowlog", "/hotkeys",
+        "/cluster", "/tags?tag=t", "/command"})
+    void everyRouteIsStillThere(String route) throws Exception {
+        assertThat(get(route).statusCode()).isNotEqualTo(get("/no-such-route").statusCode()).isLessThan(500);
+    }
+
+    private static HttpResponse<String> get(String route) throws IOException, InterruptedException {
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            return client.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ADMIN_PORT + route)).build(),
+                    HttpResponse.BodyHandlers.ofString());
+        }
     }
 }

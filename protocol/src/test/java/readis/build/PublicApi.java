@@ -1,20 +1,29 @@
-package readis.docs;
+package readis.build;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What a program may use of a type, one line a member, in the spelling of `released/api.txt`: a type as the JVM names it,
 /// `type#method(parameters) result`, `type#new(parameters)`, `type#field type`.
-final class PublicApi {
+public final class PublicApi {
 
     private PublicApi() {
     }
 
+    /// The lines of `released` that the class path no longer offers.
+    public static List<String> missing(List<String> released) {
+        Set<String> offered = released.stream().filter(line -> !line.contains("#")).flatMap(PublicApi::of)
+                .collect(Collectors.toSet());
+        return released.stream().filter(line -> !offered.contains(line)).toList();
+    }
+
     /// The type itself and its public members. Nothing when there is no such type.
-    static Stream<String> of(String type) {
+    private static Stream<String> of(String type) {
         try {
             return of(Class.forName(type, false, PublicApi.class.getClassLoader()));
         } catch (ClassNotFoundException gone) {

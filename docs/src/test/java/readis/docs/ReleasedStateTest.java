@@ -1,0 +1,61 @@
+package readis.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import readis.protocol.Reply;
+import readis.server.Oracle;
+import readis.server.TestServer;
+import readis.server.WireClient;
+
+/// The tags, namespaces, users and cluster state that a release stored still load completely.
+class ReleasedStateTest {
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest(name = "appendonly {0}")
+    @ValueSource(strings = {"no", "yes"})
+    void moduleDataAndUsers(String appendonly) throws IOException {
+        ReleasedFiles.copy("modules", directory);
+        try (TestServer server = ReleasedFiles.startWithModules(directory, "--appendonly", appendonly, "--aclfile",
+                directory.resolve("users.acl").toString()); WireClient client = server.connect()) {
+            await(() -> !(client.call("DBSIZE") instanceof Reply.Error));
+            assertThat(texts(client.call("TAGKEYS users")))
+                    .containsExactlyInAnyOrder("cart:1", "user:1", "user:2", "user:3");
+            assertThat(texts(client.call("TAGS user:1"))).containsExactly("users");
+            assertThat(texts(client.call("NAMESPACES"))).containsExactlyInAnyOrder("blog", "shop");
+            assertThat(client.call("ACL LOAD")).isEqualTo(Reply.OK);
+            assertThat(texts(client.call("ACL LIST"))).isEqualTo(ReleasedFiles.lines("modules/users.acl"));
+            assertThat(client.call("AUTH shop-app sample")).isEqualTo(Reply.OK);
+            assertThat(client.call("GET tea")).isEqualTo(Reply.bulk("3"));
+        }
+    }
+
+    @Test
+    void aClusterNodeKeepsItsIdEpochSlotsAndKeys() {
+        ReleasedFiles.copy("node", directory);
+        try (TestServer server = TestServer.start("--dir", directory.toString(), "--cluster-enabled", "yes",
+                "--cluster-port", String.valueOf(Oracle.freePort())); WireClient client = server.connect()) {
+            await(() -> {
+                server.clock().advance(Duration.ofSeconds(1));
+                return client.call("CLUSTER INFO").toString().contains("cluster_state:ok");
+            });
+            assertThat(client.call("CLUSTER MYID")).isEqualTo(Reply.bulk("d39d4bb96d388c004e15945d170c301a0dc0069b"));
+            assertThat(client.call("CLUSTER NODES").toString()).contains(" 1 connected 0-16383");
+            assertThat(client.call("GET k")).isEqualTo(Reply.bulk("v"));
+        }
+    }
+
+    private static List<String> texts(Reply array) {
+        return ((Reply.Array) array).items().stream().map(item -> ((Reply.Bulk) item).value().toString()).toList();
+    }
+}
