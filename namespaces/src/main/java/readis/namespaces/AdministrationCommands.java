@@ -7,6 +7,7 @@ import java.util.List;
 import readis.protocol.Integers;
 import readis.protocol.Reply;
 import readis.protocol.Request;
+import readis.protocol.command.AllowedKeys;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandException;
 import readis.protocol.command.Errors;
@@ -102,7 +103,7 @@ final class AdministrationCommands {
             throw new CommandException(NamespaceErrors.hasKeys(namespace, keys));
         }
         if (keys > 0 && fate.equals("flush")) {
-            flush(session, namespace);
+            flush(session, request, namespace);
         }
         table.remove(namespace);
         server.effects().changed(1);
@@ -120,12 +121,16 @@ final class AdministrationCommands {
         }
     }
 
-    /// The client needs the right to FLUSHDB.
-    private void flush(Session session, Namespace namespace) {
-        Session inside = session.forScript();
-        inside.select(namespace.database());
-        if (server.run(inside, Request.of("FLUSHDB")) instanceof Reply.Error refusal) {
-            throw new CommandException(refusal);
+    /// The client needs permission for FLUSHDB, and to write each key of the namespace.
+    private void flush(Session session, Request request, Namespace namespace) {
+        AllowedKeys writable = session.permissions().writableKeys(request);
+        if (!writable.isEveryKey()) {
+            server.keyspace().databases().get(namespace.database()).forEach((key, _) -> {
+                if (!writable.contains(key)) {
+                    throw new CommandException(Reply.error("NOPERM No permissions to access a key"));
+                }
+            });
         }
+        new NamespaceAccess(server, session, namespace).run(Request.of("FLUSHDB"));
     }
 }

@@ -12,6 +12,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.AclCategory;
+import readis.protocol.command.AllowedKeys;
 import readis.protocol.command.Command;
 import readis.protocol.command.Session;
 import readis.storage.Database;
@@ -53,6 +54,7 @@ final class NamespaceCommands {
 
     private Reply use(Session session, Request request) {
         Namespace namespace = named(session, request);
+        new NamespaceAccess(server, session, namespace).check();
         session.select(namespace.database());
         return number(session, namespace);
     }
@@ -76,12 +78,14 @@ final class NamespaceCommands {
                 Reply.entry("ttl", Reply.integer(limits.ttl()))));
     }
 
-    /// The client needs the right to SCAN.
+    /// The client needs permission for SCAN. Unlike SCAN, this lists only the keys that it may read.
     private Reply keys(Session session, Request request) {
-        Session inside = session.forScript();
-        inside.select(named(session, request).database());
         List<Bytes> scan = new ArrayList<>(List.of(SCAN));
         scan.addAll(request.size() > 2 ? request.words().subList(2, request.size()) : List.of(START));
-        return server.run(inside, Request.of(scan));
+        Reply.Array page = (Reply.Array) new NamespaceAccess(server, session, named(session, request)).run(Request.of(scan));
+        AllowedKeys readable = session.permissions().readableKeys(request);
+        List<Reply> keys = ((Reply.Array) page.items().getLast()).items().stream()
+                .filter(key -> readable.contains(((Reply.Bulk) key).value())).toList();
+        return Reply.array(page.items().getFirst(), new Reply.Array(keys));
     }
 }

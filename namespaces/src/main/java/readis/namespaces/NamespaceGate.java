@@ -51,7 +51,8 @@ class NamespaceGate implements Gate {
             return Optional.of(NamespaceErrors.tooMuchMemory(namespace));
         }
         boolean mayExceed = limits.keys() > 0 && database.size() + request.size() > limits.keys();
-        return mayExceed && database.size() + newKeys(database, command, request) > limits.keys()
+        // A namespace can be over a lowered limit. Commands that add no key, such as GET and DEL, must still run.
+        return mayExceed && newKeys(database, command, request) > Math.max(0, limits.keys() - database.size())
                 ? Optional.of(NamespaceErrors.tooManyKeys(namespace)) : Optional.empty();
     }
 

@@ -156,4 +156,14 @@ class NamespacesTest {
                 new Reply.Array(List.of(Reply.bulk("0"), Reply.array(Reply.bulk("k7")))));
         assertThat(server.ask("DBSIZE")).isEqualTo(Reply.integer(0));
     }
+
+    @Test
+    void aNamespaceOverALoweredLimitCanStillBeReadAndEmptied() {
+        NamespaceHarness over = new NamespaceHarness(new Namespaces());
+        over.ask("MSET a 1 b 2 c 3");
+        over.ask("NSCREATE full DB 0 MAXKEYS 1");
+        assertThat(over.ask("GET a")).isEqualTo(Reply.bulk("1"));
+        assertThat(over.ask("DEL a")).isEqualTo(Reply.integer(1));
+        assertThat(over.ask("SET a 1")).isInstanceOf(Reply.Error.class);
+    }
 }

@@ -1,7 +1,9 @@
 package readis.observability;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
@@ -13,6 +15,8 @@ final class Redaction {
     private static final Bytes REDACTED = Bytes.of("(redacted)");
     private static final Set<String> SECRET_SETTINGS = Set.of("requirepass", "masterauth", "masteruser",
             "admin-token");
+    private static final int FIRST_HELLO_OPTION = 2;
+    private static final int FIRST_MIGRATE_OPTION = 6;
 
     private Redaction() {
     }
@@ -23,7 +27,8 @@ final class Redaction {
             case "auth" -> hidden(request, 1, request.size());
             case "acl|setuser", "acl|deluser" -> hidden(request, 2, request.size());
             case "config|set" -> settings(request);
-            case "hello", "migrate" -> credentials(request);
+            case "hello" -> credentials(request, FIRST_HELLO_OPTION, Map.of("auth", 2));
+            case "migrate" -> credentials(request, FIRST_MIGRATE_OPTION, Map.of("auth", 1, "auth2", 2));
             default -> request.words();
         };
     }
@@ -46,15 +51,18 @@ final class Redaction {
         return words;
     }
 
-    /// `AUTH user password`, and for MIGRATE also `AUTH password` and `AUTH2 user password`.
-    private static List<Bytes> credentials(Request request) {
-        boolean migrates = request.name().equalsIgnoreCase("migrate");
-        for (int i = 2; i < request.size(); i++) {
-            boolean single = migrates && request.word(i).equalsIgnoreCase("auth");
-            if (single || request.word(i).equalsIgnoreCase(migrates ? "auth2" : "auth")) {
-                return hidden(request, i + 1, Math.min(request.size(), i + (single ? 2 : 3)));
-            }
+    /// Walks the options as the command does, because one can be repeated, and a client name or a key can be `auth`.
+    ///
+    /// @param secrets the number of secret arguments of each option that has any
+    private static List<Bytes> credentials(Request request, int firstOption, Map<String, Integer> secrets) {
+        List<Bytes> words = new ArrayList<>(request.words());
+        int position = firstOption;
+        while (position < words.size() && !words.get(position).equalsIgnoreCase("keys")) {
+            String option = words.get(position++).toLowerCase().toLatin1();
+            int end = Math.min(words.size(), position + secrets.getOrDefault(option, 0));
+            Collections.fill(words.subList(position, end), REDACTED);
+            position = option.equals("setname") ? end + 1 : end;
         }
-        return request.words();
+        return words;
     }
 }

@@ -62,6 +62,7 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
     }
 
     private final Database database;
+    private final TraceFilter filter;
     private final Steps<GateStep> gates = new Steps<>();
     private final Steps<TableLookup> lookups = new Steps<>();
     private final Steps<Bytes> keys = new Steps<>();
@@ -70,8 +71,9 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
     private final Map<Part, Long> nanos = new EnumMap<>(Part.class);
 
     /// @param database in which the request runs
-    public RequestTrace(Database database) {
+    public RequestTrace(Database database, TraceFilter filter) {
         this.database = database;
+        this.filter = filter;
     }
 
     /// Observes `keyspace` until [#leave].
@@ -111,27 +113,35 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
 
     @Override
     public void on(TableLookup lookup) {
-        lookups.add(lookup);
+        if (filter.showsLookup(lookup.key())) {
+            lookups.add(lookup);
+        }
     }
 
     @Override
     public void on(KeyspaceEvent event) {
-        events.add(new Event(event.name(), event.key()));
+        addEvent(event.name(), event.key());
     }
 
     @Override
     public void onMiss(int index, Bytes key) {
-        events.add(new Event("keymiss", key));
+        addEvent("keymiss", key);
+    }
+
+    private void addEvent(String name, Bytes key) {
+        if (filter.showsKey(key)) {
+            events.add(new Event(name, key));
+        }
     }
 
     @Override
     public void on(List<Effect> group) {
-        group.forEach(effects::add);
+        group.stream().filter(effect -> filter.showsRequest(effect.request())).forEach(effects::add);
     }
 
     /// The request has run, and has these keys: what stands under them now is told as well.
     public void keys(List<Bytes> named) {
-        named.forEach(keys::add);
+        named.stream().filter(filter::showsKey).forEach(keys::add);
     }
 
     private static Reply told(GateStep gate) {

@@ -70,10 +70,9 @@ record KeyRules(boolean all, List<Pattern> patterns) {
         return all || patterns.stream().anyMatch(pattern -> pattern.allows(key, wanted));
     }
 
-    /// Whether every key there is may be read.
-    boolean allowReadingAll() {
+    boolean allowEveryKey(KeyAccess wanted) {
         return all || patterns.stream().anyMatch(
-                pattern -> pattern.access().reads() && pattern.glob().equals(Bytes.of("*")));
+                pattern -> pattern.access().covers(wanted) && pattern.glob().equals(Bytes.of("*")));
     }
 
     /// The rules that make these.

@@ -1,10 +1,12 @@
 package readis.security;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
+import readis.protocol.command.AllowedKeys;
 import readis.protocol.command.Command;
 import readis.protocol.command.Permissions;
 import readis.protocol.command.UserRule;
@@ -70,9 +72,28 @@ public final class User implements Permissions {
 
     @Override
     public boolean mayReadEveryKey(Request request) {
-        Command command = context.get().table().find(request).orElseThrow();
-        return rules.selectors().stream().anyMatch(
-                selector -> selector.keys().allowReadingAll() && selector.check(command, request).isEmpty());
+        return readableKeys(request).isEveryKey();
+    }
+
+    @Override
+    public AllowedKeys readableKeys(Request request) {
+        return allowedKeys(request, KeyAccess.READ);
+    }
+
+    @Override
+    public AllowedKeys writableKeys(Request request) {
+        return allowedKeys(request, KeyAccess.WRITE);
+    }
+
+    private AllowedKeys allowedKeys(Request request, KeyAccess wanted) {
+        Optional<Command> command = context.get().table().find(request).filter(found -> mayRun(found, request));
+        if (command.isEmpty()) {
+            return AllowedKeys.NONE;
+        }
+        List<KeyRules> granted = rules.selectors().stream()
+                .filter(selector -> selector.check(command.get(), request).isEmpty()).map(Selector::keys).toList();
+        return granted.stream().anyMatch(keys -> keys.allowEveryKey(wanted)) ? AllowedKeys.ALL
+                : key -> granted.stream().anyMatch(keys -> keys.allow(key, wanted));
     }
 
     /// The line that makes this user, in a file or a configuration.

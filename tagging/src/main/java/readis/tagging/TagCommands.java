@@ -10,6 +10,7 @@ import java.util.List;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
+import readis.protocol.command.AllowedKeys;
 import readis.protocol.command.Command;
 import readis.protocol.command.Session;
 import readis.storage.Database;
@@ -20,7 +21,8 @@ import readis.storage.modules.ModuleContext;
 
 /// The commands about all keys that bear a tag: INVALIDATE, TAGKEYS, TAGCOUNT, TAGINFO, TAGDEL.
 ///
-/// They name no key. In a cluster those that read answer for the node that is asked, as DBSIZE does.
+/// They name no key, so the ACL gate checks none: each command skips the keys that its user may not read or write.
+/// In a cluster those that read answer for the node that is asked, as DBSIZE does.
 final class TagCommands {
 
     private static final String[] SUMMED = {"request_policy:all_shards", "response_policy:agg_sum"};
@@ -59,14 +61,16 @@ final class TagCommands {
     }
 
     private Reply invalidate(Session session, Request request) {
-        long deleted = invalidation.invalidate(server.keyspace().of(session), request.words().subList(1, request.size()));
-        invalidation.sendToMasters(request);
+        long deleted = invalidation.invalidate(server.keyspace().of(session), request.words().subList(1, request.size()),
+                session.permissions().writableKeys(request));
+        invalidation.sendToMasters(request, session.permissions());
         return Reply.integer(deleted);
     }
 
     private Reply removeTag(Session session, Request request) {
-        long keys = invalidation.removeTag(server.keyspace().of(session), request.word(1));
-        invalidation.sendToMasters(request);
+        long keys = invalidation.removeTag(server.keyspace().of(session), request.word(1),
+                session.permissions().writableKeys(request));
+        invalidation.sendToMasters(request, session.permissions());
         return Reply.integer(keys);
     }
 
@@ -75,15 +79,16 @@ final class TagCommands {
         TagIndex index = tagged.in(database.index());
         Bytes tag = request.word(1);
         if (request.size() == 2) {
-            return bulks(index.keys(tag).stream().filter(key -> !database.isDead(key)).toList());
+            return bulks(readableKeys(session, request).stream().filter(key -> !database.isDead(key)).toList());
         }
         long cursor = ScanOptions.cursor(request.word(2));
         ScanOptions options = ScanOptions.parse(request, 3);
+        AllowedKeys readable = session.permissions().readableKeys(request);
         List<Bytes> found = new ArrayList<>();
         ScanStep step = new ScanStep(options.count());
         long next = step.walk(cursor, bucket -> index.scan(tag, bucket, key -> {
             step.saw();
-            if (options.matches(key) && !database.isDead(key)) {
+            if (options.matches(key) && readable.contains(key) && !database.isDead(key)) {
                 found.add(key);
             }
         }));
@@ -92,7 +97,13 @@ final class TagCommands {
 
     /// Keys that have expired and are still there count, as in DBSIZE.
     private Reply count(Session session, Request request) {
-        return Reply.integer(tagged.in(session.database()).count(request.word(1)));
+        return Reply.integer(session.permissions().mayReadEveryKey(request)
+                ? tagged.in(session.database()).count(request.word(1)) : readableKeys(session, request).size());
+    }
+
+    private List<Bytes> readableKeys(Session session, Request request) {
+        AllowedKeys readable = session.permissions().readableKeys(request);
+        return tagged.in(session.database()).keys(request.word(1)).stream().filter(readable::contains).toList();
     }
 
     private Reply info(Session session, Request request) {
@@ -100,7 +111,7 @@ final class TagCommands {
         long keys = 0;
         long expiring = 0;
         long bytes = 0;
-        for (Bytes key : tagged.in(database.index()).keys(request.word(1))) {
+        for (Bytes key : readableKeys(session, request)) {
             if (!database.isDead(key)) {
                 keys++;
                 expiring += database.deadline(key).isPresent() ? 1 : 0;

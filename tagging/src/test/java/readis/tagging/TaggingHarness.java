@@ -11,6 +11,7 @@ import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandException;
 import readis.protocol.command.CommandTable;
+import readis.protocol.command.Permissions;
 import readis.protocol.command.Session;
 import readis.storage.Keyspace;
 import readis.storage.Rooms;
@@ -19,19 +20,19 @@ import readis.storage.modules.ModuleHarness;
 /// What the module gets of a server, without the server.
 ///
 /// @param sent takes what goes to other nodes
-record TaggingHarness(Keyspace keyspace, InstantSource clock, CommandTable table, List<Bytes> sent)
-        implements ModuleHarness {
+record TaggingHarness(Keyspace keyspace, InstantSource clock, CommandTable table, List<Bytes> sent,
+        List<Permissions> users) implements ModuleHarness {
 
     /// The commands of `storage`, and those of the module that `maker` makes.
     static Rooms rooms(Supplier<Tagging> maker) {
         return rooms(maker, new ArrayList<>());
     }
 
-    static Rooms rooms(Supplier<Tagging> maker, List<Bytes> sent) {
+    static Rooms rooms(Supplier<Tagging> maker, List<Bytes> sent, Permissions... users) {
         return (keyspace, clock) -> {
             List<Command> storage = Rooms.STORAGE.commands(keyspace, clock);
             Tagging module = maker.get();
-            module.load(new TaggingHarness(keyspace, clock, new CommandTable(storage), sent), List.of());
+            module.load(new TaggingHarness(keyspace, clock, new CommandTable(storage), sent, List.of(users)), List.of());
             return Stream.of(storage, module.commands()).flatMap(List::stream).toList();
         };
     }

@@ -12,6 +12,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Integers;
 import readis.protocol.Reply;
 import readis.protocol.Request;
+import readis.protocol.command.AllowedKeys;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandException;
 import readis.protocol.command.CommandFlag;
@@ -147,9 +148,10 @@ final class HotKeys {
                 .summary("Returns the keys that are asked for most, with their rates.")
                 .complexity("O(1)").flags(ADMIN, NOSCRIPT, LOADING, STALE)
                 .tips("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")
-                .runsAndHolds((_, _) -> hottest(USUAL_COUNT),
+                .runsAndHolds((session, request) -> hottest(session, request, USUAL_COUNT),
                         row("count", "Returns so many of the keys that are asked for most, with their rates.")
-                                .syntax("count:integer").arity(3).runs((_, request) -> hottest(count(request))),
+                                .syntax("count:integer").arity(3)
+                                .runs((session, request) -> hottest(session, request, count(request))),
                         row("frequency", "Returns how often a second a key is asked for.").syntax("key").arity(3)
                                 .runs(this::frequency),
                         row("reset", "Forgets what was counted.").arity(2).runs((_, _) -> {
@@ -171,8 +173,8 @@ final class HotKeys {
                 .tips("nondeterministic_output", "request_policy:all_nodes", "response_policy:special");
     }
 
-    /// HOTKEYS FREQUENCY key: how often a second the key is asked for in the client's database. While nothing is counted, the
-    /// client is told how to begin.
+    /// HOTKEYS FREQUENCY key: the key's requests per second in the current database. While tracking is off, the
+    /// error says how to enable it.
     private Reply frequency(Session session, Request request) {
         throw new UnsupportedOperationException("11b task 5: The server tells how hot a key is");
     }
@@ -183,13 +185,20 @@ final class HotKeys {
                         Reply.error("ERR COUNT must be between 1 and " + LARGEST_COUNT)));
     }
 
-    private Reply hottest(long limit) {
+    private Reply hottest(Session session, Request request, long limit) {
         if (!isOn) {
             throw new CommandException(OFF);
         }
         tick();
-        return new Reply.Array(sketch.hottest((int) limit).stream()
-                .filter(hot -> hot.count() * MOST_REQUESTS >= sketch.all()).<Reply>map(this::described).toList());
+        AllowedKeys readable = session.permissions().readableKeys(request);
+        return new Reply.Array(sketch.hottest(Integer.MAX_VALUE).stream()
+                .filter(hot -> hot.count() * MOST_REQUESTS >= sketch.all() && isVisible(hot.key(), readable))
+                .limit(limit).<Reply>map(this::described).toList());
+    }
+
+    /// A truncated name cannot be matched against key patterns.
+    private static boolean isVisible(Bytes key, AllowedKeys readable) {
+        return readable.isEveryKey() || key.length() <= HotKeySketch.LONGEST_KEY && readable.contains(key);
     }
 
     /// In the first second there is no rate yet: what was counted counts as that of a whole one.

@@ -37,4 +37,14 @@ public interface Permissions {
     /// Whether the rules that allow `request` also let it read every key there is (Redis:
     /// `ACLUserCheckCmdWithUnrestrictedKeyAccess`).
     boolean mayReadEveryKey(Request request);
+
+    /// The keys that the rules which allow `request` let it read or list; none if no rule allows it.
+    default AllowedKeys readableKeys(Request request) {
+        return mayReadEveryKey(request) ? AllowedKeys.ALL : AllowedKeys.NONE;
+    }
+
+    /// The keys that those rules let it change or delete. By default, reading and writing are not distinguished.
+    default AllowedKeys writableKeys(Request request) {
+        return readableKeys(request);
+    }
 }

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import readis.cluster.SlotGates;
 import readis.observability.RequestTrace;
 import readis.observability.RequestTrace.Part;
+import readis.observability.TraceFilter;
 import readis.protocol.Decoded;
 import readis.protocol.Reply;
 import readis.protocol.ReplyEncoder;
@@ -107,7 +108,8 @@ public final class XrayCommand implements Subsystem {
             throw new CommandException(Reply.error("ERR XRAY shows what a script may call, and '" + command.fullName()
                     + "' is not among that"));
         }
-        RequestTrace trace = new RequestTrace(keyspace.get().of(session));
+        RequestTrace trace = new RequestTrace(keyspace.get().of(session),
+                new TraceFilter(table.get(), shown, session.permissions().readableKeys(shown)));
         running = Optional.of(trace);
         session.allowBlocking(false);
         try {

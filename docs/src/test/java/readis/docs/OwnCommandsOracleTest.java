@@ -1,0 +1,48 @@
+package readis.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import readis.laws.PlantedBug;
+import readis.protocol.Reply;
+import readis.server.Oracle;
+import readis.server.TestServer;
+import readis.server.WireClient;
+
+/// Checks that `OwnCommandsAclProperties` is complete, and that it catches the bugs it is there for.
+@Tag("ci")
+class OwnCommandsOracleTest {
+
+    @Test
+    void everyCommandThatRedisLacksIsChecked(@TempDir Path folder) throws IOException {
+        try (Oracle oracle = Oracle.start(); WireClient redis = oracle.connect();
+                TestServer server = ReleasedFiles.startWithModules(folder); WireClient readis = server.connect()) {
+            List<String> shared = commands(redis);
+            assertThat(commands(readis).stream().filter(name -> !shared.contains(name))).hasSameElementsAs(
+                    OwnCommandsAclProperties.TEMPLATES.stream().map(line -> line.replaceFirst(" .*", "")).toList());
+        }
+    }
+
+    private static List<String> commands(WireClient client) {
+        return ((Reply.Array) client.call("COMMAND LIST")).items().stream()
+                .map(name -> ((Reply.Bulk) name).value().toString().replaceFirst("\\|.*", "")).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            tagging.Invalidation; writable.contains(key) &&; ''
+            NamespaceCommands; new NamespaceAccess(server, session, namespace).check(); namespace.name()
+            RequestTrace; .filter(filter::showsKey); ''
+            """)
+    void aMissingCheckIsCaught(String type, String check, String replacement) {
+        PlantedBug.in(type).replace(check, replacement)
+                .assertCaughtBy(OwnCommandsAclProperties.class, "noCommandReachesAForbiddenKey");
+    }
+}
