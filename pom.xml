@@ -68,6 +68,8 @@
   </modules>
 
   <properties>
+    <!-- The exec plugin looks this name up in the toolchain; see the profile maven-runs-on-25. -->
+    <java.executable>java</java.executable>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
@@ -349,6 +351,16 @@
   </build>
 
   <profiles>
+    <!-- No toolchain is selected when Maven's own JDK is new enough, and a bare java would then come from the PATH. -->
+    <profile>
+      <id>maven-runs-on-25</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <java.executable>${java.home}/bin/java</java.executable>
+      </properties>
+    </profile>
     <!-- mvn -Ppackages -DskipTests package: a .tar.gz and a .deb that need no JDK, in packaging/target. -->
     <profile>
       <id>packages</id>

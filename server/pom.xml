@@ -215,7 +215,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.executable}</executable>
                   <classpathScope>test</classpathScope>
                   <arguments>
                     <argument>-classpath</argument>

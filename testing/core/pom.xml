@@ -72,7 +72,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.executable}</executable>
               <classpathScope>compile</classpathScope>
               <arguments>
                 <argument>${project.basedir}/src/build/java/LibraryClasses.java</argument>
