@@ -64,6 +64,7 @@ public final class Scripting implements Subsystem {
 
     private Upcalls upcalls() {
         if (upcalls.isEmpty()) {
+            LuaAvailability.require();
             upcalls = Optional.of(new Upcalls(stage.memory()::value));
         }
         return upcalls.get();
@@ -79,7 +80,7 @@ public final class Scripting implements Subsystem {
     /// Loads what every first script needs: Lua's library, and the code by which Java and C call each other. That takes
     /// longer than any script, so it is for another thread, while clients are served. One time is enough for a process.
     public static void warmUp() {
-        if (!isWarm) {
+        if (!isWarm && LuaAvailability.isAvailable()) {
             Interpreter.tryOut();
             isWarm = true;
         }
