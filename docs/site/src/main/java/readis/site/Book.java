@@ -3,6 +3,7 @@ package readis.site;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Stream;
 
 /// Writes the site: the pages first, then the sources and folders that they link, and those that these link.
 public final class Book {
@@ -37,11 +39,14 @@ public final class Book {
     /// Writes it into a folder, which is made if need be; gives the number of files.
     ///
     /// @throws DeadLinksException when a page links what is not there; then nothing has been written
+    /// @throws FileAlreadyExistsException if the folder holds something other than a book
     public int write(Path folder) throws IOException {
         target = folder;
         files = 0;
         contents.sequence().forEach(links::turn);
         links.requireNoneDead();
+        requireOwnFolder();
+        writeAssets();
         for (BookPage page : contents.sequence()) {
             write(page.address(), frame.around(page, Markdown.html(page)));
         }
@@ -51,8 +56,19 @@ public final class Book {
         for (Path picture : links.pictures()) {
             write(Address.ofPicture(picture), project.bytes(picture));
         }
-        writeAssets();
         return files;
+    }
+
+    /// The folder must be new, empty apart from hidden files such as `.git`, or an earlier book. A book is recognized by its
+    /// assets, which are written first.
+    private void requireOwnFolder() throws IOException {
+        boolean isBook = Stream.of("site.css", "site.js", "highlight.js", "search.js")
+                .allMatch(name -> Files.exists(target.resolve("assets").resolve(name)));
+        try (Stream<Path> entries = Files.list(Files.createDirectories(target))) {
+            if (!isBook && entries.anyMatch(entry -> !entry.getFileName().toString().startsWith("."))) {
+                throw new FileAlreadyExistsException(target.toString());
+            }
+        }
     }
 
     private void writeLinked(Path file) throws IOException {

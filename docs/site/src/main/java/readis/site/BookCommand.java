@@ -1,6 +1,7 @@
 package readis.site;
 
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -30,6 +31,10 @@ public final class BookCommand implements Callable<Integer> {
             int files = new Book(new Project(root)).write(target);
             command.commandLine().getOut().printf("%d files written; open %s%n", files, target.resolve("index.html"));
             return CommandLine.ExitCode.OK;
+        } catch (FileAlreadyExistsException foreign) {
+            command.commandLine().getErr().printf("book: %s exists and is not a book. Choose a new or empty folder.%n",
+                    foreign.getFile());
+            return CommandLine.ExitCode.SOFTWARE;
         } catch (DeadLinksException dead) {
             command.commandLine().getErr().println("book: " + dead.getMessage());
             return CommandLine.ExitCode.SOFTWARE;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -161,5 +162,13 @@ class BookTest {
                 .isEqualTo("class A<b> { }");
         assertThat(Jsoup.parse(folder.resolve("site/source/docs/index.html")).select("main li").eachText())
                 .containsExactly("A.java", "README.md");
+    }
+
+    @Test
+    void onlyAnEarlierBookIsOverwritten(@TempDir Path folder) throws IOException {
+        Path page = Files.writeString(folder.resolve("index.html"), "my home page");
+        assertThatThrownBy(() -> new Book(PROJECT).write(folder)).isInstanceOf(FileAlreadyExistsException.class);
+        assertThat(page).hasContent("my home page");
+        assertThat(new Book(PROJECT).write(site)).isPositive();
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /// Exercises packed for places where there is no project: starters, tests, pages, and the house as compiled jars.
@@ -150,10 +153,35 @@ final class Bundle {
         files.put(name, bytes(file));
     }
 
-    /// Scripts can be run where the zip is unpacked: that is why it is written as a file system.
+    /// Builds the zip in a temporary folder, then moves it into place. Only an earlier bundle is replaced.
     private void write(Path zip) {
+        if (Files.exists(zip) && !isBundle(zip)) {
+            throw new KitException("%s exists and is not a handout or an autograder. Choose another name".formatted(zip));
+        }
         try {
-            Files.deleteIfExists(zip);
+            Path temporary = Files.createTempDirectory(zip.toAbsolutePath().getParent(), ".readis");
+            try {
+                pack(temporary.resolve("bundle.zip"));
+                Files.move(temporary.resolve("bundle.zip"), zip, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Sources.delete(temporary);
+            }
+        } catch (IOException failed) {
+            throw new KitException("cannot write %s: %s".formatted(zip, failed));
+        }
+    }
+
+    private static boolean isBundle(Path zip) {
+        try (ZipFile existing = new ZipFile(zip.toFile())) {
+            return Stream.of("readis", "exercises/grade", "lib").allMatch(name -> existing.getEntry(name) != null);
+        } catch (IOException notAZip) {
+            return false;
+        }
+    }
+
+    /// Scripts can be run where the zip is unpacked: that is why it is written as a file system.
+    private void pack(Path zip) {
+        try {
             Map<String, ?> options = Map.of("create", "true", "enablePosixFileAttributes", true);
             try (FileSystem inside = FileSystems.newFileSystem(zip, options)) {
                 for (Map.Entry<String, byte[]> file : files.entrySet()) {

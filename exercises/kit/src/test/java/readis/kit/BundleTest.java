@@ -1,6 +1,7 @@
 package readis.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -117,5 +118,16 @@ class BundleTest {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();
         return output;
+    }
+
+    @Test
+    void onlyAnEarlierBundleIsReplaced() {
+        Path zip = root.resolve("handout.zip");
+        Bundle.handout(toy.course(), List.of(toy.exercise()), zip);
+        Bundle.handout(toy.course(), List.of(toy.exercise()), zip);
+        Sources.write(zip, "my thesis");
+        assertThatThrownBy(() -> Bundle.handout(toy.course(), List.of(toy.exercise()), zip))
+                .hasMessageContaining("Choose another name");
+        assertThat(zip).hasContent("my thesis");
     }
 }

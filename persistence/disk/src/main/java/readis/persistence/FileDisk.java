@@ -37,7 +37,8 @@ public final class FileDisk implements Disk {
     public Output create(Path file) throws IOException {
         FileChannel channel = explained(() -> FileChannel.open(file, CREATE, WRITE, TRUNCATE_EXISTING));
         try {
-            channel.tryLock();
+            // Windows enforces locks against readers too, so lock a byte that no file reaches.
+            channel.tryLock(Long.MAX_VALUE - 1, 1, false);
         } catch (IOException | OverlappingFileLockException unlocked) {
             // some network disks have no locks: then only this protection is missing
         }
@@ -100,7 +101,7 @@ public final class FileDisk implements Disk {
     @Override
     public Path draft(Path directory) throws IOException {
         for (int number = 1;; number++) {
-            Path file = directory.resolve("temp-%d-%d".formatted(ProcessHandle.current().pid(), number));
+            Path file = directory.resolve("temp-%d-%d.readis".formatted(ProcessHandle.current().pid(), number));
             try {
                 return explained(() -> Files.createFile(file));
             } catch (FileAlreadyExistsException taken) {
@@ -120,7 +121,7 @@ public final class FileDisk implements Disk {
     public void deleteAbandonedDrafts(Path directory) throws IOException {
         for (String name : list(directory)) {
             Path file = directory.resolve(name);
-            if (name.matches("temp-[0-9]+-[0-9]+") && isAbandoned(file)) {
+            if (name.matches("temp-[0-9]+-[0-9]+\\.readis") && isAbandoned(file)) {
                 delete(file);
             }
         }
@@ -151,8 +152,12 @@ public final class FileDisk implements Disk {
         explained(() -> Files.deleteIfExists(file));
     }
 
+    /// Windows cannot open a directory as a channel, so there the durability of a rename is left to the file system.
     @Override
     public void syncDirectory(Path directory) throws IOException {
+        if (System.getProperty("os.name").startsWith("Windows")) {
+            return;
+        }
         try (FileChannel names = explained(() -> FileChannel.open(directory, READ))) {
             names.force(true);
         }

@@ -61,19 +61,19 @@ class FileDiskTest {
     @Test
     void onlyDraftsThatNoProcessWritesAreDeleted() throws Exception {
         write(disk.create(disk.draft(directory)), "the process was killed");
-        write(disk.create(directory.resolve("temp-file")), "somebody's own");
+        write(disk.create(directory.resolve("temp-2024-12")), "somebody's own");
         Path written = disk.draft(directory);
         Process writer = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp", System.getProperty("java.class.path"), DraftWriter.class.getName(), written.toString()).start();
         try (BufferedReader output = writer.inputReader()) {
             assertThat(output.readLine()).isEqualTo("writing");
             disk.deleteAbandonedDrafts(directory);
-            assertThat(disk.list(directory)).containsExactlyInAnyOrder(written.getFileName().toString(), "temp-file");
+            assertThat(disk.list(directory)).containsExactlyInAnyOrder(written.getFileName().toString(), "temp-2024-12");
         } finally {
             writer.destroyForcibly().waitFor();
         }
         disk.deleteAbandonedDrafts(directory);
-        assertThat(disk.list(directory)).containsExactly("temp-file");
+        assertThat(disk.list(directory)).containsExactly("temp-2024-12");
     }
 
     /// A process that writes a file until it is killed.
