@@ -17,14 +17,14 @@ import readis.server.nodes.LocalServer;
 import readis.server.nodes.TemporaryFolder;
 import readis.server.process.ServerCommandLine;
 
-/// `./readis cluster 3`: three masters and three replicas on this machine, and a map of them that changes as they do.
+/// `./readis cluster`: starts a local cluster and shows a live table of its shards.
 @CommandLine.Command(name = "cluster", sortOptions = false,
-        description = "Start a cluster on this machine, and show who serves which slots.",
-        footer = {"", "Type the port of a node and Enter: it is killed, or starts again. Ctrl-C stops all of them.",
-            "Without --dir their files are gone afterwards."})
+        description = "Start a cluster on this machine, and show which node serves which slots.",
+        footer = {"", "Type a node's port and Enter to kill or restart it. Ctrl-C stops all nodes.",
+            "Without --dir their files are deleted on exit."})
 public final class ClusterCommand implements Callable<Integer> {
 
-    private static final long PATIENCE_MILLIS = 200;
+    private static final long POLL_MILLIS = 200;
     private static final int MOST_NODES = 100;
 
     @CommandLine.Parameters(index = "0", paramLabel = "MASTERS", defaultValue = "3",
@@ -32,15 +32,15 @@ public final class ClusterCommand implements Callable<Integer> {
     private int masters;
 
     @CommandLine.Option(names = "--replicas", defaultValue = "1",
-            description = "How many replicas each has (${DEFAULT-VALUE}).")
+            description = "Replicas per master (${DEFAULT-VALUE}).")
     private int replicas;
 
     @CommandLine.Option(names = "--port", defaultValue = "7000",
-            description = "The first of the ports (${DEFAULT-VALUE}); nodes talk 10000 above theirs.")
+            description = "The first client port (${DEFAULT-VALUE}); the cluster bus uses each port + 10000.")
     private int firstPort;
 
     @CommandLine.Option(names = "--dir", paramLabel = "FOLDER",
-            description = "Keep the files there; a cluster that has them goes on.")
+            description = "Keep the files in FOLDER, and resume a cluster that is already there.")
     private Path folder;
 
     @CommandLine.Option(names = "--help", usageHelp = true, description = "Show this help.")
@@ -54,7 +54,7 @@ public final class ClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (masters < 1 || replicas < 0 || (long) masters * (replicas + 1L) > MOST_NODES) {
-            System.err.println("cluster: needs a master, and has room for " + MOST_NODES + " nodes.");
+            System.err.println("cluster: needs at least one master, and at most " + MOST_NODES + " nodes.");
             return CommandLine.ExitCode.USAGE;
         }
         try (Interruption interruption = new Interruption()) {
@@ -87,7 +87,7 @@ public final class ClusterCommand implements Callable<Integer> {
                 LocalServer.requireFree(port);
                 LocalServer.requireFree(port + Cluster.BUS_PORT_DISTANCE);
             }
-        } catch (IOException | IllegalArgumentException failed) {
+        } catch (IOException failed) {
             throw new IOException(failed.getMessage() + ". Choose other ports with --port", failed);
         }
     }
@@ -98,7 +98,7 @@ public final class ClusterCommand implements Callable<Integer> {
             cluster.startAll();
             System.out.printf("Talk to them: ./readis cli -c -p %d. Ctrl-C stops them all.%n%n", firstPort);
             if (isAtTerminal) {
-                Thread.ofVirtual().start(() -> takeOrders(cluster));
+                Thread.ofVirtual().start(() -> readInput(cluster));
             }
             show(cluster);
         } finally {
@@ -113,12 +113,12 @@ public final class ClusterCommand implements Callable<Integer> {
                 List<String> lines = new ArrayList<>(view.look().lines());
                 lines.addAll(below);
                 display.show(lines);
-                TimeUnit.MILLISECONDS.sleep(PATIENCE_MILLIS);
+                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             }
         }
     }
 
-    private void takeOrders(LocalCluster cluster) {
+    private void readInput(LocalCluster cluster) {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         try {
             String line = input.readLine();
@@ -126,21 +126,21 @@ public final class ClusterCommand implements Callable<Integer> {
                 display.removeInput();
                 String order = line.strip();
                 if (!order.isEmpty()) {
-                    hint = obey(cluster, order);
+                    hint = toggle(cluster, order);
                 }
                 line = input.readLine();
             }
         } catch (IOException closed) {
-            // nobody gives orders any more
+            // The table keeps updating without input.
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /// Kills or starts the node whose port this is.
+    /// Kills or restarts the node whose port the user typed.
     ///
-    /// @return what has been done
-    private static String obey(LocalCluster cluster, String order) throws IOException, InterruptedException {
+    /// @return the status line to show
+    private static String toggle(LocalCluster cluster, String order) throws IOException, InterruptedException {
         if (!order.matches("[0-9]{1,5}") || !cluster.ports().contains(Integer.valueOf(order))) {
             return "There is no such node. Type one of the ports above, or Ctrl-C to leave.";
         }
@@ -150,6 +150,6 @@ public final class ClusterCommand implements Callable<Integer> {
             return "%d is killed. Type it again to start it.".formatted(port);
         }
         cluster.start(port);
-        return "%d starts again.".formatted(port);
+        return "%d is restarting.".formatted(port);
     }
 }

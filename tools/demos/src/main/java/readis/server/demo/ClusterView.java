@@ -16,10 +16,10 @@ import readis.protocol.Reply;
 import readis.server.nodes.BlockingClient;
 import readis.server.nodes.LocalCluster;
 
-/// How a cluster on this machine is, asked of its nodes again and again.
+/// Polls the nodes of a local cluster for their state.
 final class ClusterView implements AutoCloseable {
 
-    /// A node that has been stopped, by `kill -STOP` perhaps, must not stop the map.
+    /// A suspended node (`kill -STOP`) must not freeze the table.
     private static final int LONGEST_WAIT_MILLIS = 500;
 
     private final LocalCluster cluster;
@@ -31,7 +31,7 @@ final class ClusterView implements AutoCloseable {
         this.cluster = cluster;
     }
 
-    /// What the nodes say now. When none of them answers, the slots are where they were.
+    /// The current state. If no node replies, the last known slot assignment is used.
     ShardTable look() {
         List<Integer> running = cluster.running();
         Map<Integer, String> before = replication(running);
@@ -49,7 +49,7 @@ final class ClusterView implements AutoCloseable {
         return ShardTable.of(slots, shards, stopped, missingBytes(before, replication(before.keySet())));
     }
 
-    /// What the nodes that answer say of their replication, in the same order.
+    /// INFO replication of each node that replies, in the order of `ports`.
     private Map<Integer, String> replication(Collection<Integer> ports) {
         Map<Integer, String> replication = new LinkedHashMap<>();
         ports.forEach(port -> ask(port, "INFO", "replication")
@@ -57,7 +57,8 @@ final class ClusterView implements AutoCloseable {
         return replication;
     }
 
-    /// How much each replica lacks of what its master had a moment before. What nodes tell each other of that is older.
+    /// Each replica's lag in bytes behind the offset that its master had just before. Gossiped offsets are too stale for
+    /// this.
     private static Map<Integer, Long> missingBytes(Map<Integer, String> before, Map<Integer, String> after) {
         Map<Integer, Long> missing = new HashMap<>();
         after.forEach((port, replication) -> number(replication, "master_port").ifPresent(master -> {
@@ -93,9 +94,9 @@ final class ClusterView implements AutoCloseable {
 
     private void close(int port) {
         try (BlockingClient _ = clients.remove(port)) {
-            // the next question finds a new connection
+            // The next request reconnects.
         } catch (IOException _) {
-            // it was broken already
+            // The connection was already broken.
         }
     }
 

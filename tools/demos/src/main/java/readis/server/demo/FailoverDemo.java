@@ -1,5 +1,6 @@
 package readis.server.demo;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -15,41 +16,52 @@ import readis.server.nodes.TemporaryFolder;
 import readis.server.nodes.WatchedServers;
 import readis.server.process.ServerCommandLine;
 
-/// `./readis failover-demo`: a master, two replicas and three sentinels on this machine, and what happens when the master is
-/// killed, in plain words.
+/// `./readis failover-demo`: starts a master, two replicas and three sentinels, kills the master, and narrates the
+/// failover.
 @CommandLine.Command(name = "failover-demo", sortOptions = false,
         description = "Start a master, two replicas and three sentinels, and watch what happens when the master is killed.",
-        footer = {"", "Without a terminal it kills the master by itself, waits until it is back as a replica, and ends."})
+        footer = {"", "Without a terminal it kills the master once, waits until it rejoins as a replica, and exits."})
 public final class FailoverDemo implements Callable<Integer> {
 
-    private static final long PATIENCE_MILLIS = 50;
+    private static final long POLL_MILLIS = 50;
     private static final int SECONDS_BETWEEN = 3;
 
     @CommandLine.Option(names = "--port", defaultValue = "7000",
-            description = "The first of six ports in a row (${DEFAULT-VALUE}).")
+            description = "The first of six consecutive ports (${DEFAULT-VALUE}).")
     private int firstPort;
 
     @CommandLine.Option(names = "--help", usageHelp = true, description = "Show this help.")
     @SuppressWarnings("unused")
     private boolean help;
 
-    private final SentinelStory story = new SentinelStory();
+    private final FailoverNarration narration = new FailoverNarration();
     private final boolean isAtTerminal = Terminal.isThere();
     private long start = System.nanoTime();
 
     @Override
     public Integer call() {
+        try (Interruption interruption = new Interruption()) {
+            return run(interruption);
+        }
+    }
+
+    private int run(Interruption interruption) {
         List<Integer> ports = IntStream.range(firstPort, firstPort + 2 * WatchedServers.SERVERS).boxed().toList();
         List<String> program = ServerCommandLine.readis();
-        try (Interruption _ = new Interruption(); TemporaryFolder folder = TemporaryFolder.create();
+        try (TemporaryFolder folder = TemporaryFolder.create();
                 WatchedServers servers = new WatchedServers(folder.path(), ports, program, program)) {
             for (int port : ports) {
                 LocalServer.requireFree(port);
             }
             show(servers);
             return CommandLine.ExitCode.OK;
+        } catch (EOFException endOfInput) {
+            return CommandLine.ExitCode.OK;
         } catch (IOException failed) {
-            System.err.println("failover-demo: " + failed.getMessage() + ". Other ports: --port 17000");
+            if (interruption.happened()) {
+                return CommandLine.ExitCode.OK;
+            }
+            System.err.println("failover-demo: " + failed.getMessage() + ". For other ports, use --port 17000");
             return CommandLine.ExitCode.SOFTWARE;
         } catch (InterruptedException stopped) {
             return CommandLine.ExitCode.OK;
@@ -64,8 +76,8 @@ public final class FailoverDemo implements Callable<Integer> {
         sentinels.forEach(port -> Thread.ofVirtual().start(() -> follow(port)));
         Thread writer = Thread.ofVirtual().start(new PersistentWriter(servers, this::say));
         System.out.printf("""
-                A master runs at port %d, with replicas at %d and %d. Three sentinels watch them (%d to %d).
-                A client writes ten times a second.
+                A master runs at port %d, with replicas at %d and %d. Three sentinels monitor them (%d to %d).
+                A client writes ten times per second.
                 """, firstPort, firstPort + 1, firstPort + 2, sentinels.getFirst(), sentinels.getLast());
         do {
             killMaster(servers);
@@ -73,18 +85,18 @@ public final class FailoverDemo implements Callable<Integer> {
         writer.interrupt();
     }
 
-    /// Tells what this sentinel tells, until it is gone.
+    /// Narrates the events of one sentinel until its connection closes.
     private void follow(int port) {
         try (BlockingClient client = new BlockingClient(port)) {
             client.ask("PSUBSCRIBE", "*");
             while (true) {
                 if (client.reply() instanceof Reply.Array(var message) && message.getLast() instanceof Reply.Bulk(Bytes text)
                         && message.get(2) instanceof Reply.Bulk(Bytes event)) {
-                    story.tell(event.toString(), text.toString()).ifPresent(this::say);
+                    narration.describe(event.toString(), text.toString()).ifPresent(this::say);
                 }
             }
         } catch (IOException over) {
-            // and so is this demonstration
+            // The demo is shutting down.
         }
     }
 
@@ -95,18 +107,18 @@ public final class FailoverDemo implements Callable<Integer> {
     private void killMaster(WatchedServers servers) throws IOException, InterruptedException {
         int master = servers.master();
         prompt("Press Enter to kill the master at port %d, as a power cut would.".formatted(master));
-        story.beginAnew();
+        narration.reset();
         start = System.nanoTime();
         servers.kill(master);
-        say("The master at port " + master + " is dead.");
+        say("The master at port " + master + " has been killed.");
         while (servers.master() == master) {
-            TimeUnit.MILLISECONDS.sleep(PATIENCE_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
-        prompt("Press Enter to start it again.");
+        prompt("Press Enter to restart it.");
         servers.start(master);
-        say("Port " + master + " runs again.");
+        say("Port " + master + " has restarted.");
         servers.awaitReadiness();
-        say("Port " + master + " is a replica now. All is well again.");
+        say("Port " + master + " is a replica now. The failover is complete.");
     }
 
     private void prompt(String text) throws IOException, InterruptedException {
@@ -114,9 +126,7 @@ public final class FailoverDemo implements Callable<Integer> {
             TimeUnit.SECONDS.sleep(SECONDS_BETWEEN);
         } else {
             System.out.println("\n" + text);
-            if (System.in.read() < 0) {
-                throw new IOException("the terminal is closed");
-            }
+            Terminal.awaitEnter();
         }
     }
 }

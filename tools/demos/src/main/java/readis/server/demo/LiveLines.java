@@ -3,15 +3,15 @@ package readis.server.demo;
 import java.io.PrintStream;
 import java.util.List;
 
-/// Lines that change where they stand on a terminal, while a person types below them. Elsewhere each change is printed.
+/// Lines that are redrawn in place while the user types below them. Without a terminal, each change is printed.
 final class LiveLines {
 
     private static final String UP = "\033[%dF";
     private static final String REST_OF_SCREEN = "\033[J";
-    /// So that a person's half-written line stays as it is.
+    /// Saving the cursor preserves partly typed input.
     private static final String KEEP_CURSOR = "\0337";
     private static final String CURSOR_BACK = "\0338";
-    /// A line that is too long for the window must not become two.
+    /// Disables line wrapping, which would break the line count.
     private static final String CUT = "\033[?7l";
     private static final String NO_MORE_CUT = "\033[?7h";
     private static final String EMPTY_LINE = "\033[K";
@@ -45,7 +45,7 @@ final class LiveLines {
         return drawing.append(isInPlace ? CURSOR_BACK : "").append(NO_MORE_CUT).toString();
     }
 
-    /// Removes what a person has typed. Enter has put the cursor a line lower.
+    /// Erases the line that the user has just entered.
     synchronized void removeInput() {
         print(UP.formatted(1) + REST_OF_SCREEN);
     }

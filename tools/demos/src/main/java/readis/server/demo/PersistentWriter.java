@@ -8,7 +8,7 @@ import readis.protocol.Reply;
 import readis.server.nodes.BlockingClient;
 import readis.server.nodes.WatchedServers;
 
-/// A client that counts in a key, ten times a second. When its master is gone it asks the sentinels for another one, as
+/// A client that increments a counter ten times per second. After an error it asks a sentinel for the current master, as
 /// client libraries do.
 ///
 /// Runs in a thread of its own.
@@ -17,15 +17,15 @@ final class PersistentWriter implements Runnable {
     private static final long PAUSE_MILLIS = 100;
 
     private final WatchedServers servers;
-    private final Consumer<String> audience;
+    private final Consumer<String> output;
     private long lastSuccess = System.nanoTime();
     private long acknowledged;
     private int failures;
 
-    /// @param audience is told when writes work again
-    PersistentWriter(WatchedServers servers, Consumer<String> audience) {
+    /// @param output receives a message when writes succeed again
+    PersistentWriter(WatchedServers servers, Consumer<String> output) {
         this.servers = servers;
-        this.audience = audience;
+        this.output = output;
     }
 
     @Override
@@ -47,7 +47,7 @@ final class PersistentWriter implements Runnable {
             long number = ((Reply.Int) master.ask("INCR", "counter")).value();
             long now = System.nanoTime();
             if (failures > 0) {
-                audience.accept("Writes work again after %.1f s. %s".formatted(
+                output.accept("Writes work again after %.1f s. %s".formatted(
                         (now - lastSuccess) / (double) TimeUnit.SECONDS.toNanos(1), loss(number)));
             }
             acknowledged = number;
@@ -57,10 +57,10 @@ final class PersistentWriter implements Runnable {
         }
     }
 
-    /// The new master may lack what had not reached it. The counter shows how much that was.
+    /// Replication is asynchronous, so a failover can lose acknowledged writes. The counter shows how many.
     private String loss(long number) {
         long lost = acknowledged + 1 - number;
-        return lost <= 0 ? "None of the %d that were acknowledged is lost.".formatted(acknowledged)
-                : "%d that were acknowledged had not reached the replica: they are lost.".formatted(lost);
+        return lost <= 0 ? "All %d acknowledged writes survived.".formatted(acknowledged)
+                : "%d acknowledged writes had not reached the replica and are lost.".formatted(lost);
     }
 }

@@ -12,32 +12,32 @@ import java.util.stream.Stream;
 import readis.cluster.HashSlot;
 import readis.protocol.Reply;
 
-/// A cluster as a table: which slots there are, who serves them, and how far the replicas are behind.
+/// A table of shards: slot ranges, master, and replicas with their lag.
 record ShardTable(List<Shard> shards) {
 
     private static final String COLUMNS = "%%-%ds %%-%ds %%s";
     private static final int LEAST_WIDTH = 14;
     private static final int MOST_RANGES = 3;
-    /// A master's PING is on its way every few seconds.
+    /// A lag of one replication PING is normal and is not shown.
     private static final int PING_BYTES = 14;
 
-    /// Some slots, and the nodes that have their keys.
+    /// One row of the table.
     ///
     /// @param first the first of the slots
-    /// @param slots all of them, in few words
-    /// @param nodes first the one that serves them. An old master is among the others: it will be a replica when it is back
+    /// @param slots the slot ranges, abbreviated
+    /// @param nodes the master first. A failed former master is listed with the replicas, since it will rejoin as one
     record Shard(int first, String slots, List<Node> nodes) {
     }
 
-    /// @param missing how many bytes it lacks of what its master has
+    /// @param missing its replication lag in bytes
     record Node(int port, boolean isDown, long missing) {
     }
 
-    /// What CLUSTER SLOTS and CLUSTER SHARDS tell in RESP2. The latter does not know the slots of a shard whose old master
-    /// is still down.
+    /// Combines the RESP2 replies of CLUSTER SLOTS and CLUSTER SHARDS. The latter omits the slots of a shard whose former
+    /// master is still down.
     ///
-    /// @param stopped the ports of nodes that do not run: the others notice it later
-    /// @param missing how many bytes replicas lack, by port
+    /// @param stopped the ports of killed nodes, whose failure the cluster detects only later
+    /// @param missing replication lag in bytes, by port
     static ShardTable of(Reply slots, Reply shards, Set<Integer> stopped, Map<Integer, Long> missing) {
         Map<Integer, List<Reply>> served = new TreeMap<>();
         for (Reply range : ((Reply.Array) slots).items()) {
@@ -61,7 +61,7 @@ record ShardTable(List<Shard> shards) {
         return new Node(port, isDown, missing.getOrDefault(port, 0L));
     }
 
-    /// A line must not be longer than a terminal is wide.
+    /// Abbreviates the ranges to fit the terminal.
     private static Shard shard(List<Reply> ranges, List<Node> nodes) {
         if (ranges.isEmpty()) {
             return new Shard(HashSlot.COUNT, "none", nodes);
@@ -91,7 +91,7 @@ record ShardTable(List<Shard> shards) {
         return (int) ((Reply.Int) reply).value();
     }
 
-    /// One line a shard, below a headline.
+    /// A header, then one line per shard.
     List<String> lines() {
         List<List<String>> rows = new ArrayList<>(List.of(List.of("slots", "master", "replicas")));
         for (Shard shard : shards) {

@@ -1,18 +1,36 @@
 package readis.server.demo;
 
 import java.io.Console;
+import java.io.EOFException;
+import java.nio.charset.StandardCharsets;
+import java.util.Scanner;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 
-/// Where a demonstration is shown.
+/// The terminal on which a demo runs.
 final class Terminal {
+
+    private static final Scanner INPUT = new Scanner(System.in, StandardCharsets.UTF_8);
 
     private Terminal() {
     }
 
-    /// Whether a person looks on. Java 25 has no console at all when the input or the output is a file or a pipe; Error
-    /// Prone knows only of Java 22, which had one.
+    /// Whether input and output are a terminal. Java 25 returns no console when either is redirected; Error Prone assumes
+    /// Java 22, which always returned one.
     @SuppressWarnings("SystemConsoleNull")
     static boolean isThere() {
         Console console = System.console();
         return console != null && console.isTerminal();
+    }
+
+    /// Waits for a line of input. Another thread reads it, because a read from standard input cannot be interrupted.
+    ///
+    /// @throws EOFException at the end of input (Ctrl-D)
+    static void awaitEnter() throws EOFException, InterruptedException {
+        BlockingQueue<Boolean> gotLine = new ArrayBlockingQueue<>(1);
+        Thread.ofPlatform().daemon().start(() -> gotLine.add(INPUT.findWithinHorizon("\n", 0) != null));
+        if (!gotLine.take()) {
+            throw new EOFException();
+        }
     }
 }

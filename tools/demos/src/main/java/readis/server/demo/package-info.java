@@ -1,2 +1,2 @@
-/// `./readis failover-demo` and `./readis cluster`: several servers to watch, and to kill.
+/// The interactive demos `./readis failover-demo` and `./readis cluster`.
 package readis.server.demo;
