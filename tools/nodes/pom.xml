@@ -12,10 +12,6 @@
   <name>tools/nodes</name>
   <description>How are several servers started together?</description>
 
-  <properties>
-    <failIfNoTests>false</failIfNoTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>readis</groupId>

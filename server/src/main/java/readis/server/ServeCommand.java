@@ -103,9 +103,12 @@ class ServeCommand implements Callable<Integer> {
 
     /// Every node is checked before the first one starts.
     private int serveAll(List<NodeSettings> nodes, ServerArguments arguments) throws IOException, InterruptedException {
+        if (isSentinel) {
+            throw new ConfigurationException("A sentinel needs a file of its own, without a list of nodes.");
+        }
         List<ConfigurationLine> overrides = arguments.overrides(System.in);
         List<NodeSettings> complete = nodes.stream().map(node -> node.with(overrides)).toList();
-        complete.forEach(node -> load(newServer(), node.lines()));
+        complete.forEach(node -> load(newServer(), node.resolvedLines()));
         if (arguments.has(Flag.CHECK_CONFIG)) {
             System.out.printf("All settings of %d servers can be used.%n", complete.size());
             return CommandLine.ExitCode.OK;

@@ -28,6 +28,7 @@ class NodeGroupTest {
 
     @TempDir
     private Path folder;
+    private String password = "two words";
 
     /// They remember their roles, also when these have changed, and end with the process that has started them.
     @Test
@@ -38,6 +39,7 @@ class NodeGroupTest {
                 dir: %s
                 repl-diskless-sync-delay: 0
                 requirepass: "two words"
+                user: [app, on, '>pw', '+@all']
                 nodes:
                   - port: %d
                   - {port: %d, role: replica}
@@ -52,10 +54,13 @@ class NodeGroupTest {
         assertThat(call(one, "CONFIG REWRITE")).isEqualTo(Reply.OK);
         assertThat(call(two, "CONFIG REWRITE")).isEqualTo(Reply.OK);
         end(first);
+        Files.writeString(file, Files.readString(file).replace(password, "changed secret"));
+        password = "changed secret";
         Process second = start(file);
         awaitLink(one);
+        assertThat(second.children()).noneMatch(node -> node.info().toString().contains(password));
         end(second);
-        assertThat(folder.resolve("log")).content().contains(one + " | ", two + " | ", two + " | has ended");
+        assertThat(folder.resolve("log")).content().contains(one + "   replica of " + two, one + " | ", two + " | has ended");
     }
 
     @Test
@@ -67,9 +72,9 @@ class NodeGroupTest {
                 repl-diskless-sync-delay: 0
                 nodes:
                   - {port: %d, shard: a}
-                  - {port: %d, shard: b}
+                  - {port: %d, shard: b, cluster-port: %d}
                   - {port: %d, shard: a, role: replica}
-                """.formatted(folder, ports.get(0), ports.get(1), ports.get(2)));
+                """.formatted(folder, ports.get(0), ports.get(1), Oracle.freePort(), ports.get(2)));
         Process cluster = start(file);
         awaitLink(ports.get(2));
         await(() -> Files.readString(folder.resolve("log")).contains("The cluster serves."));
@@ -121,9 +126,9 @@ class NodeGroupTest {
         all.forEach(handle -> handle.onExit().join());
     }
 
-    private static Reply call(int port, String line) {
+    private Reply call(int port, String line) {
         try (WireClient client = WireClient.to(port)) {
-            assertThat(client.call("AUTH \"two words\"")).isEqualTo(Reply.OK);
+            assertThat(client.call("AUTH '" + password + "'")).isEqualTo(Reply.OK);
             return client.call(line);
         }
     }
@@ -132,7 +137,7 @@ class NodeGroupTest {
         await(() -> "the link is up:\n" + contentOf(folder.resolve("log").toFile()), () -> isLinked(port));
     }
 
-    private static boolean isLinked(int port) {
+    private boolean isLinked(int port) {
         try {
             return call(port, "INFO replication").toString().contains("master_link_status:up");
         } catch (UncheckedIOException notYet) {

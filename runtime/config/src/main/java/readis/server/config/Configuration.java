@@ -203,7 +203,8 @@ public final class Configuration {
             return Optional.empty();
         } catch (IllegalArgumentException refused) {
             return Optional.of(refused.getMessage()
-                    + (directive.isSingular() ? ". Remove the line, or state what can be: " + directive.initialText() : ""));
+                    + (directive.isSingular() ? ". Remove the line, or use the supported value: " + directive.initialText()
+                            : ""));
         }
     }
 

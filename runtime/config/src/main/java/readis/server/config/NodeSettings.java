@@ -1,5 +1,6 @@
 package readis.server.config;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -105,6 +107,28 @@ public record NodeSettings(int port, boolean isReplica, String shard, List<Confi
         List<ConfigurationLine> all = new ArrayList<>(lines);
         all.addAll(further);
         return new NodeSettings(port, isReplica, shard, Includes.expand(all));
+    }
+
+    /// Where the node keeps its files: a folder named after its port, inside `dir`.
+    public Path folder() {
+        return Path.of(value("dir").orElse("."), String.valueOf(port)).toAbsolutePath().normalize();
+    }
+
+    /// The settings, with absolute paths for the files that a server reads. These are looked up in [#folder()], then in
+    /// `dir`, where nodes can share them.
+    public List<ConfigurationLine> resolvedLines() {
+        return lines.stream().map(this::resolved).toList();
+    }
+
+    private ConfigurationLine resolved(ConfigurationLine line) {
+        if (line.value().isEmpty() || Stream.of("aclfile", "loadmodule", "module-dir").noneMatch(line::sets)) {
+            return line;
+        }
+        List<String> values = new ArrayList<>(line.values());
+        Stream.of(folder(), folder().getParent()).map(base -> base.resolve(values.getFirst()))
+                .filter(path -> line.sets("module-dir") ? Files.isDirectory(path) : Files.isRegularFile(path))
+                .findFirst().ifPresent(path -> values.set(0, path.toString()));
+        return new ConfigurationLine(line.place(), line.text(), line.name(), List.copyOf(values));
     }
 
     /// The effective value of a setting: that of its last line.

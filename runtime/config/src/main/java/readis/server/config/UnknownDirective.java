@@ -41,14 +41,14 @@ final class UnknownDirective {
         Optional<String> invisible = name.chars().filter(letter -> letter <= ' ' || letter >= 0x7f)
                 .mapToObj("U+%04X"::formatted).findFirst();
         if (invisible.isPresent()) {
-            return "The name contains the character %s: type it anew.".formatted(invisible.get());
+            return "The name contains the character %s: retype it.".formatted(invisible.get());
         }
         if (name.contains(".")) {
-            return "No module that is loaded has it: load one with loadmodule, or remove the line.";
+            return "No loaded module defines it: load one with loadmodule, or remove the line.";
         }
         return known.stream().filter(other -> distance(name, other) <= MOST_MISTAKES)
                 .min(Comparator.comparingInt(other -> distance(name, other)))
-                .map(other -> "Is it '%s' that is meant?".formatted(other))
+                .map(other -> "Did you mean '%s'?".formatted(other))
                 .orElse("Redis 7.2 does not have it either: remove the line.");
     }
 

@@ -64,14 +64,14 @@ final class YamlConfiguration {
         } catch (ReaderException broken) {
             throw unreadable(file, text, broken.getCodePoint());
         } catch (YamlEngineException broken) {
-            throw new ConfigurationException("%s is no YAML that can be read: %s".formatted(file, broken.getMessage()));
+            throw new ConfigurationException("%s is not valid YAML: %s".formatted(file, broken.getMessage()));
         }
     }
 
     private static ConfigurationException misshapen(Path file, String text, MarkedYamlEngineException broken) {
         List<String> lines = text.lines().limit(1 + broken.getProblemMark().map(Mark::getLine).orElse(0)).toList();
         String remedy = INVISIBLE.matcher(String.join("\n", lines)).results().reduce((_, later) -> later)
-                .map(found -> ". The character U+%04X stands there or above: type the line anew.".formatted(
+                .map(found -> ". The character U+%04X is on or above this line: retype it.".formatted(
                         found.group().codePointAt(0))).orElse(QUOTE);
         return new ConfigurationException(ConfigurationLine.place(file, lines.size()), broken.getProblem() + remedy);
     }
@@ -80,8 +80,8 @@ final class YamlConfiguration {
         int line = new ConfigurationText(text, ConfigurationText.Encoding.UTF_8)
                 .lineAt(text.indexOf(Character.toString(letter)));
         return new ConfigurationException(ConfigurationLine.place(file, line), SurrogateEscape.isEscape(letter)
-                ? "the byte 0x%02X is no UTF-8, which YAML has to be. Save the file as UTF-8.".formatted(letter & 0xff)
-                : "the character U+%04X cannot stand in YAML. Remove it.".formatted(letter));
+                ? "the byte 0x%02X is not UTF-8, which YAML requires. Save the file as UTF-8.".formatted(letter & 0xff)
+                : "the character U+%04X is not allowed in YAML. Remove it.".formatted(letter));
     }
 
     private List<ConfigurationLine> directives(Node root) {

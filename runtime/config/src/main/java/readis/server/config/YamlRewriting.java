@@ -2,7 +2,6 @@ package readis.server.config;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -52,15 +52,21 @@ final class YamlRewriting {
             Predicate<Directive<?>> isNeeded) {
         List<Edit> edits = new ArrayList<>();
         Set<Directive<?>> written = new HashSet<>();
+        RepeatedDirectives repeated = new RepeatedDirectives(directives);
         for (NodeTuple entry : entries) {
             String name = YamlConfiguration.scalar(entry.getKeyNode()).toLowerCase(Locale.ROOT);
-            Optional<Directive<?>> directive = Optional.ofNullable(byName.get(name));
-            directive.flatMap(known -> written.add(known)
-                            ? change(known, entry.getValueNode()) : Optional.of(removal(entry)))
-                    .ifPresent(edits::add);
+            if (!repeated.has(name)) {
+                Optional.ofNullable(byName.get(name)).flatMap(known -> written.add(known)
+                        ? change(known, entry.getValueNode()) : Optional.of(removal(entry))).ifPresent(edits::add);
+            } else if (!repeated.keep(name, YamlConfiguration.values(entry.getValueNode()))) {
+                edits.add(removal(entry));
+            }
         }
-        additions(directives.stream().filter(isNeeded).filter(directive -> !written.contains(directive)).toList())
-                .ifPresent(edits::add);
+        Stream<String> single = directives.stream().filter(isNeeded)
+                .filter(directive -> !directive.isOnlyInFiles() && !written.contains(directive))
+                .map(directive -> directive.name() + ": " + spelled(directive));
+        Stream<String> multiple = repeated.missing().stream().map(line -> line.name() + ": " + list(line.values()));
+        additions(Stream.concat(single, multiple).toList()).ifPresent(edits::add);
         return apply(edits);
     }
 
@@ -73,12 +79,12 @@ final class YamlRewriting {
         return Optional.of(new Edit(start, end, (start == end ? " " : "") + spelled(directive)));
     }
 
-    /// Removes a duplicate entry; the first one holds the value.
+    /// Removes the lines of a duplicate or outdated entry.
     private Edit removal(NodeTuple entry) {
-        return new Edit(start(entry.getKeyNode()), nextLine(end(entry.getValueNode())), "");
+        return new Edit(text.lastIndexOf('\n', start(entry.getKeyNode())) + 1, nextLine(end(entry.getValueNode())), "");
     }
 
-    private Optional<Edit> additions(List<Directive<?>> missing) {
+    private Optional<Edit> additions(List<String> missing) {
         if (missing.isEmpty()) {
             return Optional.empty();
         }
@@ -88,8 +94,7 @@ final class YamlRewriting {
         if (!text.contains(ConfigurationFile.SIGNATURE)) {
             lines.append(indent).append(ConfigurationFile.SIGNATURE).append('\n');
         }
-        missing.forEach(directive -> lines.append(indent).append(directive.name()).append(": ").append(spelled(directive))
-                .append('\n'));
+        missing.forEach(entry -> lines.append(indent).append(entry).append('\n'));
         return Optional.of(new Edit(place, place, lines.toString()));
     }
 
@@ -131,9 +136,11 @@ final class YamlRewriting {
 
     private static String spelled(Directive<?> directive) {
         String value = directive.text();
-        return directive.isWordy() && value.contains(" ")
-                ? Arrays.stream(value.split(" ", -1)).map(YamlRewriting::scalar).collect(Collectors.joining(", ", "[", "]"))
-                : scalar(value);
+        return directive.isWordy() && value.contains(" ") ? list(List.of(value.split(" ", -1))) : scalar(value);
+    }
+
+    private static String list(List<String> values) {
+        return values.stream().map(YamlRewriting::scalar).collect(Collectors.joining(", ", "[", "]"));
     }
 
     private static String scalar(String value) {

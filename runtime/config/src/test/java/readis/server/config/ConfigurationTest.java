@@ -24,11 +24,11 @@ class ConfigurationTest {
     void allThatIsWrongIsToldAtOnceWithWhatToDo() {
         assertThatThrownBy(() -> load("--port", "x", "--prot", "1", "--port", "1", "2", "--tls-session-cache-timeout", "1",
                 "--hello.size", "1", "--unheard-of", "1", "--tls-port", "1"))
-                .hasMessageContainingAll("argument couldn't be parsed into an integer", "Is it 'port' that is meant?",
+                .hasMessageContainingAll("argument couldn't be parsed into an integer", "Did you mean 'port'?",
                         "put a value with blanks into quotes", "it belongs to TLS. Remove the line, or state Redis's "
                         + "default: tls-session-cache-timeout 300",
-                        "No module that is loaded has it", "Redis 7.2 does not have it either: remove the line.",
-                        "Remove the line, or state what can be: 0");
+                        "No loaded module defines it", "Redis 7.2 does not have it either: remove the line.",
+                        "Remove the line, or use the supported value: 0");
     }
 
     @Test

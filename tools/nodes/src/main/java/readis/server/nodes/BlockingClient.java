@@ -11,7 +11,7 @@ import readis.protocol.Request;
 import readis.protocol.RequestEncoder;
 import readis.protocol.WireBuffer;
 
-/// A connection to another server, whose replies are waited for.
+/// A minimal synchronous RESP client.
 public final class BlockingClient implements AutoCloseable {
 
     private static final int READ_SIZE = 64 * 1024;
@@ -25,18 +25,22 @@ public final class BlockingClient implements AutoCloseable {
         this(port, 0);
     }
 
-    /// The same, but each reply has to come soon.
+    /// Connects with a read timeout.
     ///
-    /// @param longestWait for anything from the server, in ms; 0 is for ever
-    public BlockingClient(int port, int longestWait) throws IOException {
-        socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        socket.setTcpNoDelay(true);
-        socket.setSoTimeout(longestWait);
+    /// @param timeoutMillis 0 for none
+    public BlockingClient(int port, int timeoutMillis) throws IOException {
+        this(InetAddress.getLoopbackAddress(), port, timeoutMillis);
     }
 
-    /// Sends one request, and gives the reply to it.
+    BlockingClient(InetAddress host, int port, int timeoutMillis) throws IOException {
+        socket = new Socket(host, port);
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout(timeoutMillis);
+    }
+
+    /// Sends one request and returns its reply.
     ///
-    /// @throws IOException when the server refuses the request, or goes away
+    /// @throws IOException on an error reply or a closed connection
     public Reply ask(String... words) throws IOException {
         WireBuffer request = new WireBuffer();
         RequestEncoder.encode(Request.of(words), request);
@@ -44,14 +48,14 @@ public final class BlockingClient implements AutoCloseable {
         return reply();
     }
 
-    /// Sends `requests`, however many they are.
+    /// Sends pipelined requests.
     public void send(WireBuffer requests) throws IOException {
         socket.getOutputStream().write(requests.takeAll());
     }
 
     /// Waits for the next reply.
     ///
-    /// @throws IOException when it is an error, or never comes
+    /// @throws IOException on an error reply, a timeout or a closed connection
     public Reply reply() throws IOException {
         while (true) {
             switch (decoder.decode(input)) {
@@ -60,7 +64,7 @@ public final class BlockingClient implements AutoCloseable {
                     return reply;
                 }
                 case Decoded.Incomplete<Reply> _ -> read();
-                case Decoded.Malformed<Reply>(var reason) -> throw new IOException("the server answers nonsense: " + reason);
+                case Decoded.Malformed<Reply>(var reason) -> throw new IOException("malformed reply: " + reason);
             }
         }
     }

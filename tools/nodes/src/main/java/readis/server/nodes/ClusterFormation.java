@@ -4,31 +4,33 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import readis.cluster.HashSlot;
 import readis.protocol.Reply;
 
-/// Makes a cluster of nodes that run on this machine and know nothing of each other. The shards get equal parts of the
-/// slots.
+/// Joins running nodes into a cluster, like `redis-cli --cluster create`. The slots are split evenly among the shards.
 ///
-/// @param password that all nodes want, if they do
-/// @param watch looks whether there is still something to wait for
-public record ClusterFormation(List<Shard> shards, Optional<String> password, Watch watch) {
+/// @param password the nodes' common password, if any
+/// @param watch aborts the wait when a node has exited
+/// @param endpoints by port, for nodes that have their own address, bus port or credentials
+public record ClusterFormation(List<Shard> shards, Optional<String> password, Watch watch,
+        Map<Integer, NodeEndpoint> endpoints) {
 
-    private static final long PATIENCE_MILLIS = 20;
-    /// How long a node takes to end after its last connection has broken.
-    private static final long MOMENT_MILLIS = 500;
+    private static final long POLL_MILLIS = 20;
+    /// How long a node may take to exit after its connections have closed.
+    private static final long EXIT_DELAY_MILLIS = 500;
     private static final int WORDS_WITHOUT_SLOTS = 8;
 
-    /// Looks after the nodes while somebody waits for them.
+    /// Checks that the nodes are still running.
     @FunctionalInterface
     public interface Watch {
 
-        /// Returns when all of them run.
+        /// Returns normally if all nodes are running.
         ///
-        /// @param moment in which none may end, in ms
+        /// @param moment how long to wait for an exit, in ms
         /// @throws IOException when one has ended
         void check(long moment) throws IOException, InterruptedException;
     }
@@ -37,18 +39,27 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
     public record Shard(int master, List<Integer> replicas) {
     }
 
+    /// For nodes on the loopback address, with default bus ports.
+    public ClusterFormation(List<Shard> shards, Optional<String> password, Watch watch) {
+        this(shards, password, watch, Map.of());
+    }
+
+    private NodeEndpoint endpoint(int port) {
+        return endpoints.getOrDefault(port, NodeEndpoint.local(port, password));
+    }
+
     private List<Integer> ports() {
         return Stream.concat(shards.stream().map(Shard::master), shards.stream().flatMap(shard -> shard.replicas().stream()))
                 .toList();
     }
 
-    /// Returns when the cluster serves, and each replica has the data of its master. One that was there before, with the
-    /// files of its nodes, is left as it is; one that was stopped while it formed gets what it lacks.
+    /// Returns when the cluster state is `ok` and every replica is synchronized. Idempotent: an existing cluster is left
+    /// unchanged, and a partly formed one is completed.
     public void complete() throws IOException, InterruptedException {
         try {
             form();
         } catch (IOException broken) {
-            watch.check(MOMENT_MILLIS);
+            watch.check(EXIT_DELAY_MILLIS);
             throw broken;
         }
     }
@@ -76,7 +87,7 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
 
     private void awaitListening(int port) throws IOException, InterruptedException {
         while (true) {
-            try (BlockingClient _ = new BlockingClient(port)) {
+            try (BlockingClient _ = endpoint(port).connect()) {
                 return;
             } catch (ConnectException notYet) {
                 pause();
@@ -86,10 +97,10 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
 
     private void pause() throws IOException, InterruptedException {
         watch.check(0);
-        TimeUnit.MILLISECONDS.sleep(PATIENCE_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
 
-    /// Nodes that are alone get to know the others.
+    /// Sends CLUSTER MEET for each node that knows no other.
     private void join() throws IOException, InterruptedException {
         List<Integer> ports = ports();
         List<Integer> alone = new ArrayList<>();
@@ -103,7 +114,8 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
         for (int port : alone) {
             int other = port == ports.getFirst() ? ports.getLast() : ports.getFirst();
             if (other != port) {
-                ask(other, "CLUSTER", "MEET", "127.0.0.1", String.valueOf(port));
+                NodeEndpoint node = endpoint(port);
+                ask(other, "CLUSTER", "MEET", node.host(), String.valueOf(port), String.valueOf(node.busPort()));
             }
         }
         for (int port : alone.isEmpty() ? alone : ports) {
@@ -112,7 +124,7 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
         }
     }
 
-    /// Each node gets an epoch of its own, so that they need not find out whose is whose, and each master its slots.
+    /// Assigns a distinct config epoch, which avoids collision resolution, and a master's slots.
     private void prepare(int index, String info) throws IOException {
         int port = ports().get(index);
         if (info.contains("cluster_my_epoch:0\r")) {
@@ -136,7 +148,7 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
         }
     }
 
-    /// What a node says of itself: a line of CLUSTER NODES.
+    /// The node's own line of CLUSTER NODES.
     private String self(int port) throws IOException {
         String nodes = ((Reply.Bulk) ask(port, "CLUSTER", "NODES")).value().toString();
         return nodes.lines().filter(line -> line.contains("myself")).findFirst().orElseThrow();
@@ -146,8 +158,8 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
         return node.contains("myself,master");
     }
 
-    /// The first slot of each master, and the end of the last one's. The sum is a `float`, as that of `redis-cli --cluster
-    /// create` is, so that both give the same slots to as many masters.
+    /// The first slot of each master, followed by 16384. The sum is a `float`, as in `redis-cli --cluster create`, so that
+    /// both assign the same ranges.
     static List<Integer> borders(int masters) {
         List<Integer> borders = new ArrayList<>(List.of(0));
         float end = 0;
@@ -170,15 +182,10 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
     }
 
     private Reply ask(int port, String... words) throws IOException {
-        try (BlockingClient client = new BlockingClient(port)) {
-            if (password.isPresent()) {
-                client.ask("AUTH", password.get());
-            }
-            return client.ask(words);
-        }
+        return endpoint(port).ask(words);
     }
 
-    /// Masters that have as many replicas each.
+    /// A cluster with the same number of replicas per master.
     ///
     /// @param ports those of the masters first
     static ClusterFormation of(List<Integer> ports, int masters, Watch watch) {

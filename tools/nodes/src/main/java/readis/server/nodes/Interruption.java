@@ -3,20 +3,19 @@ package readis.server.nodes;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// Lets a measurement that is stopped, by Ctrl-C or a signal, end in order: it shows what it has, ends its servers and
-/// removes their files.
+/// Lets a tool clean up after Ctrl-C or SIGTERM: print its results, stop its servers and delete their files.
 ///
-/// A signal ends a JVM as soon as the hooks are through, whatever its threads do. So a hook ends what the measuring thread
-/// waits for, interrupts it, and waits until it has unwound.
+/// The JVM exits as soon as its shutdown hooks finish. So the hook interrupts the tool's thread, terminates the child
+/// processes that it may be waiting for, and waits until it has unwound.
 public final class Interruption implements AutoCloseable {
 
     private static final long LONGEST_WAIT_SECONDS = 15;
 
-    private final Thread measuring = Thread.currentThread();
+    private final Thread owner = Thread.currentThread();
     private final CountDownLatch unwound = new CountDownLatch(1);
     private volatile boolean happened;
 
-    /// The thread that calls this is the one that measures.
+    /// Registers the calling thread for interruption.
     public Interruption() {
         Runtime.getRuntime().addShutdownHook(new Thread(this::await));
     }
@@ -24,7 +23,7 @@ public final class Interruption implements AutoCloseable {
     private void await() {
         if (unwound.getCount() > 0) {
             happened = true;
-            measuring.interrupt();
+            owner.interrupt();
             ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
             try {
                 unwound.await(LONGEST_WAIT_SECONDS, TimeUnit.SECONDS);
@@ -34,7 +33,7 @@ public final class Interruption implements AutoCloseable {
         }
     }
 
-    /// Whether the measurement was stopped: errors that follow say nothing.
+    /// Whether a signal has arrived. Later I/O errors are its consequence and should not be reported.
     public boolean happened() {
         return happened;
     }

@@ -1,6 +1,7 @@
 package readis.server.nodes;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,12 +13,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import readis.cluster.Cluster;
 
-/// A cluster on this machine: masters that share the slots, and as many replicas for each.
+/// A cluster of local processes, with the same number of replicas per master.
 public final class LocalCluster implements AutoCloseable {
 
     private static final int FIRST_PORT = 12_000;
-    /// From here on any connection may have a port just now.
-    private static final int FIRST_PORT_OF_THE_SYSTEM = 32_768;
+    /// Outgoing connections may take any port from here up.
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
     private static final String SETTINGS = """
             cluster-enabled yes
             cluster-node-timeout 5000
@@ -33,9 +34,9 @@ public final class LocalCluster implements AutoCloseable {
 
     /// Starts nothing yet.
     ///
-    /// @param folder for their files; a cluster that was there before goes on
+    /// @param folder holds the nodes' files; an existing cluster there is resumed
     /// @param ports those of the masters first
-    /// @param server the program, with its first arguments; it takes those of a redis-server
+    /// @param server a command that accepts redis-server's arguments
     public LocalCluster(Path folder, List<Integer> ports, int masters, List<String> server) {
         this.folder = folder;
         this.ports = List.copyOf(ports);
@@ -48,7 +49,7 @@ public final class LocalCluster implements AutoCloseable {
         return ports;
     }
 
-    /// Starts all nodes, and makes them a cluster unless they are one already. Returns when it serves.
+    /// Starts all nodes, forms the cluster if necessary, and waits until its state is `ok`.
     public void startAll() throws IOException, InterruptedException {
         requireSameNodes();
         for (int port : ports) {
@@ -57,7 +58,7 @@ public final class LocalCluster implements AutoCloseable {
         ClusterFormation.of(ports, masters, this::check).complete();
     }
 
-    /// A cluster that lacks some of its nodes might never serve, and one that gets others does not know them.
+    /// An existing cluster must be resumed with the same nodes, or it may never become available.
     private void requireSameNodes() throws IOException {
         try (Stream<Path> files = Files.list(Files.createDirectories(folder))) {
             List<Integer> there = files.map(file -> file.getFileName().toString()).filter(name -> name.matches("[0-9]{1,5}"))
@@ -66,10 +67,25 @@ public final class LocalCluster implements AutoCloseable {
                 throw new IOException("%s has a cluster of %d nodes, %d to %d. Start just these, or choose another folder"
                         .formatted(folder, there.size(), there.getFirst(), there.getLast()));
             }
+            for (int port : there) {
+                requireClusterNode(folder.resolve(String.valueOf(port)));
+            }
         }
     }
 
-    /// Makes sure that no node has ended, nor does so within a moment: its log says why.
+    /// A node overwrites the log and the snapshot in its folder, so the folder must be empty or a cluster node's.
+    private static void requireClusterNode(Path own) throws IOException {
+        Path settings = own.resolve("redis.conf");
+        boolean isNode = Files.exists(settings)
+                && Files.readAllLines(settings, StandardCharsets.ISO_8859_1).contains("cluster-enabled yes");
+        try (Stream<Path> files = Files.list(own)) {
+            if (!isNode && files.findAny().isPresent()) {
+                throw new IOException("%s has files that this command did not create. Choose another folder".formatted(own));
+            }
+        }
+    }
+
+    /// Throws, with the last line of its log, if a node has exited or exits within `moment` ms.
     private void check(long moment) throws IOException, InterruptedException {
         for (LocalServer node : started) {
             if (node.process().waitFor(moment, TimeUnit.MILLISECONDS)) {
@@ -79,8 +95,8 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /// Starts a node, or starts it again with what it had, and does not wait for it. Its settings stand in a file, for
-    /// CONFIG REWRITE: `redis-cli --cluster set-timeout` asks for that.
+    /// Starts or restarts a node without waiting. It gets a configuration file, because `redis-cli --cluster set-timeout`
+    /// sends CONFIG REWRITE.
     public void start(int port) throws IOException {
         Path own = Files.createDirectories(folder.resolve(String.valueOf(port)));
         Path settings = own.resolve("redis.conf");
@@ -93,12 +109,12 @@ public final class LocalCluster implements AutoCloseable {
         started.add(LocalServer.launch("node " + port, program, port, own, List.of()));
     }
 
-    /// The ports of the nodes that run, the longest running one first: it knows the cluster best.
+    /// The ports of the running nodes, oldest process first, since its view of the cluster is the most complete.
     public List<Integer> running() {
         return started.stream().filter(node -> node.process().isAlive()).map(LocalServer::port).toList();
     }
 
-    /// Ends a node as a power cut would.
+    /// Kills a node with SIGKILL.
     public void kill(int port) throws InterruptedException {
         for (LocalServer node : started) {
             if (node.port() == port) {
@@ -112,9 +128,9 @@ public final class LocalCluster implements AutoCloseable {
         return IntStream.range(first, first + count).boxed().toList();
     }
 
-    /// Ports that are free now, each with the one on which that node talks to others.
+    /// Random ports that are currently free, as are their bus ports.
     public static List<Integer> freePorts(int count) {
-        return ThreadLocalRandom.current().ints(FIRST_PORT, FIRST_PORT_OF_THE_SYSTEM - Cluster.BUS_PORT_DISTANCE).distinct()
+        return ThreadLocalRandom.current().ints(FIRST_PORT, FIRST_EPHEMERAL_PORT - Cluster.BUS_PORT_DISTANCE).distinct()
                 .filter(port -> isFree(port) && isFree(port + Cluster.BUS_PORT_DISTANCE)).limit(count).boxed().toList();
     }
 

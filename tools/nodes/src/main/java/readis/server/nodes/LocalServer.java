@@ -12,26 +12,26 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/// A server in a process of its own, on a port of its own of this machine.
+/// A server in a child process.
 ///
-/// @param log the file that it writes its log into
+/// @param log the file that receives its output
 public record LocalServer(String name, Process process, int port, Path log) implements AutoCloseable {
 
     private static final long KILOBYTE = 1024;
-    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final String LOG = "log";
 
     /// Starts a server on a free port, and waits until clients can connect.
     ///
     /// @param command the program, with its first arguments
     /// @param folder for its files
-    /// @param settings it is told besides
+    /// @param settings additional arguments
     public static LocalServer start(String name, List<String> command, Path folder, List<String> settings)
             throws IOException {
         return start(name, command, freePort(), folder, settings);
     }
 
-    /// The same on this port.
+    /// Starts a server on `port`, and waits until clients can connect.
     public static LocalServer start(String name, List<String> command, int port, Path folder, List<String> settings)
             throws IOException {
         LocalServer server = launch(name, command, port, folder, settings);
@@ -39,7 +39,7 @@ public record LocalServer(String name, Process process, int port, Path log) impl
         return server;
     }
 
-    /// The same, without waiting.
+    /// Starts a server without waiting.
     static LocalServer launch(String name, List<String> command, int port, Path folder, List<String> settings)
             throws IOException {
         Path log = folder.resolve(LOG);
@@ -50,21 +50,23 @@ public record LocalServer(String name, Process process, int port, Path log) impl
         return new LocalServer(name, process, port, log);
     }
 
-    /// A port that nobody uses now.
+    /// A port that is currently free.
     public static int freePort() throws IOException {
         try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return probe.getLocalPort();
         }
     }
 
-    /// Makes sure that a port can be had.
+    /// Checks that `port` can be bound.
     ///
     /// @throws IOException when something listens on it already
     public static void requireFree(int port) throws IOException {
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            // it is closed at once
+            // Binding is the whole check.
         } catch (IOException taken) {
             throw new IOException("port %d is taken by another program".formatted(port), taken);
+        } catch (IllegalArgumentException outOfRange) {
+            throw new IOException("port %d is out of range".formatted(port), outOfRange);
         }
     }
 
@@ -76,12 +78,12 @@ public record LocalServer(String name, Process process, int port, Path log) impl
                 if (!process.isAlive()) {
                     throw new IOException(name + " ended before it listened, with status " + process.exitValue(), notYet);
                 }
-                LockSupport.parkNanos(PATIENCE_NANOS);
+                LockSupport.parkNanos(POLL_NANOS);
             }
         }
     }
 
-    /// How many bytes of the process are in memory, as the system's `ps` sees it.
+    /// The resident set size, as reported by `ps`.
     public long residentBytes() throws IOException {
         Process ps = new ProcessBuilder("ps", "-o", "rss=", "-p", String.valueOf(process.pid())).start();
         try (BufferedReader output = ps.inputReader()) {
@@ -89,15 +91,10 @@ public record LocalServer(String name, Process process, int port, Path log) impl
         }
     }
 
+    /// Waits for the exit even if this thread is interrupted, because the caller may delete the server's folder next.
     @Override
     public void close() {
         process.destroy();
-        try {
-            if (!process.waitFor(10, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        process.onExit().completeOnTimeout(process, 10, TimeUnit.SECONDS).join().destroyForcibly();
     }
 }

@@ -1,40 +1,58 @@
 package readis.server.nodes;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import readis.persistence.FileFailure;
+import readis.protocol.Reply;
+import readis.server.config.ConfigurationException;
 import readis.server.config.NodeSettings;
 
-/// The servers that one file describes. They end with this process; when one of them ends, the others go on.
+/// Runs the servers of a multi-node YAML file. They stop with this process, and fail independently of each other.
 public final class NodeGroup {
 
-    private final List<NodeProcess> nodes = new ArrayList<>();
+    private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean isStopping;
 
-    /// Starts all of them and waits until the last one has ended.
+    /// Starts all nodes and waits until the last one has exited.
     ///
-    /// @return the exit status: 0 if that of each is 0
+    /// @return the highest exit status of any node
     public static int serve(List<NodeSettings> settings) throws IOException, InterruptedException {
         System.out.printf("Starting %d servers. Ctrl-C ends them all.%n", settings.size());
+        List<Path> files = new ArrayList<>();
         for (NodeSettings node : settings) {
-            System.out.printf("%5d   %s%n", node.port(),
-                    node.isReplica() ? "replica of " + master(settings, node) : "master");
+            files.add(prepare(node, settings));
         }
-        return new NodeGroup().start(settings);
+        return new NodeGroup().start(settings, files);
     }
 
-    private static int master(List<NodeSettings> settings, NodeSettings node) {
-        return settings.stream().filter(other -> !other.isReplica() && other.shard().equals(node.shard())).findFirst()
-                .orElseThrow().port();
+    /// Writes a node's configuration file and prints its line of the banner.
+    private static Path prepare(NodeSettings node, List<NodeSettings> settings) {
+        try {
+            NodeConfigFile file = new NodeConfigFile(node, settings);
+            file.write();
+            System.out.printf("%5d   %s%n", node.port(), file.role());
+            file.droppedRestrictions().forEach(name -> System.out.printf(
+                    "        Warning: '%s' no longer applies, because the YAML file does not have it.%n", name));
+            return file.path();
+        } catch (IOException failed) {
+            throw new ConfigurationException("Cannot set up node %d in %s: %s".formatted(node.port(), node.folder(),
+                    FileFailure.reason(failed)));
+        }
     }
 
-    private int start(List<NodeSettings> settings) throws IOException, InterruptedException {
+    private int start(List<NodeSettings> settings, List<Path> files) throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::stop));
         try {
-            for (NodeSettings node : settings) {
-                nodes.add(new NodeProcess(node, master(settings, node)));
+            for (int i = 0; i < settings.size(); i++) {
+                nodes.add(new NodeProcess(settings.get(i), files.get(i)));
             }
             if (!settings.getFirst().shard().isEmpty()) {
                 Thread.ofVirtual().name("formation").start(() -> formCluster(settings));
@@ -54,7 +72,14 @@ public final class NodeGroup {
                 .map(master -> new ClusterFormation.Shard(master.port(), settings.stream().filter(node -> node.isReplica()
                         && node.shard().equals(master.shard())).map(NodeSettings::port).toList())).toList();
         try {
-            new ClusterFormation(shards, settings.getFirst().value("requirepass"), this::requireRunning).complete();
+            Map<Integer, NodeEndpoint> endpoints = new LinkedHashMap<>();
+            for (NodeSettings node : settings) {
+                endpoints.put(node.port(), NodeEndpoint.of(node));
+            }
+            new ClusterFormation(shards, Optional.empty(), this::requireRunning, endpoints).complete();
+            for (NodeEndpoint node : endpoints.values()) {
+                System.out.printf("%5d   %s%n", node.port(), currentRole(node));
+            }
             System.out.println("The cluster serves.");
         } catch (IOException | InterruptedException failed) {
             if (!isStopping) {
@@ -63,13 +88,19 @@ public final class NodeGroup {
         }
     }
 
+    private static String currentRole(NodeEndpoint node) throws IOException {
+        return ((Reply.Bulk) node.ask("INFO", "replication")).value().toString().lines()
+                .filter(line -> line.startsWith("master_port:")).map(line -> line.replace("master_port:", "replica of "))
+                .findFirst().orElse("master");
+    }
+
     private void requireRunning(long moment) throws IOException, InterruptedException {
         for (NodeProcess node : nodes) {
             node.requireRunning(moment);
         }
     }
 
-    /// This process ends, be it by a signal: no node may outlive it, and each has the time that it needs.
+    /// The shutdown hook: stops every node and waits, without a timeout, while they save.
     private void stop() {
         isStopping = true;
         nodes.forEach(NodeProcess::stop);

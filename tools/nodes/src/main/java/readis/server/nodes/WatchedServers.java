@@ -13,13 +13,13 @@ import readis.protocol.Reply;
 /// A master, two replicas and three sentinels that watch them, all on this machine.
 public final class WatchedServers implements AutoCloseable {
 
-    /// What the sentinels call the master.
+    /// The master's name in the sentinels' configuration.
     public static final String MASTER = "demo";
 
     /// How many servers there are, and how many sentinels.
     public static final int SERVERS = 3;
 
-    private static final long PATIENCE_MILLIS = 20;
+    private static final long POLL_MILLIS = 20;
 
     private final Path folder;
     private final List<Integer> ports;
@@ -31,8 +31,8 @@ public final class WatchedServers implements AutoCloseable {
     ///
     /// @param folder for their files
     /// @param ports six: those of the servers, the master first, then those of the sentinels
-    /// @param server the program, with its first arguments; it takes those of a redis-server
-    /// @param sentinel the program of the sentinels; the same may be used
+    /// @param server a command that accepts redis-server's arguments
+    /// @param sentinel the command for the sentinels, which may be the same
     public WatchedServers(Path folder, List<Integer> ports, List<String> server, List<String> sentinel) {
         this.folder = folder;
         this.ports = List.copyOf(ports);
@@ -40,7 +40,7 @@ public final class WatchedServers implements AutoCloseable {
         this.sentinel = sentinel;
     }
 
-    /// The ports of the master, as it was in the beginning, and of its replicas.
+    /// The ports of the initial master and its replicas.
     public List<Integer> servers() {
         return ports.subList(0, SERVERS);
     }
@@ -65,7 +65,7 @@ public final class WatchedServers implements AutoCloseable {
         }
     }
 
-    /// Starts a server, or starts it again, with the settings that it had in the end.
+    /// Starts a server, or restarts it with its rewritten configuration.
     public void start(int port) throws IOException {
         Path file = own(port).resolve("redis.conf");
         if (!Files.exists(file)) {
@@ -85,13 +85,12 @@ public final class WatchedServers implements AutoCloseable {
         return Files.createDirectories(folder.resolve(String.valueOf(port)));
     }
 
-    /// Returns when each sentinel knows a working master with two working replicas, and the other sentinels. That takes
-    /// some seconds.
+    /// Waits, for a few seconds, until each sentinel sees a healthy master, two healthy replicas and the other sentinels.
     public void awaitReadiness() throws IOException, InterruptedException {
         for (int port : sentinels()) {
             try (BlockingClient client = new BlockingClient(port)) {
                 while (!isReady(client)) {
-                    TimeUnit.MILLISECONDS.sleep(PATIENCE_MILLIS);
+                    TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
                 }
             }
         }
@@ -104,7 +103,7 @@ public final class WatchedServers implements AutoCloseable {
                 && !replicas.contains("s_down") && !replicas.contains("err");
     }
 
-    /// The port of the master, as the first sentinel says.
+    /// The master's port according to the first sentinel.
     public int master() throws IOException {
         try (BlockingClient client = new BlockingClient(sentinels().getFirst())) {
             Reply.Array address = (Reply.Array) client.ask("SENTINEL", "get-master-addr-by-name", MASTER);
@@ -112,7 +111,7 @@ public final class WatchedServers implements AutoCloseable {
         }
     }
 
-    /// Ends a server as a power cut would.
+    /// Kills a server with SIGKILL.
     public void kill(int port) throws InterruptedException {
         running.remove(port).process().destroyForcibly().waitFor();
     }

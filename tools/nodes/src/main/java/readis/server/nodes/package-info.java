@@ -1,2 +1,2 @@
-/// Several servers at once: the processes that one file describes.
+/// Starts groups of local server processes: the nodes of a YAML file, a cluster, or a master with replicas and sentinels.
 package readis.server.nodes;
