@@ -1,32 +1,36 @@
-# Puts Readis where the shell, man and systemd find it, and takes it away again. Read by ./readis and packaging/packages.
+# Installs and uninstalls Readis. Sourced by ./readis and packaging/packages.
 #
-# Each installation is a folder of its own, PREFIX/lib/readis/TIME, which packaging/image fills; PREFIX/bin/readis and its
-# like are links into it. So a new version is there at once or not at all, and a server that still runs from the old folder
-# finds its classes there until it ends.
+# Each installation has its own folder, PREFIX/lib/readis/TIMESTAMP, and PREFIX/bin/readis is a link into it. So an upgrade
+# is atomic, and a running server keeps its classes. Files that this script did not create are never replaced or removed.
 
-# What is linked: first the file in the folder, then its place below PREFIX.
+# Each link: its target in the installation, then its path below PREFIX.
 links='bin/readis bin/readis
 share/readis.1 share/man/man1/readis.1
 share/readis.bash share/bash-completion/completions/readis
 share/readis.fish share/fish/vendor_completions.d/readis.fish
 share/_readis share/zsh/site-functions/_readis'
 
+# The name of an installation's folder.
+timestamp='[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]-[0-9][0-9][0-9][0-9][0-9][0-9]'
+
 install() {
     choose_prefix "$@"
+    case $prefix in *:*) fail "Java cannot run from a path that contains a colon. Choose another folder than $prefix" ;; esac
     mkdir -p "$prefix/lib/readis" "$prefix/bin" 2>/dev/null && [ -w "$prefix/lib/readis" ] && [ -w "$prefix/bin" ] ||
         fail "may not write to $prefix. Choose a folder of your own, such as: ./readis install ~/.local"
     resolve_prefix
     installed=$prefix/bin/readis
-    [ ! -e "$installed" ] || is_ours "$installed" || fail "$installed is another program. Move it away, or choose another" \
-        "folder: ./readis install PREFIX"
-    # What root builds, the owner of the sources could not build anew.
+    require_free_places
+    # Under sudo, build as the calling user, who could not overwrite root's build output later.
     [ "${SUDO_USER:-root}" = root ] || sudo -H -u "$SUDO_USER" "$home/readis" --version >/dev/null
     prepare
     folder=$prefix/lib/readis/$(date +%Y%m%d-%H%M%S)
+    mkdir "$folder" || fail 'another installation is in progress: try again'
     trap 'rm -rf "$folder"' EXIT
     trap 'exit 130' HUP INT TERM
-    say "making a program of its own in $folder ..."
+    say "installing into $folder ..."
     "$home/packaging/image" "$folder"
+    (cd "$folder" && find . -depth >installed-files)
     place_links "$prefix" "$folder"
     trap - EXIT
     remove_older "$folder"
@@ -45,11 +49,12 @@ uninstall() {
     printf '%s\n' "$links" | while read -r _ place; do
         if is_ours "$prefix/$place"; then rm "$prefix/$place"; fi
     done
-    rm -r "$prefix/lib/readis"
-    say "removed from $prefix; data and configuration are where they were"
+    remove_older ''
+    rmdir "$prefix/lib/readis" 2>/dev/null || say "kept the files in $prefix/lib/readis that Readis did not install"
+    say "removed from $prefix; data and configuration were kept"
 }
 
-# By default where the shell looks for programs: everybody's for root, the person's own for others.
+# The default is /usr/local for root, and ~/.local for other users.
 choose_prefix() {
     [ $# -le 1 ] || wrong_usage "unknown argument '$2'"
     is_default=
@@ -63,65 +68,98 @@ choose_prefix() {
     esac
 }
 
-# Links and running programs show the real path of a folder that exists.
+# Link targets and process lists are compared with the prefix, so it must be a real path.
 resolve_prefix() { prefix=$(cd -- "$prefix" && pwd -P); }
 
+# Whether $1 is a link into one of our installations.
 is_ours() {
-    case $(readlink -- "$1") in "$prefix"/lib/readis/*) ;; *) return 1 ;; esac
+    # shellcheck disable=SC2254 # a pattern
+    case $(readlink -- "$1") in "$prefix"/lib/readis/$timestamp/*) ;; *) return 1 ;; esac
 }
 
-# Lets the places below $1 lead into folder $2. A link is replaced in one step, so there is no moment without it.
+is_our_unit() { [ ! -L "$1" ] && grep -qsxF 'Documentation=man:readis(1)' "$1"; }
+
+# Fails if path $1 exists and function $2 does not recognize it.
+require_free() {
+    { [ ! -e "$1" ] && [ ! -L "$1" ]; } || "$2" "$1" ||
+        fail "$1 was not installed by this command. Move it away, or choose another folder: ./readis install PREFIX"
+}
+
+require_free_places() {
+    printf '%s\n' "$links" | while read -r _ place; do require_free "$prefix/$place" is_ours; done || exit
+    require_free "$(units_folder)/readis.service" is_our_unit
+    require_free "$(units_folder)/readis@.service" is_our_unit
+}
+
+# Creates the links below $1 that point into folder $2. Each is replaced atomically.
 place_links() {
     printf '%s\n' "$links" | while read -r file place; do
         mkdir -p "$1/$(dirname "$place")"
-        ln -s "$2/$file" "$1/$place.new"
-        mv -f "$1/$place.new" "$1/$place"
+        ln -s "$2/$file" "$1/$place.$$"
+        mv -f "$1/$place.$$" "$1/$place"
     done
 }
 
 # Whether a process runs from folder $1 or below it.
 is_running() {
-    processes=$(ps -A -o args= 2>/dev/null || cat /proc/[0-9]*/cmdline 2>/dev/null | tr '\0' ' ')
+    processes=$(ps -A -ww -o args= 2>/dev/null || cat /proc/[0-9]*/cmdline 2>/dev/null | tr '\0' ' ')
     case $processes in *"$1/"*runtime/bin/java*) ;; *) return 1 ;; esac
 }
 
+# Removes every installation that is not in use, except $1.
 remove_older() {
-    for older in "$prefix"/lib/readis/*; do
-        if [ "$older" = "$1" ]; then continue; fi
+    # shellcheck disable=SC2231 # a pattern
+    for older in "$prefix"/lib/readis/$timestamp; do
+        if [ "$older" = "$1" ] || [ -L "$older" ] || [ ! -f "$older/java/readis-cli.aot" ]; then continue; fi
         if is_running "$older"; then
-            say 'a server still runs with the version before: start it anew to have this one'
+            say 'a server still runs the previous version: restart it to upgrade'
         else
-            rm -rf "$older"
+            remove_installed_files "$older"
+            rmdir "$older" 2>/dev/null || say "kept the files that were added to $older"
         fi
     done
 }
 
+# Removes what was installed into folder $1, and keeps later additions such as a user's module. If the installation has no
+# file list, its files are those that are no newer than the client's cache, which is written last.
+remove_installed_files() (
+    cd "$1"
+    files=$(cat installed-files 2>/dev/null || find . -depth \( -type d -o ! -cnewer java/readis-cli.aot \))
+    printf '%s\n' "$files" | while IFS= read -r file; do
+        if [ -d "$file" ] && [ ! -L "$file" ]; then rmdir "$file" 2>/dev/null || true; else rm -f "$file"; fi
+    done
+)
+
 # --- systemd ---------------------------------------------------------------------------------------------------------
 
-# Whose services there can be: the system's as root, otherwise those of one person.
+# Root installs system services; other users install user services.
 service_kind() {
     if [ "$(id -u)" -eq 0 ]; then echo system; else echo user; fi
 }
 
-# Where systemd looks for their units below a prefix.
+# The folder below the prefix where systemd looks for units.
 units_folder() {
     if [ "$(service_kind)" = system ]; then echo "$prefix/lib/systemd/system"; else echo "$prefix/share/systemd/user"; fi
 }
 
-# Writes the units for program $1 into folder $2, as services of kind $3: readis.service, and readis@.service for any number
-# of further ones.
+# Writes readis.service and the template readis@.service into folder $2, for program $1 and service kind $3.
 write_units() {
     mkdir -p "$2"
     own_part=
-    [ "$3" = system ] || own_part='/^# What only the system/,/^$/d; s/multi-user/default/'
-    sed -e "s|@readis@|$1|" -e "$own_part" "$home/packaging/readis.service" >"$2/readis.service"
+    [ "$3" = system ] || own_part='/^# System services only/,/^$/d; s/multi-user/default/'
+    # Escape % for systemd, then & and | for sed.
+    program=$(printf '%s\n' "$1" | sed -e 's/%/%%/g' -e 's/[&|]/\\&/g')
+    sed -e "s|@readis@|$program|" -e "$own_part" "$home/packaging/readis.service" >"$2/readis.service"
     sed -e 's|/readis\.conf|/%i.conf|' -e 's|/readis\.env|/%i.env|' -e 's|^Description=.*|& (%i)|' \
         -e 's|^[SRL][a-z]*Directory=.*|&-%i|' -e 's|^WorkingDirectory=.*|&-%i|' "$2/readis.service" >"$2/readis@.service"
 }
 
-# The units are there in any case. Where systemd runs and reads them, all is made ready for them too; to start a server is
-# left to the person.
+# Writes the units. With systemd running and the default prefix, also creates the configuration. Starts no server.
 set_up_service() {
+    [ "$system" = Linux ] || return 0
+    case $installed in
+        *[\"\'\\]*) say 'no service was installed: systemd rejects paths with quotes or backslashes'; return ;;
+    esac
     write_units "$installed" "$(units_folder)" "$(service_kind)"
     [ -d /run/systemd/system ] && [ -n "$is_default" ] || return 0
     "$folder/share/prepare-service"
@@ -138,5 +176,7 @@ remove_service() {
     if [ -d /run/systemd/system ] && [ -n "$is_default" ] && [ "$(id -u)" -eq 0 ]; then
         systemctl disable readis.service 2>/dev/null || true
     fi
-    rm -f "$(units_folder)/readis.service" "$(units_folder)/readis@.service"
+    for unit in "$(units_folder)/readis.service" "$(units_folder)/readis@.service"; do
+        if is_our_unit "$unit"; then rm "$unit"; fi
+    done
 }

@@ -10,7 +10,7 @@
   <artifactId>packaging</artifactId>
   <packaging>pom</packaging>
   <name>Packages</name>
-  <description>Readis with a Java of its own, as .tar.gz and .deb.</description>
+  <description>Readis with its own Java runtime, as .tar.gz and .deb.</description>
 
   <properties>
     <!-- There is nothing here that another project could use. -->

@@ -1,29 +1,26 @@
-# How the programs of Readis run: the JVM's flags, a server, a client, and both together. For any POSIX shell.
-# Two launchers read this file: ./readis in the sources, and the one in an installed Readis (packaging/launcher).
+# The JVM flags, and the functions that run a server, a client, or both. POSIX shell. Sourced by ./readis and by the
+# installed launcher (packaging/launcher).
 #
-# They say before where things are: readis (what a person types), JAVA_HOME, server_jar, client_jar, server_cache,
-# client_cache and logs (a folder); and prepare, which sees to it that all of it is there.
+# The launcher defines readis (the command's name), JAVA_HOME, server_jar, client_jar, server_cache, client_cache, logs (a
+# folder), and the function prepare, which builds whatever is missing.
 
 # Why these flags, with figures: docs/decisions/0001-jvm-flags.md.
 # - Compact headers make every object 4 to 8 bytes smaller; a keyspace is millions of small objects.
-# - A cache that does not fit (another JDK, other flags) is passed over in silence, and so are large pages that the system
-#   does not have: both only make things faster.
-# - What the JVM itself has to say goes to stderr, so that stdout is the program's alone.
+# - A mismatched AOT cache, and missing support for huge pages or trimming, are ignored silently: all are optimizations.
+# - The JVM logs to stderr, so that stdout has only the program's output.
 common_flags='-XX:+UseCompactObjectHeaders -XX:AOTMode=auto
-    -Xlog:disable -Xlog:all=warning,aot*=off,cds*=off,pagesize=off:stderr'
+    -Xlog:disable -Xlog:all=warning,aot*=off,cds*=off,pagesize=off,trimnative=off:stderr'
 
-# - Another collector can be chosen by READIS_JAVA_OPTS; the JVM takes one only.
-# - A nursery of 8 to 28 MB. Nearly all garbage is requests and replies, dead before a large one is full. Under writes of
-#   large values all of it survives, and clients wait while it is copied: then a small one keeps the wait at 10 ms.
-# - What survives two collections is data, and need not be copied back and forth any longer.
-# - The server itself says when old data are to be cleaned (OldGeneration), and clients go on meanwhile. So no occupancy of
-#   the heap begins that, and the heap grows only when it is full.
-# - Garbage among old data is collected in small portions (MixedGCCountTarget): clients wait for each.
-# - Which references lead from one region to another, G1 mostly finds out while it collects (RSetUpdating): to do that beside
-#   the server takes a quarter more processor time.
-# - Large pages: keys lie all over the heap, and of small pages the processor knows too few by heart.
-# - Collected memory goes back to the system, that of the heap and that of the JVM itself.
-# - A deep stack: what a script packs or answers may be nested deep.
+# - READIS_JAVA_OPTS may select another collector; the JVM rejects two.
+# - A young generation of 8 to 28 MB. Most garbage is short-lived requests and replies. Under writes of large values
+#   everything survives and is copied during the pause, which a small generation keeps near 10 ms.
+# - An object that survives two collections is stored data, so it is promoted.
+# - The server triggers concurrent collections itself (OldGeneration). Heap occupancy does not, and the heap grows only when
+#   it is full.
+# - Old regions are collected in many short pauses (MixedGCCountTarget).
+# - Remembered sets are mostly updated during pauses (RSetUpdating); concurrent refinement costs 25% more CPU time.
+# - Free heap is returned to the system.
+# - A large stack, because scripts may encode or return deeply nested tables.
 # - The heap grows to three quarters of the memory: the rest is for sockets, compiled code and the system.
 collector=-XX:+UseG1GC
 for option in ${READIS_JAVA_OPTS:-}; do
@@ -35,29 +32,34 @@ server_flags="-Xss16m $common_flags $collector -XX:G1HeapRegionSize=2m -Xms64m
     -XX:NewSize=8m -XX:MaxNewSize=28m -XX:SurvivorRatio=5 -XX:MaxTenuringThreshold=1 -XX:MaxGCPauseMillis=10
     -XX:+ExplicitGCInvokesConcurrent -XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPercent=100 -XX:GCTimeRatio=1
     -XX:G1MixedGCCountTarget=48 -XX:G1HeapWastePercent=2 -XX:G1RSetUpdatingPauseTimePercent=60
-    -XX:+UseTransparentHugePages -XX:MinHeapFreeRatio=5 -XX:MaxHeapFreeRatio=10 -XX:TrimNativeHeapInterval=5000
-    -XX:MaxRAMPercentage=75"
+    -XX:MinHeapFreeRatio=5 -XX:MaxHeapFreeRatio=10 -XX:MaxRAMPercentage=75"
 
-# - A client lives for a blink: the second compiler would never pay for itself.
+# Linux only: other JVMs refuse to start with the first flag, and do not implement the second.
+# - Huge pages: keys are scattered over the heap, and the TLB holds only a few thousand page translations.
+# - Trimming returns the JVM's own freed memory to the system.
+system=$(uname -s)
+[ "$system" != Linux ] || server_flags="$server_flags -XX:+UseTransparentHugePages -XX:TrimNativeHeapInterval=5000"
+
+# A client is too short-lived to benefit from the C2 compiler.
 client_flags="$common_flags -XX:+UseSerialGC -XX:TieredStopAtLevel=1"
 
-# Java reads arguments and names files in the letters of the locale, and cannot do either with any others: under LANG=C, or a
-# locale that this machine lacks, a folder `größe` could not be opened. Readis itself says the same in every locale.
-export LC_ALL=C.UTF-8
+# Java decodes arguments and file names with the locale's charset: under LANG=C or a missing locale, it cannot open a folder
+# named `größe`. Readis's output does not depend on the locale. Not every macOS has C.UTF-8.
+if [ "$system" = Darwin ]; then export LC_ALL=en_US.UTF-8; else export LC_ALL=C.UTF-8; fi
 
-# What a person can type in every Readis.
+# The commands that both launchers have.
 usage_of_programs() {
     cat <<USAGE
 Usage:
   $readis [--port N --DIRECTIVE VALUE ...]                 start a server (on 6379) and open the REPL on it
   $readis server [FILE] [--port N --DIRECTIVE VALUE ...]   start a server in the foreground
-  $readis sentinel FILE [--DIRECTIVE VALUE ...]            watch over masters, and replace one that died
-  $readis failover-demo                                    kill a master, and see who takes over
-  $readis cluster [MASTERS]                                a cluster on this machine, and a live map of it
-  $readis cli [-h HOST] [-p PORT] [COMMAND ...]            the REPL, or one command
-  $readis bench [...]                                      side by side with the redis-server on the PATH
-  $readis rdb FILE [--json | --summary]                    what is in an RDB file
-  $readis aof FILE [--fix]                                 what is in a file of the AOF; cuts off what is torn
+  $readis sentinel FILE [--DIRECTIVE VALUE ...]            monitor masters and fail over to replicas
+  $readis failover-demo                                    kill a master and watch the failover
+  $readis cluster [MASTERS]                                start a local cluster and show its shards live
+  $readis cli [-h HOST] [-p PORT] [COMMAND ...]            open the REPL, or run one command
+  $readis bench [...]                                      benchmark against the redis-server on the PATH
+  $readis rdb FILE [--json | --summary]                    inspect an RDB file
+  $readis aof FILE [--fix]                                 inspect an AOF file, or truncate its torn end
 USAGE
 }
 
@@ -65,11 +67,15 @@ say() { printf 'readis: %s\n' "$*" >&2; }
 fail() { say "$*"; exit 1; }
 wrong_usage() { say "$*"; usage >&2; exit 2; }
 
+case $system in
+    MINGW* | MSYS* | CYGWIN*) say 'this shell is not supported. On Windows, use WSL: wsl --install' ;;
+esac
+
 # --- the programs ----------------------------------------------------------------------------------------------------
 
-# G1 of Java 25 takes a fifth of the machine's memory more whenever collections need a hundredth of the time. Only an
-# experimental option holds it back, which other versions may not know.
-hold_heap_back() {
+# In Java 25, G1 grows the heap by 20% of the available memory whenever collections take 1% of the time. Only an
+# experimental option prevents that, and other versions may not have it.
+limit_heap_growth() {
     growth=
     while read -r line; do
         case $line in
@@ -80,7 +86,7 @@ hold_heap_back() {
 
 # Replaces this shell by a program of the server's jar: process id, signals and exit status are the program's.
 become_server_program() {
-    hold_heap_back
+    limit_heap_growth
     # shellcheck disable=SC2086 # flags are several words
     exec "$JAVA_HOME/bin/java" $server_flags $growth "-XX:AOTCache=$server_cache" ${READIS_JAVA_OPTS:-} \
         -jar "$server_jar" "$@"
@@ -91,11 +97,11 @@ become_client() {
     exec "$JAVA_HOME/bin/java" $client_flags "-XX:AOTCache=$client_cache" ${READIS_JAVA_OPTS:-} -jar "$client_jar" "$@"
 }
 
-# Starts a server with the JVM option $1 as a child, its output in file $2, and returns when it listens or has died.
-# Sets server_process, and port once it listens. A pipe tells which, with no guess at how long a start may take: either
-# the line comes, or the end. The shell makes a background process deaf to SIGINT: Ctrl-C is the REPL's affair.
+# Starts a child server with JVM option $1 and log file $2, and returns when it listens or has exited. Sets server_process,
+# and port on success. Reading its output through a pipe needs no timeout. Background processes ignore SIGINT, so Ctrl-C
+# reaches only the REPL.
 start_child_server() {
-    hold_heap_back
+    limit_heap_growth
     option=$1 log=$2
     shift 2
     pipe=$logs/readis.$$.pipe
@@ -130,8 +136,8 @@ stop_child_server() {
     wait "$server_process" || true
 }
 
-# A server with these settings for as long as the REPL is open.
-serve_and_talk() {
+# Runs a server with these settings until the REPL exits.
+serve_with_repl() {
     wanted_port=6379
     previous=
     for word in "$@"; do
@@ -147,19 +153,17 @@ serve_and_talk() {
         fail 'the server did not start, see above'
     fi
     say "serving on port $port until you leave; log: $log"
-    # A handler, even an empty one, is not inherited: the REPL hears Ctrl-C, and this shell outlives it.
+    # A handler is not inherited: the REPL receives Ctrl-C, and this shell survives it.
     trap : INT
     status=0
     (become_client --stops-server -p "$port") || status=$?
     exit "$status"
 }
 
-# Lets a server and a client talk once, and keeps what the JVM loaded, linked and profiled meanwhile (JEP 483, 514, 515).
-# It is tried once for every build, whatever becomes of it: without a cache the start is slower, no more. Old caches go
-# first: Java would run the old classes in them.
-# DEBUG RELOAD reads a file of data, as most starts do. The server is a node of a cluster that meets itself, since new nodes
-# have to introduce themselves quickly. WAIT passes the time until it serves its slots. Its port may be too high for a second
-# one, 10000 above it: then it tries again.
+# Creates the AOT caches (JEP 483, 514, 515) from a training run, once per build. A failure only makes startup slower. Old
+# caches are deleted first, or Java would run their outdated classes. DEBUG RELOAD exercises loading, CLUSTER MEET the
+# cluster handshake, and WAIT passes the time until the slots are served. The start is retried if the random port is too
+# high for a bus port.
 train() (
     rm -f "$server_cache" "$client_cache"
     unset READIS_JAVA_OPTS
@@ -186,9 +190,9 @@ train() (
     touch "$server_cache" "$client_cache"
 )
 
-# --- what was asked for ----------------------------------------------------------------------------------------------
+# --- dispatch --------------------------------------------------------------------------------------------------------
 
-# Runs what $1 names, with the arguments behind it.
+# Runs command $1 with the remaining arguments.
 run_program() {
     case ${1:-} in
         server | sentinel | failover-demo | cluster | bench | rdb | aof) prepare; become_server_program "$@" ;;
@@ -200,7 +204,7 @@ run_program() {
     esac
 }
 
-# Without a person at a terminal nobody would leave the REPL: then it only serves.
+# Without a terminal, starts only the server.
 open_repl() {
-    if [ -t 0 ] && [ -t 1 ]; then serve_and_talk "$@"; else become_server_program server "$@"; fi
+    if [ -t 0 ] && [ -t 1 ]; then serve_with_repl "$@"; else become_server_program server "$@"; fi
 }

@@ -9,7 +9,7 @@ permissions:
 
 jobs:
   verify:
-    # In a fork a student is at work: there the workflow "grade" says how far.
+    # Forks belong to students, and run the workflow "grade" instead.
     if: ${{ !github.event.repository.fork }}
     runs-on: ubuntu-24.04
     # .ci/run takes less than 50 minutes; the rest is for what it installs.
@@ -21,4 +21,23 @@ jobs:
           distribution: temurin
           java-version: 25.0.3
           cache: maven
+      # The oracle. .ci/run fails without it.
+      - name: Install redis-server 7.2
+        run: |
+          "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/oracle" \
+            --override-channels --channel conda-forge redis-server=7.2
+          echo "$RUNNER_TEMP/oracle/bin" >>"$GITHUB_PATH"
       - run: bash .ci/run
+
+  macos:
+    if: ${{ !github.event.repository.fork }}
+    runs-on: macos-15
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25.0.3
+          cache: maven
+      - run: sh packaging/smoke

@@ -1,9 +1,9 @@
 # Completion for bash: the commands of readis, the files that they read, and their main options.
+# shellcheck disable=SC2207 # macOS ships bash 3.2, which has no mapfile
 _readis() {
     local word=${COMP_WORDS[COMP_CWORD]}
     if [ "$COMP_CWORD" -eq 1 ]; then
-        mapfile -t COMPREPLY < <(compgen -W 'server sentinel failover-demo cluster cli bench rdb aof help --port --version' \
-            -- "$word")
+        COMPREPLY=($(compgen -W 'server sentinel failover-demo cluster cli bench rdb aof help --port --version' -- "$word"))
         return
     fi
     local options=
@@ -15,8 +15,8 @@ _readis() {
         bench | cluster | failover-demo) options=--help ;;
     esac
     case $word in
-        -*) mapfile -t COMPREPLY < <(compgen -W "$options" -- "$word") ;;
-        *) compopt -o default ;;
+        -*) COMPREPLY=($(compgen -W "$options" -- "$word")) ;;
+        *) COMPREPLY=() ;;
     esac
 }
-complete -F _readis readis
+complete -o default -F _readis readis
