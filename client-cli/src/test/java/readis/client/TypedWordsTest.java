@@ -7,6 +7,8 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import readis.protocol.SurrogateEscape;
 
 class TypedWordsTest {
@@ -15,6 +17,7 @@ class TypedWordsTest {
     private static final String TYPE = "exec \"$@\" \"$(printf 'gr\\303\\274n \\377')\" ''";
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
     void bytesArriveAsTheyWereTypedInAnyLocale() throws Exception {
         for (String locale : List.of("C", "C.UTF-8")) {
             ProcessBuilder typing = new ProcessBuilder("sh", "-c", TYPE, "sh",

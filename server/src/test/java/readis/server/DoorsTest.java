@@ -17,6 +17,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -63,6 +65,7 @@ class DoorsTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux has 127.0.0.2")
     void everyAddressOfBindIsADoorAndMissingOnesMayBeMissing() throws IOException {
         try (TestServer server = TestServer.start("--bind", "127.0.0.1", "127.0.0.2", "-203.0.113.1");
                 Socket socket = new Socket(InetAddress.getByName("127.0.0.2"), server.port());

@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +24,9 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
+import net.jqwik.api.lifecycle.BeforeProperty;
 import net.jqwik.api.statistics.Statistics;
+import org.junit.jupiter.api.condition.OS;
 import readis.laws.Law;
 import readis.laws.Mutants;
 import readis.laws.Rejects;
@@ -124,5 +127,10 @@ class FollowingDoorsProperties {
                 Combinators.combine(addresses, ports).as((bind, port) ->
                         List.of("CONFIG", "SET", "bind", bind, "port", String.valueOf(port))));
         return calls.list().ofMinSize(1).ofMaxSize(6).map(Wishes::new);
+    }
+
+    @BeforeProperty
+    void needsASecondLoopbackAddress() {
+        assumeTrue(OS.LINUX.isCurrentOs(), "only Linux has 127.0.0.2");
     }
 }

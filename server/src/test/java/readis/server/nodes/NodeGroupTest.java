@@ -60,7 +60,8 @@ class NodeGroupTest {
         awaitLink(one);
         assertThat(second.children()).noneMatch(node -> node.info().toString().contains(password));
         end(second);
-        assertThat(folder.resolve("log")).content().contains(one + "   replica of " + two, one + " | ", two + " | has ended");
+        assertThat(folder.resolve("log")).content().contains(one + "   replica of " + two,
+                one + " | ", two + " | has ended");
     }
 
     @Test
