@@ -1,0 +1,184 @@
+package readis.server.network;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/// A reliable IPv4 network without delay, for hosts that share one thread. Each host has one address and one [Transport].
+public final class InMemoryNetwork {
+
+    private final Runnable passMillisecond;
+    private final Map<String, InetAddress> names = new HashMap<>();
+    private final Map<InetSocketAddress, Listening> listening = new HashMap<>();
+    private final List<String> trace = new ArrayList<>();
+    private int nextPort = 40_000;
+
+    /// @param passMillisecond called while a host blocks; it should advance the clock and run the other hosts
+    public InMemoryNetwork(Runnable passMillisecond) {
+        this.passMillisecond = passMillisecond;
+    }
+
+    public Host host(String ip) {
+        return new Host(InetAddress.ofLiteral(ip));
+    }
+
+    /// Makes `name` resolve to `ip` from now on.
+    public void name(String name, String ip) {
+        names.put(name, InetAddress.ofLiteral(ip));
+    }
+
+    /// Every write so far, in order, with its sender and receiver.
+    public List<String> trace() {
+        return trace;
+    }
+
+    boolean await(BooleanSupplier condition, long timeoutMillis) {
+        for (long waited = 0; waited < timeoutMillis && !condition.getAsBoolean(); waited++) {
+            passMillisecond.run();
+        }
+        return condition.getAsBoolean();
+    }
+
+    public final class Host implements Transport {
+
+        private final InetAddress ip;
+        private final List<Listening> acceptors = new ArrayList<>();
+        private final List<InMemorySocket> sockets = new ArrayList<>();
+
+        private Host(InetAddress ip) {
+            this.ip = ip;
+        }
+
+        public List<InMemorySocket> openSockets() {
+            sockets.removeIf(socket -> !socket.isOpen());
+            return List.copyOf(sockets);
+        }
+
+        @Override
+        public InetAddress resolve(String host) throws UnknownHostException {
+            return Optional.ofNullable(names.get(host)).or(() -> AddressText.literal(host))
+                    .orElseThrow(() -> new UnknownHostException("Name or service not known"));
+        }
+
+        @Override
+        public Acceptor listen(InetSocketAddress address, int backlog) throws IOException {
+            Listening acceptor = new Listening(this, bind(address.getAddress(), address.getPort()));
+            if (listening.putIfAbsent(acceptor.address, acceptor) != null) {
+                throw new BindException("Address already in use");
+            }
+            acceptors.add(acceptor);
+            return acceptor;
+        }
+
+        @Override
+        public Acceptor listen(Path path, int mode, int backlog) throws IOException {
+            throw new UnsupportedFamilyException();
+        }
+
+        private InetSocketAddress bind(InetAddress address, int port) throws IOException {
+            requireIpv4(address);
+            if (!address.isAnyLocalAddress() && !address.equals(ip)) {
+                throw new BindException("Cannot assign requested address");
+            }
+            return new InetSocketAddress(ip, port == 0 ? nextPort++ : port);
+        }
+
+        private static void requireIpv4(InetAddress address) throws UnsupportedFamilyException {
+            if (address instanceof Inet6Address) {
+                throw new UnsupportedFamilyException();
+            }
+        }
+
+        @Override
+        public TransportSocket connect(InetSocketAddress address, Optional<InetAddress> source) throws IOException {
+            requireIpv4(address.getAddress());
+            InMemorySocket socket = new InMemorySocket(InMemoryNetwork.this, bind(source.orElse(ip), 0), address);
+            sockets.add(socket);
+            Listening acceptor = listening.get(address);
+            if (acceptor != null) {
+                InMemorySocket accepted = socket.establish();
+                acceptor.host.sockets.add(accepted);
+                acceptor.backlog.add(accepted);
+            }
+            return socket;
+        }
+
+        @Override
+        public List<Runnable> poll(long timeoutMillis) {
+            if (timeoutMillis > 0) {
+                await(() -> !poll(0).isEmpty(), timeoutMillis);
+            }
+            List<Runnable> events = new ArrayList<>();
+            acceptors.forEach(acceptor -> acceptor.event().ifPresent(events::add));
+            openSockets().forEach(socket -> socket.event().ifPresent(events::add));
+            return events;
+        }
+
+        @Override
+        public void wakeup() {
+            // There is no other thread that could be polling.
+        }
+
+        @Override
+        public long descriptorLimit() {
+            return Long.MAX_VALUE;
+        }
+
+        @Override
+        public void close() {
+            acceptors.forEach(Listening::close);
+            sockets.forEach(InMemorySocket::close);
+        }
+    }
+
+    private final class Listening implements Transport.Acceptor {
+
+        private final Host host;
+        private final InetSocketAddress address;
+        private final Queue<InMemorySocket> backlog = new ArrayDeque<>();
+        private Optional<Consumer<TransportSocket>> handler = Optional.empty();
+
+        Listening(Host host, InetSocketAddress address) {
+            this.host = host;
+            this.address = address;
+        }
+
+        Optional<Runnable> event() {
+            return handler.filter(_ -> !backlog.isEmpty()).map(accepting -> () -> {
+                while (!backlog.isEmpty()) {
+                    accepting.accept(backlog.remove());
+                }
+            });
+        }
+
+        @Override
+        public int port() {
+            return address.getPort();
+        }
+
+        @Override
+        public void accept(Consumer<TransportSocket> accepting) {
+            handler = Optional.of(accepting);
+        }
+
+        @Override
+        public void close() {
+            listening.remove(address, this);
+            backlog.forEach(InMemorySocket::close);
+            backlog.clear();
+        }
+    }
+}
