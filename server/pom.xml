@@ -90,6 +90,13 @@
     </dependency>
     <dependency>
       <groupId>readis</groupId>
+      <artifactId>runtime-network</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
       <artifactId>storage-fixtures</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

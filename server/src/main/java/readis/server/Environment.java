@@ -9,22 +9,20 @@ import readis.server.process.BackgroundThread;
 import readis.server.process.BackgroundWorker;
 import readis.server.process.SystemTime;
 import readis.server.process.TimeSource;
+import readis.server.statistics.JvmMetrics;
+import readis.server.statistics.ProcessMetrics;
 
 /// The five *ports* through which everything nondeterministic reaches a [Server]. Given the same behaviour of its ports, a
 /// server does the same thing, so a test can run whole servers from a seed. Each server needs its own transport and worker.
 ///
 /// @param random the source of IDs, hash seeds and passwords: cryptographically strong outside tests
-/// @param watchesHeap whether the server reacts to the JVM's heap size and garbage collector; false in a simulation
+/// @param process the heap and CPU figures, which a simulation replaces with constants
 public record Environment(TimeSource clock, RandomGenerator random, Transport transport, Disk disk,
-        BackgroundWorker background, boolean watchesHeap) {
+        BackgroundWorker background, ProcessMetrics process) {
 
     /// Real sockets, a real background thread and the system's monotonic clock.
     public static Environment system(InstantSource wallClock, RandomGenerator random, Disk disk) {
-        return new Environment(new SystemTime(wallClock), random, new NioTransport(), disk, new BackgroundThread(), true);
-    }
-
-    /// The heap size in bytes, which bounds the memory of client buffers.
-    long heapLimit() {
-        return watchesHeap ? Runtime.getRuntime().maxMemory() : Long.MAX_VALUE;
+        return new Environment(new SystemTime(wallClock), random, new NioTransport(), disk, new BackgroundThread(),
+                new JvmMetrics());
     }
 }

@@ -123,9 +123,7 @@ class ServeCommand implements Callable<Integer> {
     }
 
     private Server newServer() {
-        Server server = new Server(InstantSource.system(), SystemRandom.open(), new FileDisk(), mode());
-        server.sentinel().ifPresent(server.configuration()::understand);
-        return server;
+        return new Server(Environment.system(InstantSource.system(), SystemRandom.open(), new FileDisk()), mode());
     }
 
     private ServerMode mode() {

@@ -81,9 +81,7 @@ import readis.server.process.Version;
 import readis.server.replication.ServerReplication;
 import readis.server.sentinel.ServerSentinel;
 import readis.server.shutdown.Shutdown;
-import readis.server.statistics.CollectorPauses;
 import readis.server.statistics.MemoryReport;
-import readis.server.statistics.ProcessReport;
 import readis.server.statistics.ServerReport;
 import readis.server.statistics.Statistics;
 import readis.server.statistics.UnusedMechanismsReport;
@@ -177,7 +175,7 @@ public class Server {
         RandomGenerator dice = new SplittableRandom(random.nextLong());
         expiration = new Expiration(keyspace, clock, clock::nanoTime, settings.ticksPerSecond()::value);
         eviction = new Eviction(keyspace, this::bytesBesideKeys, clock::nanoTime, dice);
-        clientEviction = new ClientEviction(clients, clock, eviction::limit, environment.heapLimit());
+        clientEviction = new ClientEviction(clients, clock, eviction::limit, environment.process().heapLimit());
         MemoryReport memory = joinedMemory();
         Storage storage = new Storage(keyspace, clock, dice, bulkLimit(loading), memory);
         files = new ServerPersistence(disk, environment.background(), storage, keyspace, clock, loading, scripting, modules,
@@ -189,6 +187,7 @@ public class Server {
         subsystems = subsystems(storage, memory, random, () -> cluster.mode(mode));
         table = new CommandTable(ServerSentinel.commands(sentinel(), gathered(Subsystem::commands)));
         configuration = new Configuration(gathered(Subsystem::directives));
+        sentinel().ifPresent(configuration::understand);
         executor = executor(loading, dice);
     }
 
@@ -197,10 +196,10 @@ public class Server {
     private List<Subsystem> subsystems(Storage storage, MemoryReport memory, RandomGenerator random,
             Supplier<ServerMode> mode) {
         List<Subsystem> all = new ArrayList<>(List.of(
-                new ServerReport(statistics, settings, clients, clock, random, this::configuration, mode),
-                shutdown, new ProcessReport(), new UnusedMechanismsReport(), memory,
+                new ServerReport(statistics, settings, clients, clock, random, this::configuration, mode,
+                        environment.process().pid()),
+                shutdown, new UnusedMechanismsReport(), memory,
                 storage, expiration, eviction, clientEviction, transactions, pubSub, observability,
-                new CollectorPauses(observability.latency()),
                 scripting, files.formats(), files, replication.module(), cluster.module(),
                 security, debug, xray, modules,
                 new ConnectionCommands(new Authentication(security), pubSub::isListening, lifecycle::reset, mode,
@@ -209,6 +208,7 @@ public class Server {
                         unblocker),
                 new ServerCommands(this::table, this::configuration,
                         new ProtectedAction(settings.guardedSettings(), clients), files, () -> subsystems, clock, mode)));
+        all.addAll(environment.process().monitors(observability.latency(), eviction::usedMemory));
         if (mode.get() == ServerMode.SENTINEL) {
             all.add(new ServerSentinel(clock, settings, pubSub, this::configuration, random, network));
         }
@@ -265,7 +265,7 @@ public class Server {
 
     private MemoryReport joinedMemory() {
         return new MemoryReport(keyspace, eviction, clients, scripting, replication.module(), () -> cluster().module(),
-                () -> files().unwrittenBytes());
+                () -> files().unwrittenBytes(), environment.process());
     }
 
     private Security joinedSecurity(Disk disk, RandomGenerator random) {

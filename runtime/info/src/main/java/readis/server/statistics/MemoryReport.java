@@ -1,15 +1,8 @@
 package readis.server.statistics;
 
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.GarbageCollectorMXBean;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryMXBean;
-import java.lang.management.MemoryPoolMXBean;
-import java.lang.management.MemoryUsage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import readis.cluster.Cluster;
@@ -34,7 +27,7 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
 
     private static final String SECTION = "Memory";
 
-    private final MemoryMXBean heap = ManagementFactory.getMemoryMXBean();
+    private final ProcessMetrics process;
     private final Keyspace keyspace;
     private final Eviction eviction;
     private final Clients clients;
@@ -42,12 +35,12 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
     private final Replication replication;
     private final Supplier<Cluster> cluster;
     private final LongSupplier logBuffer;
-    private final OldGeneration oldGeneration = OldGeneration.ofProcess();
     private long peak;
 
     /// @param logBuffer how many bytes of the AOF have not been written yet
     public MemoryReport(Keyspace keyspace, Eviction eviction, Clients clients, Scripting scripting, Replication replication,
-            Supplier<Cluster> cluster, LongSupplier logBuffer) {
+            Supplier<Cluster> cluster, LongSupplier logBuffer, ProcessMetrics process) {
+        this.process = process;
         this.keyspace = keyspace;
         this.eviction = eviction;
         this.clients = clients;
@@ -80,28 +73,17 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
     private Figures look() {
         long used = eviction.usedMemory();
         peak = Math.max(peak, used);
-        long active = heap.getHeapMemoryUsage().getCommitted();
-        long reserved = active + heap.getNonHeapMemoryUsage().getCommitted();
+        ProcessMetrics.Memory memory = process.memory();
         long beside = clients.bufferBytes() + scripting.textBytes();
         return new Figures(used, peak, keyspace.weightOfNothing(), keyspace.overhead() + beside,
                 clients.bufferBytes(),
                 keyspace.databases().stream().mapToLong(Database::size).sum(),
-                heap.getHeapMemoryUsage().getUsed(), active, reserved, ProcessReport.residentBytes().orElse(reserved));
+                memory.allocated(), memory.active(), memory.reserved(), memory.resident());
     }
 
     @Override
     public void tick() {
-        long used = eviction.usedMemory();
-        peak = Math.max(peak, used);
-        oldGeneration.tick(used);
-    }
-
-    /// While a file is loaded there are only ticks.
-    @Override
-    public void beforeSleep() {
-        if (oldGeneration.isDue(System.nanoTime())) {
-            tick();
-        }
+        peak = Math.max(peak, eviction.usedMemory());
     }
 
     @Override
@@ -138,7 +120,7 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
         page.add(SECTION, "allocator_allocated", now.allocated());
         page.add(SECTION, "allocator_active", now.active());
         page.add(SECTION, "allocator_resident", now.reserved());
-        systemMemory().ifPresent(bytes -> page.addSize(SECTION, "total_system_memory", bytes));
+        process.systemMemory().ifPresent(bytes -> page.addSize(SECTION, "total_system_memory", bytes));
         addExcess(page, "allocator_frag", now.active(), now.allocated());
         addExcess(page, "allocator_rss", now.reserved(), now.active());
         addExcess(page, "rss_overhead", now.resident(), now.reserved());
@@ -148,17 +130,12 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
         page.add(SECTION, "mem_clients_normal", now.buffers());
         page.add(SECTION, "mem_allocator", "java-" + Runtime.version().feature());
         page.addSize(SECTION, "java_heap_used", now.allocated());
-        page.addSize(SECTION, "java_heap_limit", Runtime.getRuntime().maxMemory());
+        page.addSize(SECTION, "java_heap_limit", process.heapLimit());
     }
 
     private static void addExcess(InfoPage page, String name, long whole, long part) {
         page.add(SECTION, name + "_ratio", decimals(whole, part));
         page.add(SECTION, name + "_bytes", whole - part);
-    }
-
-    private static OptionalLong systemMemory() {
-        return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
-                ? OptionalLong.of(system.getTotalMemorySize()) : OptionalLong.empty();
     }
 
     private static String percent(long part, long whole) {
@@ -175,7 +152,7 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
 
     @Override
     public void collect() {
-        System.gc();
+        process.collect();
     }
 
     /// In Redis's order.
@@ -240,21 +217,11 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
     public String diagnosis() {
         Figures now = look();
         return new MemoryDoctor(now.used(), now.peak(), now.buffers(), clients.countServed(), eviction.limit(),
-                now.allocated(), Runtime.getRuntime().maxMemory()).diagnosis();
+                now.allocated(), process.heapLimit()).diagnosis();
     }
 
     @Override
     public String pools() {
-        StringBuilder text = new StringBuilder("___ Begin Java heap statistics ___\n");
-        for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
-            text.append("collector %s: %d collections, %d ms%n".formatted(
-                    collector.getName(), collector.getCollectionCount(), collector.getCollectionTime()));
-        }
-        for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-            MemoryUsage usage = pool.getUsage();
-            text.append("pool %s: %d bytes used, %d committed, %d at most%n".formatted(
-                    pool.getName(), usage.getUsed(), usage.getCommitted(), usage.getMax()));
-        }
-        return text.append("--- End Java heap statistics ---\n").toString();
+        return process.pools();
     }
 }

@@ -35,10 +35,12 @@ public final class ServerReport implements Subsystem {
     private final Supplier<ServerMode> mode;
     private final String runId;
     private final long startedAt;
+    private final long pid;
 
     public ServerReport(Statistics statistics, ServerSettings settings, Clients clients, InstantSource clock,
             RandomGenerator random, Supplier<Configuration> configuration,
-            Supplier<ServerMode> mode) {
+            Supplier<ServerMode> mode, long pid) {
+        this.pid = pid;
         this.mode = mode;
         this.statistics = statistics;
         this.clients = clients;
@@ -100,7 +102,7 @@ public final class ServerReport implements Subsystem {
 
     private void reportProcess(InfoPage page) {
         long uptime = (clock.millis() - startedAt) / MS_A_SECOND;
-        page.add("Server", "process_id", ProcessHandle.current().pid());
+        page.add("Server", "process_id", pid);
         page.add("Server", "process_supervised", "no");
         page.add("Server", "run_id", runId);
         page.add("Server", "tcp_port", settings.port().value());

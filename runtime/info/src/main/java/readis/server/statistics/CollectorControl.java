@@ -1,0 +1,21 @@
+package readis.server.statistics;
+
+import java.util.function.LongSupplier;
+import readis.protocol.command.Subsystem;
+
+/// Reports the size of the live data to [OldGeneration], which decides when to start a concurrent collection.
+record CollectorControl(OldGeneration oldGeneration, LongSupplier usedMemory) implements Subsystem {
+
+    @Override
+    public void tick() {
+        oldGeneration.tick(usedMemory.getAsLong());
+    }
+
+    /// Under heavy writes, garbage grows too fast to be checked only once per tick.
+    @Override
+    public void beforeSleep() {
+        if (oldGeneration.isDue(System.nanoTime())) {
+            tick();
+        }
+    }
+}

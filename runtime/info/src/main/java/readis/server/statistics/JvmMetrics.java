@@ -1,0 +1,68 @@
+package readis.server.statistics;
+
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryUsage;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import readis.observability.LatencyMonitor;
+import readis.protocol.command.Subsystem;
+
+/// The [ProcessMetrics] of this JVM.
+public final class JvmMetrics implements ProcessMetrics {
+
+    private final MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+
+    @Override
+    public long pid() {
+        return ProcessHandle.current().pid();
+    }
+
+    @Override
+    public long heapLimit() {
+        return Runtime.getRuntime().maxMemory();
+    }
+
+    @Override
+    public OptionalLong systemMemory() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                ? OptionalLong.of(system.getTotalMemorySize()) : OptionalLong.empty();
+    }
+
+    @Override
+    public Memory memory() {
+        MemoryUsage heap = memory.getHeapMemoryUsage();
+        long reserved = heap.getCommitted() + memory.getNonHeapMemoryUsage().getCommitted();
+        return new Memory(heap.getUsed(), heap.getCommitted(), reserved, ProcessReport.residentBytes().orElse(reserved));
+    }
+
+    @Override
+    public String pools() {
+        StringBuilder text = new StringBuilder("___ Begin Java heap statistics ___\n");
+        for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
+            text.append("collector %s: %d collections, %d ms%n".formatted(
+                    collector.getName(), collector.getCollectionCount(), collector.getCollectionTime()));
+        }
+        for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+            MemoryUsage usage = pool.getUsage();
+            text.append("pool %s: %d bytes used, %d committed, %d at most%n".formatted(
+                    pool.getName(), usage.getUsed(), usage.getCommitted(), usage.getMax()));
+        }
+        return text.append("--- End Java heap statistics ---\n").toString();
+    }
+
+    @Override
+    public void collect() {
+        System.gc();
+    }
+
+    @Override
+    public List<Subsystem> monitors(LatencyMonitor latency, LongSupplier usedMemory) {
+        return List.of(new ProcessReport(), new CollectorPauses(latency),
+                new CollectorControl(OldGeneration.ofProcess(), usedMemory));
+    }
+}

@@ -1,0 +1,42 @@
+package readis.server.statistics;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import readis.observability.LatencyMonitor;
+import readis.protocol.command.Subsystem;
+
+/// What a server knows about the process that it runs in. [JvmMetrics] measures it. A simulation supplies constants, because
+/// these figures decide when clients are evicted, and cross the network whenever a sentinel asks for INFO.
+public interface ProcessMetrics {
+
+    /// Memory use in bytes.
+    ///
+    /// @param allocated used heap, including garbage
+    /// @param active committed heap
+    /// @param reserved committed heap and non-heap memory
+    /// @param resident the resident set size; equal to `reserved` where the system does not report it
+    record Memory(long allocated, long active, long reserved, long resident) {
+    }
+
+    long pid();
+
+    /// The maximum heap size in bytes.
+    long heapLimit();
+
+    /// The machine's memory in bytes, if known.
+    OptionalLong systemMemory();
+
+    Memory memory();
+
+    /// Describes the collectors and memory pools, for MEMORY MALLOC-STATS.
+    String pools();
+
+    /// Collects garbage now, for MEMORY PURGE.
+    void collect();
+
+    /// The subsystems that watch CPU time and the garbage collector.
+    ///
+    /// @param usedMemory the bytes of live data
+    List<Subsystem> monitors(LatencyMonitor latency, LongSupplier usedMemory);
+}

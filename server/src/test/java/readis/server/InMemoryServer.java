@@ -1,0 +1,211 @@
+package readis.server;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import readis.observability.LatencyMonitor;
+import readis.persistence.Background;
+import readis.persistence.LosingDisk;
+import readis.protocol.Decoded;
+import readis.protocol.Reply;
+import readis.protocol.ReplyDecoder;
+import readis.protocol.command.Subsystem;
+import readis.server.config.ConfigurationLine;
+import readis.server.network.InMemoryNetwork;
+import readis.server.network.InMemorySocket;
+import readis.server.network.Transport;
+import readis.server.network.TransportSocket;
+import readis.server.network.TransportSocket.Interest;
+import readis.server.process.BackgroundWorker;
+import readis.server.process.ServerMode;
+import readis.server.statistics.ProcessMetrics;
+
+/// One of the [InMemoryServers]: the production [Server] and [ServerLoop] on ports that touch nothing outside the heap.
+public final class InMemoryServer {
+
+    /// The file that CONFIG REWRITE and a sentinel write.
+    public static final Path CONFIGURATION = LosingDisk.root().resolve("redis.conf");
+
+    private static final long REPLY_TIMEOUT_MS = 60_000;
+
+    private final InMemoryServers world;
+    private final InMemoryNetwork.Host host;
+    private final LosingDisk disk = new LosingDisk();
+    private final SeededWorker worker;
+    private final ServerLoop loop;
+    private final TransportSocket client;
+    private long wakeAt;
+    private boolean isInRound;
+    private boolean isDown;
+
+    InMemoryServer(InMemoryServers world, RandomGenerator random, ServerMode mode, String ip, List<String> settings) {
+        this.world = world;
+        host = world.network().host(ip);
+        worker = new SeededWorker(random, new ArrayDeque<>());
+        Server server = new Server(new Environment(world, random, host, disk, worker, new FixedMetrics()), mode);
+        Stream<String> defaults = Stream.of("dir " + LosingDisk.root(), "bind *", "protected-mode no",
+                "enable-debug-command yes", "repl-diskless-sync-delay 0");
+        server.configuration().load(Stream.concat(defaults, settings.stream()).map(InMemoryServer::line).toList());
+        server.configuration().readFrom(disk, CONFIGURATION);
+        server.security().start();
+        try {
+            loop = new ServerLoop(server);
+            loop.start();
+            Transport clientHost = world.network().host("192.0.2.200");
+            client = clientHost.connect(new InetSocketAddress(clientHost.resolve(ip), loop.port()), Optional.empty());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private static ConfigurationLine line(String text) {
+        List<String> words = List.of(text.split(" "));
+        return new ConfigurationLine("the test", text, words.getFirst(), words.subList(1, words.size()));
+    }
+
+    /// Runs a round if a real server would wake up now. A server that blocks in MIGRATE is skipped while the others run.
+    void step() {
+        if (isDown || isInRound || (world.millis() < wakeAt && worker.pending().isEmpty() && host.poll(0).isEmpty())) {
+            return;
+        }
+        isInRound = true;
+        try {
+            loop.round(0);
+            wakeAt = world.millis() + loop.idleMillis();
+            if (!loop.isRunning()) {
+                isDown = true;
+                loop.end();
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        isInRound = false;
+    }
+
+    /// Sends a short inline command on this server's one client connection.
+    public void send(String line) {
+        try {
+            ByteBuffer bytes = StandardCharsets.UTF_8.encode(line + "\r\n");
+            client.write(bytes);
+            if (bytes.hasRemaining()) {
+                throw new AssertionError("The command does not fit into the socket's buffer");
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /// Sends a command and runs all servers until its reply has arrived.
+    public Reply call(String line) {
+        send(line);
+        ReplyDecoder decoder = new ReplyDecoder();
+        ByteBuffer input = ByteBuffer.allocate(1024);
+        try {
+            while (client.await(Interest.READ, REPLY_TIMEOUT_MS) && client.read(input.clear()) > 0) {
+                if (decoder.decode(input.flip()) instanceof Decoded.Complete<Reply>(Reply reply)) {
+                    return reply;
+                }
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        throw new AssertionError("No reply to " + line);
+    }
+
+    /// Calls a command that returns a bulk string.
+    public String text(String line) {
+        return ((Reply.Bulk) call(line)).value().toLatin1();
+    }
+
+    /// Like `kill -9`.
+    public void kill() {
+        isDown = true;
+        host.close();
+    }
+
+    public LosingDisk disk() {
+        return disk;
+    }
+
+    public List<InMemorySocket> openSockets() {
+        return host.openSockets();
+    }
+
+    /// Completes work in order, after a random number of rounds.
+    private record SeededWorker(RandomGenerator random, Queue<Runnable> pending) implements BackgroundWorker {
+
+        @Override
+        public void start(Runnable wakeLoop) {
+            // Pending work keeps the server awake.
+        }
+
+        @Override
+        public void run(Work work, Consumer<Optional<IOException>> done) {
+            pending.add(() -> Background.NONE.run(work, done));
+        }
+
+        @Override
+        public void deliver() {
+            while (!pending.isEmpty() && random.nextBoolean()) {
+                pending.remove().run();
+            }
+        }
+
+        @Override
+        public void close() {
+            while (!pending.isEmpty()) {
+                pending.remove().run();
+            }
+        }
+    }
+
+    private static final class FixedMetrics implements ProcessMetrics {
+
+        @Override
+        public long pid() {
+            return 1;
+        }
+
+        @Override
+        public long heapLimit() {
+            return 1L << 30;
+        }
+
+        @Override
+        public OptionalLong systemMemory() {
+            return OptionalLong.empty();
+        }
+
+        @Override
+        public Memory memory() {
+            return new Memory(0, 0, 0, 0);
+        }
+
+        @Override
+        public String pools() {
+            return "";
+        }
+
+        @Override
+        public void collect() {
+            // The heap belongs to the test.
+        }
+
+        @Override
+        public List<Subsystem> monitors(LatencyMonitor latency, LongSupplier usedMemory) {
+            return List.of();
+        }
+    }
+}

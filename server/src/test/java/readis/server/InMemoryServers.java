@@ -1,0 +1,85 @@
+package readis.server;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import readis.server.network.InMemoryNetwork;
+import readis.server.process.ServerMode;
+import readis.server.process.TimeSource;
+
+/// Complete servers that share the test's thread, a virtual clock and a network in memory. The seed decides their IDs, the
+/// order in which they run and when their background work completes.
+public final class InMemoryServers implements TimeSource {
+
+    private static final Instant START = Instant.parse("2025-01-01T00:00:00Z");
+    private static final long STEP_NANOS = Duration.ofMillis(1).toNanos();
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private final SplittableRandom random;
+    private final InMemoryNetwork network = new InMemoryNetwork(this::step);
+    private final List<InMemoryServer> servers = new ArrayList<>();
+    private long nanos;
+
+    public InMemoryServers(long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    /// Starts a server on port 6379 of `ip`, with these lines of a `redis.conf`.
+    public InMemoryServer start(String ip, String... settings) {
+        return start(ServerMode.STANDALONE, ip, settings);
+    }
+
+    public InMemoryServer start(ServerMode mode, String ip, String... settings) {
+        InMemoryServer server = new InMemoryServer(this, random.split(), mode, ip, List.of(settings));
+        servers.add(server);
+        return server;
+    }
+
+    public InMemoryNetwork network() {
+        return network;
+    }
+
+    /// Runs the servers until `condition` holds; fails after two virtual minutes.
+    public void runUntil(BooleanSupplier condition) {
+        long deadline = nanos + TIMEOUT.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (nanos > deadline) {
+                throw new AssertionError("The condition did not hold within " + TIMEOUT);
+            }
+            runFor(Duration.ofMillis(50));
+        }
+    }
+
+    public void runFor(Duration duration) {
+        sleep(duration.toNanos());
+    }
+
+    private void step() {
+        nanos += STEP_NANOS;
+        List<InMemoryServer> order = new ArrayList<>(servers);
+        Collections.shuffle(order, random);
+        order.forEach(InMemoryServer::step);
+    }
+
+    @Override
+    public Instant instant() {
+        return START.plusNanos(nanos);
+    }
+
+    @Override
+    public long nanoTime() {
+        return nanos;
+    }
+
+    @Override
+    public void sleep(long duration) {
+        long end = nanos + duration;
+        while (nanos < end) {
+            step();
+        }
+    }
+}
