@@ -109,8 +109,7 @@ public class Server {
     private final Clients clients = new Clients();
     private final PushSender sender = new PushSender(clients);
     private final AofReplay replay = new AofReplay(this::table, runner(AOF), propagationErrors);
-    private final XrayCommand xray = new XrayCommand(new ProtectedAction(settings.xrayCommand(), clients), this::table,
-            runner(XRAY), this::keyspace, () -> files().unwrittenBytes(), () -> replication().module().streamedBytes());
+    private final XrayCommand xray;
     private final Security security;
     private final EventsWhileBlocked events;
     private final ClientPause pause;
@@ -181,6 +180,8 @@ public class Server {
         files = new ServerPersistence(disk, environment.background(), storage, keyspace, clock, loading, scripting, modules,
                 transactions, replay);
         replication.join(keyspace, files, lifecycle, unblocker);
+        xray = new XrayCommand(new ProtectedAction(settings.xrayCommand(), clients), this::table, runner(XRAY), keyspace,
+                files::unwrittenBytes, replication.module()::streamedBytes, clock);
         shutdown = joinedShutdown();
         debug = joinedDebugging(storage, dice);
         cluster = joinedCluster(disk, random);

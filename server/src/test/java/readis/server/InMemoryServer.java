@@ -45,7 +45,9 @@ public final class InMemoryServer {
     private final LosingDisk disk = new LosingDisk();
     private final SeededWorker worker;
     private final ServerLoop loop;
-    private final TransportSocket client;
+    private final Transport clientHost;
+    private final InetSocketAddress address;
+    private TransportSocket client;
     private long wakeAt;
     private boolean isInRound;
     private boolean isDown;
@@ -63,8 +65,9 @@ public final class InMemoryServer {
         try {
             loop = new ServerLoop(server);
             loop.start();
-            Transport clientHost = world.network().host("192.0.2.200");
-            client = clientHost.connect(new InetSocketAddress(clientHost.resolve(ip), loop.port()), Optional.empty());
+            clientHost = world.network().host("192.0.2.200");
+            address = new InetSocketAddress(clientHost.resolve(ip), loop.port());
+            client = clientHost.connect(address, Optional.empty());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -94,9 +97,12 @@ public final class InMemoryServer {
         isInRound = false;
     }
 
-    /// Sends a short inline command on this server's one client connection.
+    /// Sends a short inline command on this server's one client connection, reconnecting if the server has closed it.
     public void send(String line) {
         try {
+            if (client.read(ByteBuffer.allocate(0)) < 0) {
+                client = clientHost.connect(address, Optional.empty());
+            }
             ByteBuffer bytes = StandardCharsets.UTF_8.encode(line + "\r\n");
             client.write(bytes);
             if (bytes.hasRemaining()) {

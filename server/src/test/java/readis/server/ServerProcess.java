@@ -25,12 +25,17 @@ public final class ServerProcess implements AutoCloseable {
     private Process process;
 
     public ServerProcess(Kind kind, Path parent, String... directives) {
+        this(kind, List.of(), parent, directives);
+    }
+
+    public ServerProcess(Kind kind, List<String> jvmOptions, Path parent, String... directives) {
         try {
             directory = Files.createTempDirectory(parent, kind.name());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
         command = new ArrayList<>(program(kind));
+        command.addAll(1, jvmOptions);
         command.addAll(List.of("--port", String.valueOf(port), "--dir", directory.toString(), "--save", "",
                 "--enable-debug-command", "yes", "--repl-diskless-sync-delay", "0"));
         command.addAll(List.of(directives));

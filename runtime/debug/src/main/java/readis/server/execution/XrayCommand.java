@@ -33,6 +33,7 @@ import readis.protocol.command.Session;
 import readis.protocol.command.Subsystem;
 import readis.server.client.ClientState;
 import readis.server.client.ProtectedAction;
+import readis.server.process.TimeSource;
 import readis.storage.Keyspace;
 
 /// XRAY runs a command, and answers with all that the server did for it.
@@ -49,17 +50,19 @@ public final class XrayCommand implements Subsystem {
     private final ProtectedAction permission;
     private final Supplier<CommandTable> table;
     private final Door runner;
-    private final Supplier<Keyspace> keyspace;
+    private final Keyspace keyspace;
     private final LongSupplier aofBytes;
     private final LongSupplier replicaBytes;
+    private final TimeSource clock;
     private Optional<RequestTrace> running = Optional.empty();
 
     /// @param permission decides which clients may use it
     /// @param runner runs commands whose origin is [CommandOrigin#XRAY]
     /// @param aofBytes how many bytes changes have taken so far in the AOF
     /// @param replicaBytes the same for replicas
-    public XrayCommand(ProtectedAction permission, Supplier<CommandTable> table, Door runner, Supplier<Keyspace> keyspace,
-            LongSupplier aofBytes, LongSupplier replicaBytes) {
+    public XrayCommand(ProtectedAction permission, Supplier<CommandTable> table, Door runner, Keyspace keyspace,
+            LongSupplier aofBytes, LongSupplier replicaBytes, TimeSource clock) {
+        this.clock = clock;
         this.permission = permission;
         this.table = table;
         this.runner = runner;
@@ -87,9 +90,9 @@ public final class XrayCommand implements Subsystem {
 
     private Gate.Verdict check(List<CommandGate> gates, Session session, Command command, Request request) {
         for (CommandGate row : gates.stream().filter(row -> row.isNeeded().getAsBoolean()).toList()) {
-            long start = System.nanoTime();
+            long start = clock.nanoTime();
             Gate.Verdict verdict = row.gate().check(session, command, request);
-            long took = System.nanoTime() - start;
+            long took = clock.nanoTime() - start;
             running.orElseThrow().gate(row.name(), verdict instanceof Gate.Verdict.Pass, took);
             if (!(verdict instanceof Gate.Verdict.Pass)) {
                 return verdict;
@@ -108,7 +111,7 @@ public final class XrayCommand implements Subsystem {
             throw new CommandException(Reply.error("ERR XRAY shows what a script may call, and '" + command.fullName()
                     + "' is not among that"));
         }
-        RequestTrace trace = new RequestTrace(keyspace.get().of(session),
+        RequestTrace trace = new RequestTrace(keyspace.of(session),
                 new TraceFilter(table.get(), shown, session.permissions().readableKeys(shown)));
         running = Optional.of(trace);
         session.allowBlocking(false);
@@ -143,32 +146,32 @@ public final class XrayCommand implements Subsystem {
 
     /// The bytes are those that the client would have sent without XRAY.
     private Request decoded(RequestTrace trace, ByteBuffer input) {
-        long start = System.nanoTime();
+        long start = clock.nanoTime();
         Decoded<Request> decoded = new RequestDecoder().decode(input, NO_LIMITS);
-        trace.took(Part.READ, System.nanoTime() - start);
+        trace.took(Part.READ, clock.nanoTime() - start);
         return ((Decoded.Complete<Request>) decoded).value();
     }
 
     private Reply watched(RequestTrace trace, Session session, Command command, Request request) {
-        trace.enter(keyspace.get());
+        trace.enter(keyspace);
         try {
-            long start = System.nanoTime();
+            long start = clock.nanoTime();
             Reply reply = runner.run(session, command, request);
-            long done = System.nanoTime();
+            long done = clock.nanoTime();
             trace.took(Part.COMMAND, done - start - trace.nanos(Part.GATES));
-            keyspace.get().effects().handOut();
-            trace.took(Part.PROPAGATE, System.nanoTime() - done);
+            keyspace.effects().handOut();
+            trace.took(Part.PROPAGATE, clock.nanoTime() - done);
             return reply;
         } finally {
-            trace.leave(keyspace.get());
+            trace.leave(keyspace);
         }
     }
 
     private int written(RequestTrace trace, Session session, Reply reply) {
         WireBuffer output = new WireBuffer();
-        long start = System.nanoTime();
+        long start = clock.nanoTime();
         ReplyEncoder.encode(reply, session.version(), output);
-        trace.took(Part.WRITE, System.nanoTime() - start);
+        trace.took(Part.WRITE, clock.nanoTime() - start);
         return output.size();
     }
 }

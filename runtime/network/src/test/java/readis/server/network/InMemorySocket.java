@@ -31,7 +31,7 @@ public final class InMemorySocket implements TransportSocket {
 
     /// Creates the other end.
     InMemorySocket establish() {
-        InMemorySocket other = new InMemorySocket(network, remote, local);
+        InMemorySocket other = new InMemorySocket(network, /* local= */ remote, /* remote= */ local);
         other.peer = Optional.of(this);
         peer = Optional.of(other);
         return other;
