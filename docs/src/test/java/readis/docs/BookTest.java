@@ -3,6 +3,7 @@ package readis.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -31,8 +32,10 @@ class BookTest {
 
     @TestFactory
     Stream<DynamicTest> everySnippetIsTheCode() {
+        Stream<Path> tutorials = repository.rooms().stream().flatMap(room -> room.testSources().stream())
+                .filter(file -> file.getParent().endsWith("tutorial"));
         List<JavaFile> sources = JavaFile.parse(
-                repository.rooms().stream().flatMap(room -> room.mainSources().stream()).toList());
+                Stream.concat(repository.rooms().stream().flatMap(room -> room.mainSources().stream()), tutorials).toList());
         return pages(page -> rules.driftedSnippets(page, sources));
     }
 

@@ -35,16 +35,30 @@ final class Contents {
     /// @param modules the folders of the rooms, in reading order
     Contents(Map<Path, BookPage> pages, List<String> modules) {
         left = new TreeMap<>(pages);
-        group("Begin", List.of("docs/README.md", "docs/00-first-hour.md", "docs/way-of-a-write.md"), "");
-        group("Chapters", matching(file -> file.matches("docs/\\d\\d-.*\\.md")), "");
-        group("Look it up", List.of("docs/glossary.md", "docs/redis-source-map.md", "docs/laws.md", "docs/commands.md",
-                "docs/settings.md", "docs/differences.md", "docs/benchmarks.md"), "");
-        group("Do it yourself", List.of("docs/codecrafters.md"), "docs/stages/");
-        group("Do it yourself", List.of("exercises/" + README), "exercises/");
-        group("Modules", modules.stream().map(module -> module + "/" + README).toList(), "");
-        group("The project", List.of("docs/decisions/" + README), "docs/decisions/");
-        group("The project", List.of("docs/CONTRIBUTING.md", README), "");
-        group("More", matching(_ -> true), "");
+        group("Start", List.of("docs/README.md", "docs/00-first-hour.md", "docs/way-of-a-write.md"));
+        group("Chapters", matching(file -> file.matches("docs/\\d\\d-.*\\.md")));
+        group("Practice", List.of("exercises/" + README), "exercises");
+        group("Practice", List.of("docs/codecrafters.md"), "docs/stages");
+        group("Guides", List.of("docs/use-as-your-redis.md", "docs/admin.md", "docs/testing.md", "docs/modules.md"));
+        group("Reference", List.of("docs/commands.md", "docs/settings.md", "docs/differences.md", "docs/laws.md",
+                "docs/glossary.md", "docs/redis-source-map.md", "docs/benchmarks.md", "docs/promises.md"));
+        groupModules(modules);
+        group("The project", List.of("docs/decisions/" + README), "docs/decisions");
+        group("The project", List.of("docs/CONTRIBUTING.md", README));
+        group("More", matching(_ -> true));
+    }
+
+    /// Lists the top-level modules by chapter number, each with its nested modules. Runtime and tools go under the server.
+    private void groupModules(List<String> modules) {
+        List<BookPage> numbered = modules.stream().map(module -> Path.of(module, README))
+                .filter(file -> file.getNameCount() == 2 && left.containsKey(file)).map(left::get)
+                .filter(page -> page.title().matches("\\d\\d .*"))
+                .sorted(Comparator.comparing(page -> page.title().substring(0, 2))).toList();
+        for (BookPage page : numbered) {
+            String folder = page.file().getParent().toString();
+            String[] nested = folder.equals("server") ? new String[] {"runtime", "tools"} : new String[] {folder};
+            group("Modules", List.of(page.file().toString()), nested);
+        }
     }
 
     List<Group> groups() {
@@ -69,12 +83,12 @@ final class Contents {
                 .sorted(Comparator.comparing(file -> file.replaceFirst("\\.md$", ""))).toList();
     }
 
-    /// Adds to the group of that name the pages among `files` that exist; the first takes along what is below `folder`.
-    private void group(String name, List<String> files, String folder) {
+    /// Adds to the group of that name the pages among `files` that exist; the first takes along what is below `folders`.
+    private void group(String name, List<String> files, String... folders) {
         List<Entry> entries = new ArrayList<>();
         for (String file : files) {
             Optional.ofNullable(left.remove(Path.of(file)))
-                    .ifPresent(page -> entries.add(new Entry(page, folder.isEmpty() ? List.of() : below(folder))));
+                    .ifPresent(page -> entries.add(new Entry(page, below(List.of(folders)))));
         }
         if (entries.isEmpty()) {
             return;
@@ -86,8 +100,8 @@ final class Contents {
         }
     }
 
-    private List<BookPage> below(String folder) {
-        List<BookPage> below = left.values().stream().filter(page -> page.file().startsWith(folder))
+    private List<BookPage> below(List<String> folders) {
+        List<BookPage> below = left.values().stream().filter(page -> folders.stream().anyMatch(page.file()::startsWith))
                 .sorted(Comparator.comparing((BookPage page) -> page.file().getParent())
                         .thenComparing(page -> TURNS.indexOf(page.file().getFileName().toString()))
                         .thenComparing(BookPage::file)).toList();

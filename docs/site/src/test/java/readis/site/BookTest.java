@@ -65,6 +65,13 @@ class BookTest {
     }
 
     @Test
+    void theSidebarListsModulesByChapterNumber() {
+        assertThat(PAGES.get(Path.of("index.html")).select("nav h2:containsOwn(Modules) + ul > li > a").eachText())
+                .contains("07 · Persistence", "10 · Security").allMatch(title -> title.matches("\\d\\d · .*"))
+                .extracting(title -> title.substring(0, 2)).isSorted();
+    }
+
+    @Test
     void everyPageIsThere() {
         assertThat(PROJECT.pages()).isNotEmpty()
                 .allSatisfy(page -> assertThat(PAGES).containsKey(Address.ofPage(page)));
@@ -122,7 +129,7 @@ class BookTest {
                         assertThat(index).contains("[\"" + page + "#" + heading.id() + "\","));
             }
         });
-        assertThat(index).contains("Nothing has to be escaped").doesNotContain("</script");
+        assertThat(index).contains("nothing needs escaping").doesNotContain("</script");
     }
 
     @Test
