@@ -18,8 +18,7 @@ class ReleasedSentinelTest {
     /// No event loop runs, so the sentinel never contacts the address in the file.
     @Test
     void aSentinelKeepsItsIdAndItsMaster() {
-        Server server = new Server(new HandClock(), Seed.random(), new FileDisk(), ServerMode.SENTINEL);
-        server.sentinel().ifPresent(server.configuration()::understand);
+        Server server = new Server(Environment.system(new HandClock(), Seed.random(), new FileDisk()), ServerMode.SENTINEL);
         server.configuration().load(ConfigurationLine.ofFile(ReleasedFiles.path("sentinel.conf")));
         Session session = server.newSession();
         assertThat(server.dispatch(session, Request.of("SENTINEL", "MYID")))

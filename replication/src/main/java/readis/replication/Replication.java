@@ -17,7 +17,6 @@ import readis.protocol.command.Directive;
 import readis.protocol.command.InfoPage;
 import readis.protocol.command.Session;
 import readis.protocol.command.Subsystem;
-import readis.storage.DeadlinePolicy;
 import readis.storage.Effect;
 import readis.storage.Effects;
 import readis.storage.Keyspace;
@@ -83,8 +82,8 @@ public final class Replication implements Subsystem {
     private final AcknowledgedWrites writes;
     private final ReplicationGates gates;
     private final WritableReplicaKeys ownKeys = new WritableReplicaKeys(() -> !isMaster() && !isApplying());
-    private Optional<Keyspace> keyspace = Optional.empty();
-    private Optional<AppendOnlyLog> aof = Optional.empty();
+    private final Keyspace keyspace;
+    private final AppendOnlyLog aof;
     private boolean isApplying;
     private long lastSecond;
     private long sent;
@@ -92,28 +91,20 @@ public final class Replication implements Subsystem {
     /// @param listeningPort of this server
     /// @param random draws the ids of histories
     public Replication(InstantSource clock, LongSupplier listeningPort, RandomGenerator random,
-            Notices notices, Port port) {
+            Notices notices, Port port, Keyspace keyspace, AppendOnlyLog aof) {
+        this.keyspace = keyspace;
+        this.aof = aof;
         this.clock = clock;
         this.notices = notices;
         this.port = port;
         Dataset dataset = new ServedDataset();
         node = new ReplicationNode(settings, listeningPort, port::hostOf, dataset, random, notices);
         writes = new AcknowledgedWrites(node, dataset);
-        gates = new ReplicationGates(node, settings, replicaSettings, clock, () -> data().effects());
+        gates = new ReplicationGates(node, settings, replicaSettings, clock, keyspace::effects);
         report = new ReplicationReport(node, settings, replicaSettings, clock);
-    }
-
-    /// From now on the replicas get what happens in `data`, and are told what of it is safe in `log`.
-    public void join(Keyspace data, AppendOnlyLog log) {
-        keyspace = Optional.of(data);
-        aof = Optional.of(log);
-        data.effects().listen(node);
-        data.listen(ownKeys);
-        log.countBy(() -> node.history().offset());
-    }
-
-    private Keyspace data() {
-        return keyspace.orElseThrow();
+        keyspace.effects().listen(node);
+        keyspace.listen(ownKeys);
+        aof.countBy(() -> node.history().offset());
     }
 
     /// The data set of this server.
@@ -122,12 +113,12 @@ public final class Replication implements Subsystem {
         /// Redis 7.2 knows no deadlines of hash fields.
         @Override
         public boolean isOnlyForReadis() {
-            return data().databases().stream().anyMatch(database -> !database.partDeadlines().isEmpty());
+            return keyspace.databases().stream().anyMatch(database -> !database.partDeadlines().isEmpty());
         }
 
         @Override
         public boolean hasAof() {
-            return aof.orElseThrow().isWanted();
+            return aof.isWanted();
         }
 
         @Override
@@ -142,7 +133,7 @@ public final class Replication implements Subsystem {
 
         @Override
         public long syncedOffset() {
-            return aof.orElseThrow().safePlace();
+            return aof.safePlace();
         }
     }
 
@@ -264,7 +255,7 @@ public final class Replication implements Subsystem {
     /// The AOF was closed if the last snapshot of a master could not be used.
     private void becomeMaster() {
         ownKeys.forgetAll();
-        aof.ifPresent(AppendOnlyLog::reopen);
+        aof.reopen();
     }
 
     /// PSYNC, SYNC or REPLCONF. Only REPLCONF has a reply, and not always.
@@ -314,7 +305,7 @@ public final class Replication implements Subsystem {
     ///
     /// @param selected the database that the master's stream has selected, if this is a replica
     public Optional<ReplicationPosition> position(int selected) {
-        Effects effects = data().effects();
+        Effects effects = keyspace.effects();
         boolean isMidWrite = isApplying || effects.isInside() || effects.isRunning() && effects.hasChanged();
         return isMidWrite ? Optional.empty() : node.position(selected);
     }
@@ -327,7 +318,7 @@ public final class Replication implements Subsystem {
     }
 
     /// Whether the commands of a master are being run.
-    boolean isApplying() {
+    public boolean isApplying() {
         return isApplying;
     }
 
@@ -350,21 +341,16 @@ public final class Replication implements Subsystem {
         }
     }
 
-    /// The same expirations as by `policy`, but a replica deletes nothing: it hides what is expired until the master's DEL.
-    public DeadlinePolicy hiding(DeadlinePolicy policy) {
-        return new ReplicaExpirations(this, policy, replicaSettings.ignoresMemoryLimit());
-    }
-
-    /// The same limit, except for the master's commands: they passed the master's limit.
-    public LongSupplier lifting(LongSupplier limit) {
-        return () -> isApplying ? Integer.MAX_VALUE : limit.getAsLong();
+    /// Whether a replica leaves eviction to its master.
+    boolean ignoresMemoryLimit() {
+        return replicaSettings.ignoresMemoryLimit().value();
     }
 
     @Override
     public List<Command> commands() {
         List<Command> rows = new ArrayList<>(new ReplicationCommands(this).rows());
         rows.add(new FailoverCommand(node, clock, this::happen).row());
-        rows.addAll(new WaitCommands(node, writes, port::lastOffset, clock, () -> data().blockedClients()).rows());
+        rows.addAll(new WaitCommands(node, writes, port::lastOffset, clock, keyspace::blockedClients).rows());
         return rows;
     }
 
@@ -404,7 +390,7 @@ public final class Replication implements Subsystem {
     @Override
     public void tick() {
         if (!isMaster()) {
-            ownKeys.expire(data().databases());
+            ownKeys.expire(keyspace.databases());
         }
         long second = clock.millis() / SECOND_MS;
         if (second != lastSecond) {

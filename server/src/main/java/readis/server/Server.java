@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import readis.expiration.ClockDeadlines;
@@ -36,6 +35,8 @@ import readis.protocol.command.Door;
 import readis.protocol.command.Session;
 import readis.protocol.command.Subsystem;
 import readis.pubsub.PubSub;
+import readis.replication.ReplicaExpirations;
+import readis.replication.Replication;
 import readis.scripting.Scripting;
 import readis.security.Security;
 import readis.server.client.Authentication;
@@ -85,119 +86,130 @@ import readis.server.statistics.MemoryReport;
 import readis.server.statistics.ServerReport;
 import readis.server.statistics.Statistics;
 import readis.server.statistics.UnusedMechanismsReport;
-import readis.storage.DeadlinePolicy;
 import readis.storage.Keyspace;
 import readis.storage.SipHash;
 import readis.storage.Storage;
 import readis.transactions.Transactions;
 
-/// The composition root: which subsystems there are, how they are joined, and which gates a command has to pass.
+/// The composition root: creates the subsystems, connects them, and lists the gates that a command must pass.
 ///
-/// It opens no socket and starts no thread: [ServerLoop] does, and brings the requests of clients. So a test holds a whole
-/// server in one variable, and turns its clock by hand.
+/// Read the fields from top to bottom. Each is built from those above it, which the compiler enforces. Some cycles are
+/// inherent in Redis and appear as callbacks into this class: EXEC, scripts and replication run commands, although they also
+/// contribute to the command table; `maxmemory` counts the memory of later subsystems; and whether a key may expire depends
+/// on the replication role. No callback is invoked during construction.
+///
+/// Constructing a server opens no socket and starts no thread. [ServerLoop] does that.
 ///
 /// Owned by the command thread.
 public class Server {
 
     private final Environment environment;
-    private final EventLoop loop;
-    private final PeerNetwork network;
-    private final LoopClock clock;
+    private final ServerMode startMode;
+
+    // 1. Time, settings and connections.
+    private final LoopClock clock = new LoopClock(environment.clock());
     private final ServerSettings settings = ServerSettings.defaults();
-    private final Statistics statistics = new Statistics(() -> environment().clock().nanoTime());
-    private final PropagationErrors propagationErrors = new PropagationErrors(settings.propagationErrors(), statistics);
+    private final Statistics statistics = new Statistics(clock::nanoTime);
+    private final EventLoop loop = new EventLoop(environment.transport());
+    private final PeerNetwork network = new PeerNetwork(loop, settings);
     private final Clients clients = new Clients();
     private final PushSender sender = new PushSender(clients);
-    private final AofReplay replay = new AofReplay(this::table, runner(AOF), propagationErrors);
-    private final XrayCommand xray;
-    private final Security security;
-    private final EventsWhileBlocked events;
-    private final ClientPause pause;
-    private final ServerReplication replication;
-    private final Keyspace keyspace;
-    private final Transactions transactions;
-    private final PubSub pubSub;
-    private final Observability observability;
-    private final Scripting scripting;
-    private final Expiration expiration;
-    private final Eviction eviction;
-    private final ClientEviction clientEviction;
-    private final Modules modules = new Modules(clients);
-    private final ServerPersistence files;
-    private final Shutdown shutdown;
-    private final ServerCluster cluster;
-    private final DebugCommand debug;
-    private final ClientUnblocker unblocker;
-    private final ClientLifecycle lifecycle;
-    private final List<Subsystem> subsystems;
-    private final CommandTable table;
-    private final Configuration configuration;
-    private final CommandExecutor executor;
+    private final ClientPause pause = new ClientPause(clock);
+    private final EventsWhileBlocked events = new EventsWhileBlocked(clock);
+    private final Loading loading = new Loading(clock);
 
-    /// Joins the subsystems.
-    ///
-    /// @param time the clock by which keys expire
-    /// @param random the source of secrets: a strong one outside tests
-    public Server(InstantSource time, RandomGenerator random) {
-        this(time, random, new FileDisk());
-    }
+    // 2. The keyspace. Keys expire by the clock, except during a pause, during loading and on a replica. Sampling needs fast
+    // random numbers, not secret ones.
+    private final Keyspace keyspace = new Keyspace(SipHash.seededBy(environment.random()),
+            new ReplicaExpirations(this::replicationModule, loading.sparing(pause.hiding(new ClockDeadlines(clock)))));
+    private final RandomGenerator fastRandom = new SplittableRandom(environment.random().nextLong());
+    private final Expiration expiration = new Expiration(keyspace, clock, clock::nanoTime, settings.ticksPerSecond()::value);
+    private final Eviction eviction = new Eviction(keyspace, this::bytesBesideKeys, clock::nanoTime, fastRandom);
 
-    /// @param disk holds the server's files
-    Server(InstantSource time, RandomGenerator random, Disk disk) {
-        this(time, random, disk, ServerMode.STANDALONE);
-    }
+    // 3. What clients can do with it.
+    private final Transactions transactions = new Transactions(keyspace, runner(TRANSACTION));
+    private final PubSub pubSub =
+            new PubSub(keyspace, sender, clients::session, session -> transactions.queued(session) >= 0);
+    private final Observability observability =
+            new Observability(clock::now, sender, clients, statistics, keyspace.hashing());
+    private final Scripting scripting = new Scripting(Version.REDIS, keyspace, this::table, runner(SCRIPT), clock::nanoTime,
+            events::run, eviction::isOutOfMemory, new ServerScriptLog(statistics::refused),
+            new LibraryPayloads(this::persistence));
+    private final Modules modules = new Modules(clients,
+            new ServerModuleHost(this, clock, fastRandom, runner(MODULE), runner(AOF), sender, statistics));
+    private final MemoryReport memory = new MemoryReport(keyspace, eviction, clients, scripting, this::replicationModule,
+            () -> cluster().module(), () -> files().unwrittenBytes(), environment.process());
+    private final Storage storage = new Storage(keyspace, clock, fastRandom, loading.lifting(this::bulkLimit), memory);
 
-    Server(InstantSource time, RandomGenerator random, Disk disk, ServerMode mode) {
-        this(Environment.system(time, random, disk), mode);
-    }
+    // 4. Files.
+    private final PropagationErrors propagationErrors = new PropagationErrors(settings.propagationErrors(), statistics);
+    private final ServerPersistence files = new ServerPersistence(environment.disk(), environment.background(), storage,
+            keyspace, clock, loading, scripting, modules, transactions,
+            new AofReplay(this::table, runner(AOF), propagationErrors));
+
+    // 5. The life cycle of a client.
+    private final Security security = new Security(this::table, new ClientUsers(clients, transactions, clock),
+            new DiskAclFile(environment.disk(), files::path), clock, environment.random());
+    private final ClientUnblocker unblocker = new ClientUnblocker(keyspace.blockedClients(), clients, this::retry,
+            session -> replication().result(session), (session, reply) -> executor().endWait(session, reply));
+    private final ClientLifecycle lifecycle =
+            new ClientLifecycle(clients, clock, security, transactions, pubSub, observability, unblocker, this::subsystems);
+    private final ClientEviction clientEviction =
+            new ClientEviction(clients, clock, eviction::limit, environment.process().heapLimit());
+
+    // 6. Other servers.
+    private final ServerReplication replication = new ServerReplication(clients, pause, this::table, runner(MASTER), clock,
+            settings, statistics, propagationErrors, environment.random(), network, keyspace, files, lifecycle, unblocker);
+    private final ServerCluster cluster = new ServerCluster(environment.disk(), network, settings, files, keyspace,
+            replication.module(), transactions, scripting, pubSub, modules, unblocker, pause, clock, environment.random());
+    private final Optional<ServerSentinel> sentinel = startMode != ServerMode.SENTINEL ? Optional.empty()
+            : Optional.of(new ServerSentinel(clock, settings, pubSub, this::configuration, environment.random(), network));
+
+    // 7. Administration.
+    private final Shutdown shutdown = new Shutdown(files, replication.module(), pause, clock, keyspace.blockedClients(),
+            unblocker, scripting::busyReply);
+    private final DebugCommand debug = new DebugCommand(keyspace, files, expiration::activate, scripting::allowEveryCommand,
+            storage::isolateElementsFrom, replication.module()::replicateAlone, this::configuration, fastRandom,
+            new ProtectedAction(settings.debugCommand(), clients), cluster.module(), clock);
+    private final XrayCommand xray = new XrayCommand(new ProtectedAction(settings.xrayCommand(), clients), this::table,
+            runner(XRAY), keyspace, files::unwrittenBytes, replication.module()::streamedBytes, clock);
+
+    // 8. The commands, settings and gates of all of the above.
+    private final List<Subsystem> subsystems = listSubsystems();
+    private final CommandTable table = new CommandTable(ServerSentinel.commands(sentinel, gathered(Subsystem::commands)));
+    private final Configuration configuration = new Configuration(gathered(Subsystem::directives));
+    private final CommandExecutor executor = new CommandExecutor(table, xray.watching(gates()),
+            new ModuleHooks(transactions, pubSub, observability, scripting), keyspace, clock, statistics);
+    private final RequestHandler requests =
+            new RequestHandler(executor, unblocker, events, propagationErrors, replication.module()::offset);
+    private final Housekeeping housekeeping = new Housekeeping(clock, subsystems, clients, settings, unblocker, pause, files,
+            eviction, debug, observability.latency(), expiration);
 
     /// A server that reaches the outside world only through `environment`.
     public Server(Environment environment, ServerMode mode) {
         this.environment = environment;
-        RandomGenerator random = environment.random();
-        Disk disk = environment.disk();
-        loop = new EventLoop(environment.transport());
-        network = new PeerNetwork(loop, settings);
-        clock = new LoopClock(environment.clock());
-        events = new EventsWhileBlocked(clock);
-        pause = new ClientPause(clock);
-        Loading loading = new Loading(clock);
-        replication = joinedReplication(random);
-        keyspace = new Keyspace(SipHash.seededBy(random), expirationPolicy(loading));
-        transactions = new Transactions(keyspace, runner(TRANSACTION));
-        pubSub = new PubSub(keyspace, sender, clients::session, session -> transactions.queued(session) >= 0);
-        observability = new Observability(clock::now, sender, clients, statistics, keyspace.hashing());
-        scripting = joinedScripting();
-        security = joinedSecurity(disk, random);
-        unblocker = joinedUnblocker();
-        lifecycle = joinedLifecycle();
-        RandomGenerator dice = new SplittableRandom(random.nextLong());
-        expiration = new Expiration(keyspace, clock, clock::nanoTime, settings.ticksPerSecond()::value);
-        eviction = new Eviction(keyspace, this::bytesBesideKeys, clock::nanoTime, dice);
-        clientEviction = new ClientEviction(clients, clock, eviction::limit, environment.process().heapLimit());
-        MemoryReport memory = joinedMemory();
-        Storage storage = new Storage(keyspace, clock, dice, bulkLimit(loading), memory);
-        files = new ServerPersistence(disk, environment.background(), storage, keyspace, clock, loading, scripting, modules,
-                transactions, replay);
-        replication.join(keyspace, files, lifecycle, unblocker);
-        xray = new XrayCommand(new ProtectedAction(settings.xrayCommand(), clients), this::table, runner(XRAY), keyspace,
-                files::unwrittenBytes, replication.module()::streamedBytes, clock);
-        shutdown = joinedShutdown();
-        debug = joinedDebugging(storage, dice);
-        cluster = joinedCluster(disk, random);
-        subsystems = subsystems(storage, memory, random, () -> cluster.mode(mode));
-        table = new CommandTable(ServerSentinel.commands(sentinel(), gathered(Subsystem::commands)));
-        configuration = new Configuration(gathered(Subsystem::directives));
-        sentinel().ifPresent(configuration::understand);
-        executor = executor(loading, dice);
+        this.startMode = mode;
+        super(); // The field initializers above run here, so they can use these two.
+        sentinel.ifPresent(configuration::understand);
     }
 
-    /// All subsystems, in the order in which they report to INFO. A new subsystem joins the server here, and its gate
-    /// below.
-    private List<Subsystem> subsystems(Storage storage, MemoryReport memory, RandomGenerator random,
-            Supplier<ServerMode> mode) {
+    /// A server on this machine's network and disk.
+    ///
+    /// @param time the clock by which keys expire
+    /// @param random the source of secrets: cryptographically strong outside tests
+    public Server(InstantSource time, RandomGenerator random) {
+        this(time, random, new FileDisk());
+    }
+
+    Server(InstantSource time, RandomGenerator random, Disk disk) {
+        this(Environment.system(time, random, disk), ServerMode.STANDALONE);
+    }
+
+    /// All subsystems, in the order of their INFO fields. Listing one here registers its commands, settings and tick.
+    private List<Subsystem> listSubsystems() {
+        Supplier<ServerMode> mode = () -> cluster.mode(startMode);
         List<Subsystem> all = new ArrayList<>(List.of(
-                new ServerReport(statistics, settings, clients, clock, random, this::configuration, mode,
+                new ServerReport(statistics, settings, clients, clock, environment.random(), this::configuration, mode,
                         environment.process().pid()),
                 shutdown, new UnusedMechanismsReport(), memory,
                 storage, expiration, eviction, clientEviction, transactions, pubSub, observability,
@@ -208,17 +220,15 @@ public class Server {
                 new ClientCommands(new ClientList(clients, clock, security::user), pubSub.trackingCommands(), pause,
                         unblocker),
                 new ServerCommands(this::table, this::configuration,
-                        new ProtectedAction(settings.guardedSettings(), clients), files, () -> subsystems, clock, mode)));
+                        new ProtectedAction(settings.guardedSettings(), clients), files, this::subsystems, clock, mode)));
         all.addAll(environment.process().monitors(observability.latency(), eviction::usedMemory));
-        if (mode.get() == ServerMode.SENTINEL) {
-            all.add(new ServerSentinel(clock, settings, pubSub, this::configuration, random, network));
-        }
+        sentinel.ifPresent(all::add);
         return List.copyOf(all);
     }
 
-    /// What a command has to pass before it runs, in this order: the first answer is the one that the client gets. Beside
-    /// each gate stand the origins of the commands that have to pass it.
-    private List<CommandGate> gates(Loading loading) {
+    /// The checks before a command runs, in order: the first gate that answers determines the reply. Each line names the
+    /// origins of the commands that the gate applies to.
+    private List<CommandGate> gates() {
         TransactionGates contents = new TransactionGates(transactions, pause, replication.module().gates());
         return List.of(
                 gate("words", CommandExecutor::checkWords, CLIENT),
@@ -258,104 +268,49 @@ public class Server {
         return subsystems.stream().map(part).flatMap(List::stream).toList();
     }
 
-    private Scripting joinedScripting() {
-        return new Scripting(Version.REDIS, keyspace, this::table, runner(SCRIPT), clock::nanoTime, events::run,
-                () -> eviction.isOutOfMemory(), new ServerScriptLog(statistics::refused),
-                new LibraryPayloads(this::persistence));
-    }
-
-    private MemoryReport joinedMemory() {
-        return new MemoryReport(keyspace, eviction, clients, scripting, replication.module(), () -> cluster().module(),
-                () -> files().unwrittenBytes(), environment.process());
-    }
-
-    private Security joinedSecurity(Disk disk, RandomGenerator random) {
-        return new Security(this::table, new ClientUsers(clients, transactions, clock),
-                new DiskAclFile(disk, () -> files().path()), clock, random);
-    }
-
-    private ClientLifecycle joinedLifecycle() {
-        return new ClientLifecycle(
-                clients, clock, security, transactions, pubSub, observability, unblocker, () -> subsystems);
-    }
-
-    private ServerReplication joinedReplication(RandomGenerator random) {
-        return new ServerReplication(
-                clients, pause, this::table, runner(MASTER), clock, settings, statistics, propagationErrors, random,
-                network);
-    }
-
-    private ServerCluster joinedCluster(Disk disk, RandomGenerator random) {
-        return new ServerCluster(disk, network, settings, files, keyspace, replication.module(), transactions, scripting,
-                pubSub, modules, unblocker, pause, clock, random);
-    }
-
-    private ClientUnblocker joinedUnblocker() {
-        return new ClientUnblocker(keyspace.blockedClients(), clients, this::retry, replication::result,
-                (session, reply) -> executor.endWait(session, reply));
-    }
-
-    private Shutdown joinedShutdown() {
-        return new Shutdown(files, replication.module(), pause, clock, keyspace.blockedClients(), unblocker,
-                scripting::busyReply);
-    }
-
-    private DebugCommand joinedDebugging(Storage storage, RandomGenerator random) {
-        return new DebugCommand(keyspace, files, expiration::activate, scripting::allowEveryCommand,
-                storage::isolateElementsFrom, replication.module()::replicateAlone, this::configuration,
-                random, new ProtectedAction(settings.debugCommand(), clients), () -> cluster().module(), clock);
-    }
-
-    private CommandExecutor executor(Loading loading, RandomGenerator random) {
-        modules.join(new ServerModuleHost(this, clock, random, runner(MODULE), runner(AOF), sender, statistics));
-        ModuleHooks hooks = new ModuleHooks(transactions, pubSub, observability, scripting);
-        return new CommandExecutor(table, xray.watching(gates(loading)), hooks, keyspace, clock, statistics);
-    }
-
-    private RequestHandler requests() {
-        return new RequestHandler(executor, unblocker, events, propagationErrors, replication.module()::offset);
-    }
-
-    /// Runs commands of that origin.
+    /// Lets a subsystem run commands, through the gates for `origin`.
     private Door runner(CommandOrigin origin) {
         return (session, command, request) -> executor.execute(origin, session, command, request);
     }
 
-    /// Runs the command of a blocked client again.
+    /// Retries the command of a blocked client.
     private Reply retry(Session session, Request request) {
         Reply reply = executor.execute(UNBLOCKED, session, table.find(request).orElseThrow(), request);
         ClientState.of(session).ranUpTo(replication.module().offset());
         return reply;
     }
 
-    /// `proto-max-bulk-len` limits clients, not the AOF or a master.
-    private LongSupplier bulkLimit(Loading loading) {
-        return replication.module().lifting(loading.lifting(settings.bulkLength()::value));
+    /// `proto-max-bulk-len` does not apply to a master's commands, which have passed the master's own limit.
+    private long bulkLimit() {
+        return replicationModule().isApplying() ? Integer.MAX_VALUE : settings.bulkLength().value();
     }
 
-    /// Expired by the clock; but not while a pause, a load or a master says otherwise.
-    private DeadlinePolicy expirationPolicy(Loading loading) {
-        return replication.module().hiding(loading.sparing(pause.hiding(new ClockDeadlines(clock))));
+    private List<Subsystem> subsystems() {
+        return subsystems;
+    }
+
+    private Replication replicationModule() {
+        return replication.module();
     }
 
     ServerReplication replication() {
         return replication;
     }
 
-    /// A client inside this process, which has no connection and never leaves.
+    /// Creates an in-process client, which has no connection and never disconnects.
     public Session newSession() {
         return lifecycle.connect(ClientConnection.NONE).session();
     }
 
-    /// Runs `request` for `session` and gives the reply; see [RequestHandler#handle].
+    /// Runs `request` for `session` and returns the reply; see [RequestHandler#handle].
     public Reply dispatch(Session session, Request request) {
         clock.refresh();
-        return requests().handle(session, request);
+        return requests.handle(session, request);
     }
 
-    /// Does the housekeeping of all subsystems; to be called `hz` times a second.
+    /// Runs the periodic work of all subsystems; to be called `hz` times per second.
     public void tick() {
-        housekeeping().tick();
+        housekeeping.tick();
     }
 
     /// The keys and values.
@@ -363,7 +318,7 @@ public class Server {
         return keyspace;
     }
 
-    /// The formats of files.
+    /// The file formats and their settings.
     public Persistence persistence() {
         return files.formats();
     }
@@ -383,7 +338,7 @@ public class Server {
         ClientLimits limits = new ClientLimits(settings, clients, security::isOpen, security::isRequired,
                 transactions::queuedBytes, replication.module()::backlogSize);
         return new ClientServices(
-                clients, clientEviction, lifecycle, limits, requests(), shutdown::isStopping, settings, clock, statistics);
+                clients, clientEviction, lifecycle, limits, requests, shutdown::isStopping, settings, clock, statistics);
     }
 
     public Configuration configuration() {
@@ -391,7 +346,7 @@ public class Server {
     }
 
     Optional<ServerSentinel> sentinel() {
-        return subsystems.stream().filter(ServerSentinel.class::isInstance).map(ServerSentinel.class::cast).findFirst();
+        return sentinel;
     }
 
     Environment environment() {
@@ -427,8 +382,7 @@ public class Server {
     }
 
     Housekeeping housekeeping() {
-        return new Housekeeping(clock, subsystems, clients, settings, unblocker, pause, files, eviction, debug,
-                observability.latency(), expiration);
+        return housekeeping;
     }
 
     EventsWhileBlocked eventsWhileBlocked() {

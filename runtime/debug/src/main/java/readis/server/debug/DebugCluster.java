@@ -1,7 +1,6 @@
 package readis.server.debug;
 
 import java.util.List;
-import java.util.function.Supplier;
 import readis.cluster.Cluster;
 import readis.protocol.Integers;
 import readis.protocol.Reply;
@@ -12,9 +11,9 @@ import readis.protocol.command.Errors;
 /// DEBUG's ways to disturb the talk between nodes of a cluster.
 final class DebugCluster {
 
-    private final Supplier<Cluster> cluster;
+    private final Cluster cluster;
 
-    DebugCluster(Supplier<Cluster> cluster) {
+    DebugCluster(Cluster cluster) {
         this.cluster = cluster;
     }
 
@@ -30,15 +29,15 @@ final class DebugCluster {
         if (!request.word(2).equalsIgnoreCase("kill")) {
             throw new CommandException(Errors.badSubcommandCall("debug", request));
         }
-        if (!cluster.get().isEnabled()) {
+        if (!cluster.isEnabled()) {
             return Reply.error("ERR Debug option only available for cluster mode enabled setup!");
         }
-        return cluster.get().bus().cut(request.word(4).toString(), request.word(3).toLowerCase().toString());
+        return cluster.bus().cut(request.word(4).toString(), request.word(3).toLowerCase().toString());
     }
 
     private Reply drop(Request request) {
         long type = Integers.parse(request.word(2)).orElseThrow(() -> new CommandException(Errors.NOT_AN_INTEGER));
-        cluster.get().bus().drop(type);
+        cluster.bus().drop(type);
         return Reply.OK;
     }
 }

@@ -114,7 +114,7 @@ public final class DebugCommand implements Subsystem {
     public DebugCommand(Keyspace keyspace, ServerPersistence files, Consumer<Boolean> activeExpiry,
             Consumer<Boolean> everyCommandInScripts, LongConsumer isolation, Consumer<Request> replicas,
             Supplier<Configuration> configuration, RandomGenerator random, ProtectedAction permission,
-            Supplier<Cluster> cluster, TimeSource clock) {
+            Cluster cluster, TimeSource clock) {
         this.clock = clock;
         this.keyspace = keyspace;
         this.activeExpiry = activeExpiry;

@@ -32,14 +32,14 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
     private final Eviction eviction;
     private final Clients clients;
     private final Scripting scripting;
-    private final Replication replication;
+    private final Supplier<Replication> replication;
     private final Supplier<Cluster> cluster;
     private final LongSupplier logBuffer;
     private long peak;
 
     /// @param logBuffer how many bytes of the AOF have not been written yet
-    public MemoryReport(Keyspace keyspace, Eviction eviction, Clients clients, Scripting scripting, Replication replication,
-            Supplier<Cluster> cluster, LongSupplier logBuffer, ProcessMetrics process) {
+    public MemoryReport(Keyspace keyspace, Eviction eviction, Clients clients, Scripting scripting,
+            Supplier<Replication> replication, Supplier<Cluster> cluster, LongSupplier logBuffer, ProcessMetrics process) {
         this.process = process;
         this.keyspace = keyspace;
         this.eviction = eviction;
@@ -101,11 +101,11 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
     }
 
     private long backlog() {
-        return Math.min(replication.backlogMemory(), replication.backlogSize());
+        return Math.min(replication.get().backlogMemory(), replication.get().backlogSize());
     }
 
     private long replicas() {
-        return replication.backlogMemory() - backlog() + clients.replicaBufferBytes();
+        return replication.get().backlogMemory() - backlog() + clients.replicaBufferBytes();
     }
 
     private void report(InfoPage page, Figures now) {

@@ -43,16 +43,12 @@ public final class Modules implements Subsystem, ModuleState {
     private final BundledModules bundled = BundledModules.ofThisServer();
     private final Map<String, LoadedModule> loaded = new LinkedHashMap<>();
     private List<Gate> gates = List.of();
-    private ModuleHost host;
+    private final ModuleHost host;
     private boolean hasSkipped;
 
-    public Modules(Clients clients) {
+    public Modules(Clients clients, ModuleHost host) {
         this.clients = clients;
-    }
-
-    /// Names the server. To be called before any module can be loaded.
-    public void join(ModuleHost server) {
-        host = server;
+        this.host = host;
     }
 
     Collection<LoadedModule> all() {

@@ -59,14 +59,14 @@ public final class ServerReplication implements Replication.Port {
     private final LoopClock clock;
     private final Statistics statistics;
     private final PropagationErrors errors;
+    private final ReplicationFiles files;
+    private final WriteErrorGate writeErrors;
+    private final ClientLifecycle lifecycle;
+    private final ClientUnblocker unblocker;
     private final Replication module;
     private final Map<Long, SnapshotTransfer> transfers = new HashMap<>();
     private Session session = Session.forReplay();
-    private Optional<ReplicationFiles> files = Optional.empty();
-    private Optional<WriteErrorGate> writeErrors = Optional.empty();
     private long lastComplaint;
-    private Optional<ClientLifecycle> lifecycle = Optional.empty();
-    private Optional<ClientUnblocker> unblocker = Optional.empty();
     private Optional<MasterConnection> master = Optional.empty();
     private Optional<Client> masterClient = Optional.empty();
     private Optional<ReceivedSnapshot> received = Optional.empty();
@@ -75,7 +75,8 @@ public final class ServerReplication implements Replication.Port {
     /// @param random draws the ids of histories
     public ServerReplication(Clients clients, ClientPause pause, Supplier<CommandTable> table, Door runner, LoopClock clock,
             ServerSettings settings, Statistics statistics, PropagationErrors errors, RandomGenerator random,
-            PeerNetwork network) {
+            PeerNetwork network, Keyspace keyspace, ServerPersistence persistence, ClientLifecycle lifecycle,
+            ClientUnblocker unblocker) {
         this.network = network;
         this.clients = clients;
         this.pause = pause;
@@ -84,7 +85,13 @@ public final class ServerReplication implements Replication.Port {
         this.clock = clock;
         this.statistics = statistics;
         this.errors = errors;
-        module = new Replication(clock, settings.port()::value, random, ServerPersistence.NOTICES, this);
+        this.lifecycle = lifecycle;
+        this.unblocker = unblocker;
+        files = persistence.replicationFiles();
+        writeErrors = persistence.writeErrors();
+        module = new Replication(clock, settings.port()::value, random, ServerPersistence.NOTICES, this, keyspace,
+                files.aof());
+        persistence.formats().standsAt(() -> module.position(session.database()));
     }
 
     /// The module itself.
@@ -92,26 +99,11 @@ public final class ServerReplication implements Replication.Port {
         return module;
     }
 
-    /// From now on replicas get these effects, and snapshots tell where in the history they stand.
-    public void join(Keyspace keyspace, ServerPersistence persistence, ClientLifecycle lifecycle,
-            ClientUnblocker unblocker) {
-        this.lifecycle = Optional.of(lifecycle);
-        this.unblocker = Optional.of(unblocker);
-        files = Optional.of(persistence.replicationFiles());
-        writeErrors = Optional.of(persistence.writeErrors());
-        module.join(keyspace, files().aof());
-        persistence.formats().standsAt(() -> module.position(session.database()));
-    }
-
-    private ReplicationFiles files() {
-        return files.orElseThrow();
-    }
-
     /// All files have been read: goes on as they and the settings say.
     public void begin() {
-        Optional<ReplicationPosition> position = files().loader().position();
+        Optional<ReplicationPosition> position = files.loader().position();
         position.ifPresent(known -> session.select(known.database()));
-        module.begin(position, files().loader().takeExpired());
+        module.begin(position, files.loader().takeExpired());
     }
 
     private void happen(ReplicationEvent event) {
@@ -127,7 +119,7 @@ public final class ServerReplication implements Replication.Port {
 
     /// The link is up: from now on the master is among the clients. It goes on in the database that it had selected.
     private void showMaster() {
-        masterClient = master.map(connection -> lifecycle.orElseThrow().connectMaster(connection));
+        masterClient = master.map(connection -> lifecycle.connectMaster(connection));
         masterClient.ifPresent(client -> {
             client.session().select(session.database());
             session = client.session();
@@ -136,7 +128,7 @@ public final class ServerReplication implements Replication.Port {
 
     private void forgetMaster() {
         master = Optional.empty();
-        masterClient.ifPresent(client -> lifecycle.orElseThrow().disconnect(client));
+        masterClient.ifPresent(client -> lifecycle.disconnect(client));
         masterClient = Optional.empty();
     }
 
@@ -178,7 +170,7 @@ public final class ServerReplication implements Replication.Port {
 
     @Override
     public void becomeReplica() {
-        unblocker.orElseThrow().disconnectAll();
+        unblocker.disconnectAll();
     }
 
     @Override
@@ -205,7 +197,7 @@ public final class ServerReplication implements Replication.Port {
 
     @Override
     public void serve(Session waiting, Reply reply) {
-        unblocker.orElseThrow().serve(waiting, reply);
+        unblocker.serve(waiting, reply);
     }
 
     @Override
@@ -242,7 +234,7 @@ public final class ServerReplication implements Replication.Port {
             case ReplicationAction.Drop(long replica) ->
                     clients.find(replica).ifPresent(found -> found.connection().close());
             case ReplicationAction.BeginSnapshot(boolean isDirect, SnapshotFilter filter) -> beginSnapshot(isDirect, filter);
-            case ReplicationAction.CancelSnapshot(boolean isDirect) -> files().cancel(isDirect);
+            case ReplicationAction.CancelSnapshot(boolean isDirect) -> files.cancel(isDirect);
             case ReplicationAction.SendSnapshotFile(long replica) -> sendFile(replica);
         }
     }
@@ -250,7 +242,7 @@ public final class ServerReplication implements Replication.Port {
     private void connect(MasterAddress address) {
         try {
             master = Optional.of(
-                    new MasterConnection(address, network, statistics, files().effects()::isRunning, this::happen));
+                    new MasterConnection(address, network, statistics, files.effects()::isRunning, this::happen));
         } catch (IOException failed) {
             LOG.warning("Unable to connect to MASTER: {}", failed.getMessage());
             happen(new ReplicationEvent.MasterLost(failed.getMessage()));
@@ -259,7 +251,7 @@ public final class ServerReplication implements Replication.Port {
 
     /// A replica that cannot keep what it applies must say so, by its end if need be: its master and clients trust it.
     private void checkDisk(Command command) {
-        Optional<String> failure = command.has(CommandFlag.WRITE) ? writeErrors.orElseThrow().failure() : Optional.empty();
+        Optional<String> failure = command.has(CommandFlag.WRITE) ? writeErrors.failure() : Optional.empty();
         if (failure.isEmpty()) {
             return;
         }
@@ -284,7 +276,7 @@ public final class ServerReplication implements Replication.Port {
     }
 
     private void receive(boolean isSameHistory) {
-        received = Optional.of(files().receive(module.transfers(), isSameHistory, this::holdMaster,
+        received = Optional.of(files.receive(module.transfers(), isSameHistory, this::holdMaster,
                 () -> happen(new ReplicationEvent.DatasetDiscarded()), this::replaced));
     }
 
@@ -304,13 +296,13 @@ public final class ServerReplication implements Replication.Port {
         received = Optional.empty();
         failure.ifPresentOrElse(reason -> happen(new ReplicationEvent.SnapshotUnusable(reason)), this::takeOver);
         if (failure.isEmpty() || module.isMaster()) {
-            files().aof().reopen();
+            files.aof().reopen();
         }
     }
 
     private void takeOver() {
         session = Session.forReplay();
-        files().loader().position().ifPresent(position -> session.select(position.database()));
+        files.loader().position().ifPresent(position -> session.select(position.database()));
         deleteUnneededFile();
         holdMaster(false);
         happen(new ReplicationEvent.SnapshotLoaded());
@@ -335,7 +327,7 @@ public final class ServerReplication implements Replication.Port {
 
     private void sendFile(long replica) {
         try {
-            transfers.put(replica, new SnapshotTransfer(files().readSaved()));
+            transfers.put(replica, new SnapshotTransfer(files.readSaved()));
         } catch (IOException failed) {
             drop(replica, failed);
         }
@@ -358,7 +350,7 @@ public final class ServerReplication implements Replication.Port {
 
     private void deleteUnneededFile() {
         if (module.transfers().deletesFiles().value() && transfers.isEmpty()) {
-            files().deleteUnlessPersistent();
+            files.deleteUnlessPersistent();
         }
     }
 
@@ -377,24 +369,24 @@ public final class ServerReplication implements Replication.Port {
 
     /// The snapshot has begun before anything else happens, or it has not.
     private void beginSnapshot(boolean isDirect, SnapshotFilter filter) {
-        if (!files().canSnapshot()) {
+        if (!files.canSnapshot()) {
             return;
         }
-        Optional<String> obstacle = files().snapshotObstacle();
+        Optional<String> obstacle = files.snapshotObstacle();
         ReplicaSnapshotTarget replicas = new ReplicaSnapshotTarget(module);
         if (obstacle.isPresent()) {
             happen(new ReplicationEvent.SnapshotRefused(obstacle.get()));
         } else if (!isDirect) {
-            if (files().save(this::saved)) {
+            if (files.save(this::saved)) {
                 happen(new ReplicationEvent.SnapshotBegan());
             }
         } else if (filter.hasData()) {
-            files().beginDirect(replicas);
+            files.beginDirect(replicas);
             LOG.notice("Background RDB transfer started by pid {}", ProcessHandle.current().pid());
             happen(new ReplicationEvent.SnapshotBegan());
         } else {
             happen(new ReplicationEvent.SnapshotBegan());
-            files().writeEmpty(replicas, filter.hasFunctions());
+            files.writeEmpty(replicas, filter.hasFunctions());
         }
     }
 
@@ -403,7 +395,7 @@ public final class ServerReplication implements Replication.Port {
             if (failure.isPresent()) {
                 throw failure.get();
             }
-            happen(new ReplicationEvent.SnapshotCompleted(files().savedSize()));
+            happen(new ReplicationEvent.SnapshotCompleted(files.savedSize()));
         } catch (IOException failed) {
             happen(new ReplicationEvent.SnapshotFailed("BGSAVE returned an error: " + failed.getMessage()));
         }
