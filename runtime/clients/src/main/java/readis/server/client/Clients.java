@@ -111,7 +111,11 @@ public final class Clients implements ClientNames {
     /// Closes the connections of clients whose replies are above their limit, or have been for too long.
     public void closeOverLimit() {
         List<Client> slow = connected.values().stream().filter(client -> client.connection().isOverLimit()).toList();
-        slow.forEach(client -> client.connection().close());
+        slow.forEach(client -> {
+            LOG.warning("Client id={} addr={} closed for overcoming of output buffer limits.", client.id(),
+                    client.connection().address());
+            client.connection().close();
+        });
     }
 
     /// Closes the connections of normal clients that have been idle for more than `limit` ms; 0 is no limit. A subscriber

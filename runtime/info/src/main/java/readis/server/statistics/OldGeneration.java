@@ -38,15 +38,20 @@ final class OldGeneration {
     static final int PATIENCE = 50;
 
     /// So much garbage may lie there, however small the data are.
-    static final long LITTLE = 16 << 20;
+    static final long LITTLE = 32 << 20;
 
     /// It may grow by so much in this time that a look at each tick would be too few.
     static final long BETWEEN_LOOKS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    private static final double GARBAGE = 0.3;
+    /// While the data shrinks by this much between two checks, as in a mass expiry, an idle generation can wait: a cycle
+    /// would compete with the deletions for the processor, and would have to be repeated after them.
+    private static final long SHRINKING = 16 * 1024;
+
+    private static final double GARBAGE = 0.5;
 
     private final Heap heap;
     private final Executor background;
+    private long previousData;
     private volatile boolean isCleaning;
     private volatile long cleanedAt = -PATIENCE;
     private volatile long smallest = Long.MAX_VALUE;
@@ -96,7 +101,8 @@ final class OldGeneration {
         smallest = Math.min(smallest, old);
         long collections = heap.collections() - cleanedAt;
         boolean grows = collections >= REAPING && old > smallest + GROWTH;
-        boolean rests = collections >= PATIENCE;
+        boolean rests = collections >= PATIENCE && data > previousData - SHRINKING;
+        previousData = data;
         if ((grows || rests) && outweighs(old - OWN, data) || rests && outweighs(heap.taken(), data)) {
             clean();
         }

@@ -22,6 +22,7 @@ import readis.server.config.ServerSettings;
 /// mode* such a server only accepts connections from its own machine.
 public final class ClientLimits {
 
+    private static final int LONGEST_ARRAY = Integer.MAX_VALUE - 8;
     private static final Reply TOO_MANY = Reply.error("ERR max number of clients reached");
     private static final Reply DENIED = Reply.error("DENIED Redis is running in protected mode because protected mode "
             + "is enabled and no password is set for the default user. In this mode connections are only accepted from "
@@ -69,7 +70,7 @@ public final class ClientLimits {
 
     /// How much a client may ask for. What it has queued for EXEC counts as well: otherwise it could grow without end.
     RequestLimits requests(Session session) {
-        long bulkLength = settings.bulkLength().value();
+        long bulkLength = Math.min(settings.bulkLength().value(), LONGEST_ARRAY);
         long requestLength = settings.requestLength().value() - queuedBytes(session);
         if (requestLimits.bulkLength() != bulkLength || requestLimits.requestLength() != requestLength) {
             requestLimits = new RequestLimits(true, bulkLength, requestLength);

@@ -130,7 +130,7 @@ final class RangeCommands {
     }
 
     private void requireLength(long length) {
-        if (length > longest.getAsLong()) {
+        if (length > Math.min(longest.getAsLong(), RawString.LONGEST)) {
             throw new CommandException(TOO_LONG);
         }
     }
