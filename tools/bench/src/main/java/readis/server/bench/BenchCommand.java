@@ -38,55 +38,56 @@ public final class BenchCommand implements Callable<Integer> {
     private static final List<String> LOG_KEPT = List.of("--save", "", "--appendonly", "yes", "--appendfsync", "everysec");
 
     @CommandLine.Option(names = "--rounds", defaultValue = "3",
-            description = "How often each server has its turn (${DEFAULT-VALUE}).")
+            description = "Measured rounds per server (${DEFAULT-VALUE}).")
     private int rounds;
 
     @CommandLine.Option(names = "--tests", split = ",", defaultValue = WHOLE_SET,
             description = {"redis-benchmark's tests (${DEFAULT-VALUE}), and",
-                "fan_out: one publishes, a hundred listen,",
+                "fan_out: one publisher, 100 subscribers,",
+                "set_100kb, set_1mb, get_1mb, get_10mb: large values,",
                 "set_ttl, get_ttl: every key has a time to live,",
-                "dying_keys: GET while a million keys die,",
+                "dying_keys: GET while a million keys expire,",
                 "get_bgsave: GET while a million keys are saved,",
                 "eval: a script that calls GET."})
     private List<String> tests;
 
     @CommandLine.Option(names = "--pipelines", split = ",", defaultValue = "1,16",
-            description = "Requests that a client sends before it reads (${DEFAULT-VALUE}).")
+            description = "Pipeline depths (${DEFAULT-VALUE}).")
     private List<Integer> pipelines;
 
     @CommandLine.Option(names = "--requests", defaultValue = "100000",
-            description = "Requests a turn; times the pipeline, fewer for long replies (${DEFAULT-VALUE}).")
+            description = "Requests per round, times the pipeline depth; fewer for large ones (${DEFAULT-VALUE}).")
     private int requests;
 
     @CommandLine.Option(names = "--memory",
-            description = "Measure memory as well: the same data in both, after MEMORY PURGE.")
+            description = "Also measure resident memory with the same data, after MEMORY PURGE.")
     private boolean memory;
 
-    @CommandLine.Option(names = "--appendonly", description = "Both keep a log of all changes, synced every second.")
+    @CommandLine.Option(names = "--appendonly", description = "Enable the AOF on both, with appendfsync everysec.")
     private boolean appendonly;
 
     @CommandLine.Option(names = "--disk",
-            description = "Measure as well how long a million strings take to be saved and loaded.")
+            description = "Also time saving and loading a million strings, and a write to a large set during BGSAVE.")
     private boolean disk;
 
     @CommandLine.Option(names = "--replica",
-            description = "Measure as well how a million strings are replicated: writes, lag, a replica's first copy.")
+            description = "Also measure replication: write throughput, lag and a full sync of a million strings.")
     private boolean replica;
 
     @CommandLine.Option(names = "--failover",
-            description = "Measure as well how long nobody takes writes when a master that sentinels watch is killed.")
+            description = "Also measure the write outage during a Sentinel failover.")
     private boolean failover;
 
     @CommandLine.Option(names = "--cluster",
-            description = "Measure as well how three masters serve together, and how a slot moves.")
+            description = "Also measure a cluster of three masters: throughput and slot migration.")
     private boolean cluster;
 
     @CommandLine.Option(names = "--soak", paramLabel = "SECONDS",
-            description = "Write for so long, and measure how large the processes get and how long their pauses are.")
+            description = "Also overwrite keys for this long, and measure peak memory and latency.")
     private long soakSeconds;
 
     @CommandLine.Option(names = "--tags",
-            description = "Measure as well how ten thousand keys are deleted by their tag, and by their names.")
+            description = "Also time deleting 10,000 keys by tag and by name.")
     private boolean tags;
 
     @CommandLine.Option(names = "--against", defaultValue = "redis-server",
@@ -115,12 +116,13 @@ public final class BenchCommand implements Callable<Integer> {
 
     private void measure() throws IOException, InterruptedException {
         try (TemporaryFolder folder = TemporaryFolder.create()) {
-            speed(folder.path());
+            speed(folder.path().resolve("speed"));
             if (memory) {
                 footprints(folder.path());
             }
             if (disk) {
                 disk(folder.path().resolve("disk"));
+                largeSet(folder.path().resolve("set"));
             }
             if (replica) {
                 replication(folder.path());
@@ -216,6 +218,20 @@ public final class BenchCommand implements Callable<Integer> {
         System.out.print("\n" + DiskTrial.table(filling, redis, readis));
     }
 
+    private void largeSet(Path folder) throws IOException, InterruptedException {
+        try (LargeSetTrial redis = new LargeSetTrial(redis(folder, NOTHING_KEPT));
+                LargeSetTrial readis = new LargeSetTrial(readis(folder, NOTHING_KEPT))) {
+            redis.fill();
+            readis.fill();
+            for (int round = 0; round < rounds; round++) {
+                System.err.printf("large set: round %d of %d%n", round + 1, rounds);
+                redis.round();
+                readis.round();
+            }
+            System.out.print("\n" + LargeSetTrial.table(redis, readis));
+        }
+    }
+
     private void replication(Path folder) throws IOException, InterruptedException {
         Filling filling = Filling.strings(STRINGS);
         List<String> settings = ReplicationTrial.SETTINGS;
@@ -298,7 +314,7 @@ public final class BenchCommand implements Callable<Integer> {
         for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
             System.err.printf("%s -P %d: %s; %s%n", workload.test(), workload.pipeline(),
                     round < 0 ? "warming up" : "round %d of %d".formatted(round + 1, rounds), rest);
-            int turn = round < 0 ? Math.max(load, requests) : load;
+            int turn = round < 0 ? Math.max(load, workload.warmUpRequests(requests)) : load;
             Turn redisTurn = workload.run(redis.port(), turn);
             Turn readisTurn = workload.run(readis.port(), turn);
             rest.finishRound();

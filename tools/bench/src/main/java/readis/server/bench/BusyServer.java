@@ -32,7 +32,7 @@ record BusyServer(String test, int pipeline, Work work) implements Workload {
             long left = deadline - System.currentTimeMillis();
             if (left < 0) {
                 throw new IOException(
-                        "the keys began to die before all were there: this machine is too slow for " + DYING_KEYS);
+                        "the keys expired before all were written: this machine is too slow for " + DYING_KEYS);
             }
             TimeUnit.MILLISECONDS.sleep(left);
         });

@@ -15,16 +15,15 @@ import readis.protocol.WireBuffer;
 import readis.server.nodes.BlockingClient;
 import readis.server.nodes.LocalCluster;
 
-/// Three masters of one kind, round by round: how many requests they serve together, and how long it takes to move a slot
-/// with its keys from one to another.
+/// Measures a cluster of three masters: total throughput, and the time to migrate a slot.
 final class ClusterTrial implements AutoCloseable {
 
     private static final int MASTERS = 3;
     private static final int PIPELINE = 16;
     private static final List<String> TESTS = List.of("set", "get");
     private static final int KEYS = 50_000;
-    private static final int KEYS_A_STEP = 100;
-    /// That of the tag `{ann}`, which the first of three masters has.
+    private static final int KEYS_PER_STEP = 100;
+    /// The slot of the hash tag `{ann}`, owned by the first master.
     private static final String SLOT = "2326";
 
     private final LocalCluster cluster;
@@ -38,7 +37,7 @@ final class ClusterTrial implements AutoCloseable {
         TESTS.forEach(test -> rates.put(test, new ArrayList<>()));
     }
 
-    /// Makes the servers warm: what this measures does not count.
+    /// Runs one unmeasured round.
     void warmUp(int requests) throws IOException, InterruptedException {
         for (String test : TESTS) {
             serve(test, requests);
@@ -57,7 +56,7 @@ final class ClusterTrial implements AutoCloseable {
                 .run(cluster.ports().getFirst(), requests * PIPELINE).rate();
     }
 
-    /// As redis-cli does it: a hundred keys at a time. In the end the slot is where it was, and empty.
+    /// Migrates 100 keys per command, as redis-cli does. The slot ends up empty and with its original owner.
     private double moveSlot() throws IOException {
         try (BlockingClient source = new BlockingClient(cluster.ports().getFirst());
                 BlockingClient target = new BlockingClient(cluster.ports().get(1))) {
@@ -92,7 +91,7 @@ final class ClusterTrial implements AutoCloseable {
         }
     }
 
-    /// When this fails the replies never come, and the reader says so.
+    /// After a failure here, the thread that reads the replies fails too.
     private static void send(BlockingClient client, WireBuffer requests) {
         try {
             client.send(requests);
@@ -102,14 +101,14 @@ final class ClusterTrial implements AutoCloseable {
     }
 
     private static Reply.Array keys(BlockingClient client) throws IOException {
-        return (Reply.Array) client.ask("CLUSTER", "GETKEYSINSLOT", SLOT, String.valueOf(KEYS_A_STEP));
+        return (Reply.Array) client.ask("CLUSTER", "GETKEYSINSLOT", SLOT, String.valueOf(KEYS_PER_STEP));
     }
 
     private static String id(BlockingClient client) throws IOException {
         return ((Reply.Bulk) client.ask("CLUSTER", "MYID")).value().toString();
     }
 
-    /// What two clusters' trials gave, as a Markdown table of ratios of medians.
+    /// The results as a Markdown table of ratios of medians.
     static String table(ClusterTrial redis, ClusterTrial readis) {
         StringBuilder table = new StringBuilder("""
                 Three masters of each kind.
@@ -117,7 +116,7 @@ final class ClusterTrial implements AutoCloseable {
                 | in a cluster | Readis / redis-server | single rounds | better |
                 |---|---|---|---|
                 """);
-        readis.rates.forEach((test, rates) -> table.append(Comparison.row("%s -P %d, requests a second"
+        readis.rates.forEach((test, rates) -> table.append(Comparison.row("%s -P %d, requests per second"
                 .formatted(test.toUpperCase(Locale.ROOT), PIPELINE), rates, redis.rates.get(test), "above")));
         return table.append(Comparison.row("time to move a slot with %,d keys".formatted(KEYS), readis.moves, redis.moves,
                 "below")).toString();

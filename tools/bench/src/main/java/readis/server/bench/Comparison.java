@@ -9,8 +9,8 @@ record Comparison(Workload workload, List<Turn> redis, List<Turn> readis) {
 
     /// The head of a Markdown table of comparisons.
     static final String HEADER = """
-            Above 1.00 Readis is better: at 2.00 it answers twice as many requests a second as redis-server.
-            Latencies are better below 1.00: p99 is what one request of a hundred exceeds.
+            Ratios of Readis to redis-server. Throughput is better above 1.00.
+            Latencies (the 99th percentile and the longest wait) are better below 1.00.
 
             | test | -P | Readis / redis-server | single rounds | p99 latency | longest wait |
             |---|---|---|---|---|---|

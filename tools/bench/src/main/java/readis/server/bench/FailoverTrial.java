@@ -10,10 +10,10 @@ import readis.server.nodes.BlockingClient;
 import readis.server.nodes.LocalServer;
 import readis.server.nodes.WatchedServers;
 
-/// Kills the master of three servers, round by round, and measures how long nobody takes writes.
+/// Kills the master of three servers, round by round, and measures the write outage.
 final class FailoverTrial implements AutoCloseable {
 
-    private static final long PATIENCE_MILLIS = 5;
+    private static final long POLL_MILLIS = 5;
 
     private final WatchedServers servers;
     private final List<Double> outages = new ArrayList<>();
@@ -29,14 +29,14 @@ final class FailoverTrial implements AutoCloseable {
         servers.awaitReadiness();
     }
 
-    /// Kills the master. [#recover()] has to follow before the next time.
+    /// Kills the master. [#recover()] must be called before the next round.
     void kill() throws IOException, InterruptedException {
         int master = servers.master();
         List<Integer> others = servers.servers().stream().filter(port -> port != master).toList();
         servers.kill(master);
         long start = System.nanoTime();
         while (others.stream().noneMatch(FailoverTrial::takesWrites)) {
-            TimeUnit.MILLISECONDS.sleep(PATIENCE_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
         outages.add((System.nanoTime() - start) / (double) TimeUnit.SECONDS.toNanos(1));
         servers.start(master);
@@ -55,7 +55,7 @@ final class FailoverTrial implements AutoCloseable {
         }
     }
 
-    /// What two kinds of sentinels gave, as a Markdown table of ratios of medians.
+    /// The results as a Markdown table of ratios of medians.
     static String table(FailoverTrial redis, FailoverTrial readis) {
         return """
                 Three sentinels of each kind watch three redis-servers.

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// How long the rest of a measurement will take, judged by the rounds that are over.
+/// Estimates the remaining time from the completed rounds.
 final class RemainingTime {
 
     private final int rounds;
@@ -12,7 +12,7 @@ final class RemainingTime {
     private final long start;
     private int finished;
 
-    /// @param rounds how many there are in all, each about as long as the others
+    /// @param rounds the total number, assumed to be equally long
     /// @param nanoTime a clock in nanoseconds from any origin
     RemainingTime(int rounds, LongSupplier nanoTime) {
         this.rounds = rounds;
@@ -24,7 +24,7 @@ final class RemainingTime {
         finished++;
     }
 
-    /// For people, such as `about 12 min left`.
+    /// A progress message, such as `about 12 min left`.
     @Override
     public String toString() {
         if (finished == 0) {

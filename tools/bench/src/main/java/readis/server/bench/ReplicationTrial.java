@@ -8,16 +8,15 @@ import readis.protocol.Reply;
 import readis.server.nodes.BlockingClient;
 import readis.server.nodes.LocalServer;
 
-/// A server with a replica of its own kind, round by round: how long a replica takes that has nothing, how many writes a
-/// second the master takes, and how far behind the replica is meanwhile.
+/// Measures a master and a replica of the same implementation: full sync time, write throughput and replication lag.
 final class ReplicationTrial implements AutoCloseable {
 
-    /// What makes a replica quick to begin, for both kinds.
+    /// Starts a full sync without delay.
     static final List<String> SETTINGS = List.of("--save", "", "--repl-diskless-sync-delay", "0");
 
     private static final int PIPELINE = 16;
     private static final String PROBE = "probe";
-    private static final long PATIENCE_MILLIS = 5;
+    private static final long POLL_MILLIS = 5;
 
     private final LocalServer master;
     private final LocalServer replica;
@@ -47,7 +46,7 @@ final class ReplicationTrial implements AutoCloseable {
         lags.add(Comparison.median(probes));
     }
 
-    /// The replica forgets all it has, and begins anew.
+    /// Empties the replica and times a full sync.
     private void synchronize() throws IOException, InterruptedException {
         try (BlockingClient client = new BlockingClient(replica.port())) {
             client.ask("REPLICAOF", "NO", "ONE");
@@ -55,7 +54,7 @@ final class ReplicationTrial implements AutoCloseable {
             long start = System.nanoTime();
             client.ask("REPLICAOF", "127.0.0.1", String.valueOf(master.port()));
             while (!isLinked(client)) {
-                TimeUnit.MILLISECONDS.sleep(PATIENCE_MILLIS);
+                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             }
             synchronizations.add((double) System.nanoTime() - start);
         }
@@ -66,7 +65,7 @@ final class ReplicationTrial implements AutoCloseable {
         return client.ask("INFO", "replication").toString().contains("master_link_status:up");
     }
 
-    /// Writes to the master, and looks how long the replica takes to have it; until it is interrupted.
+    /// Times how long writes to the master take to reach the replica, until interrupted.
     private void probe(List<Double> probes) {
         try (BlockingClient writer = new BlockingClient(master.port());
                 BlockingClient reader = new BlockingClient(replica.port())) {
@@ -80,11 +79,11 @@ final class ReplicationTrial implements AutoCloseable {
                 probes.add((double) System.nanoTime() - start);
             }
         } catch (IOException failed) {
-            System.err.println("bench: the lag can be measured no further: " + failed.getMessage());
+            System.err.println("bench: measuring the lag failed: " + failed.getMessage());
         }
     }
 
-    /// What two servers' trials gave, as a Markdown table of ratios of medians.
+    /// The results as a Markdown table of ratios of medians.
     static String table(Filling filling, ReplicationTrial redis, ReplicationTrial readis) {
         return """
                 Each server has a replica of its own kind.
@@ -92,9 +91,9 @@ final class ReplicationTrial implements AutoCloseable {
                 | with a replica | Readis / redis-server | single rounds | better |
                 |---|---|---|---|
                 %s%s%s""".formatted(
-                Comparison.row("SET -P %d, requests a second".formatted(PIPELINE), readis.rates, redis.rates, "above"),
-                Comparison.row("how far the replica is behind meanwhile", readis.lags, redis.lags, "below"),
-                Comparison.row("time of a full synchronisation, " + filling.name(), readis.synchronizations,
+                Comparison.row("SET -P %d, requests per second".formatted(PIPELINE), readis.rates, redis.rates, "above"),
+                Comparison.row("replication lag under that load", readis.lags, redis.lags, "below"),
+                Comparison.row("time of a full sync, " + filling.name(), readis.synchronizations,
                         redis.synchronizations, "below"));
     }
 

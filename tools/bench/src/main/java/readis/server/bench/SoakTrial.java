@@ -5,11 +5,7 @@ import java.util.concurrent.TimeUnit;
 import readis.server.nodes.BlockingClient;
 import readis.server.nodes.LocalServer;
 
-/// A server whose data are written anew again and again, and do not grow: how large its process gets meanwhile, and how long
-/// another client has to wait at most.
-///
-/// @param redis what redis-server did
-/// @param readis what Readis did
+/// Overwrites a dataset of constant size repeatedly, and records peak memory and another client's worst latency.
 record SoakTrial(Filling filling, Result redis, Result readis) {
 
     /// In seconds.
@@ -17,13 +13,13 @@ record SoakTrial(Filling filling, Result redis, Result readis) {
     private static final double MEGABYTE = 1 << 20;
     private static final double MILLISECOND = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /// @param resident bytes of the process that were in memory, at most
-    /// @param longestWait for the reply to a PING, in ns, at most
-    /// @param rate how many strings were written a second
+    /// @param resident the peak resident set size in bytes
+    /// @param longestWait the highest PING latency in ns
+    /// @param rate writes per second
     record Result(long resident, long longestWait, long rate) {
     }
 
-    /// Fills the server, lets it compile what it runs, and goes on writing for so many seconds.
+    /// Fills and warms up the server, then measures for `seconds`.
     static Result soak(LocalServer server, Filling filling, long seconds) throws IOException, InterruptedException {
         try (server; BlockingClient writer = new BlockingClient(server.port()); Witness witness = new Witness(server)) {
             write(filling, writer, WARM_UP);
@@ -33,7 +29,7 @@ record SoakTrial(Filling filling, Result redis, Result readis) {
         }
     }
 
-    /// Writes all data again and again, until so many seconds have passed. Returns how many strings it wrote a second.
+    /// Overwrites the dataset until `seconds` have passed. Returns writes per second.
     private static long write(Filling filling, BlockingClient writer, long seconds) throws IOException {
         long begin = System.nanoTime();
         long elapsed = 0;
@@ -49,9 +45,9 @@ record SoakTrial(Filling filling, Result redis, Result readis) {
     /// The results as a Markdown table.
     static String table(long seconds, Iterable<SoakTrial> trials) {
         StringBuilder table = new StringBuilder("""
-                All data were written anew for %,d seconds. What grows from an hour to the next is a leak.
+                All keys were overwritten for %,d seconds. A peak that keeps growing with longer runs indicates a leak.
 
-                | data | server | resident at most | longest wait for a PING | written a second |
+                | data | server | peak resident | longest wait for a PING | writes per second |
                 |---|---|---|---|---|
                 """.formatted(seconds));
         for (SoakTrial trial : trials) {

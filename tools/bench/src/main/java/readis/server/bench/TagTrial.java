@@ -13,11 +13,10 @@ import readis.protocol.Request;
 import readis.server.nodes.BlockingClient;
 import readis.server.nodes.LocalServer;
 
-/// How long a server takes to delete ten thousand keys at once: by their tag, or by UNLINK with all their names, as clients
-/// of redis-server have to do it.
+/// Times the deletion of 10,000 keys: by tag in Readis, and by UNLINK with every name in Redis.
 final class TagTrial implements AutoCloseable {
 
-    /// What a Readis has to be started with.
+    /// The arguments that load the tagging module.
     static final List<String> MODULE = List.of("--loadmodule", "tagging");
 
     private static final int KEYS = 10_000;
@@ -25,32 +24,32 @@ final class TagTrial implements AutoCloseable {
     private static final Pattern TIME = Pattern.compile("cmdstat_(?:unlink|invalidate):.*?usec_per_call=([0-9.]+)");
     private static final String VALUE = "x".repeat(32);
 
-    private final LocalServer contestant;
+    private final LocalServer server;
     private final BlockingClient client;
     private final Filling filling;
     private final String[] deletion;
     private final List<Double> waits = new ArrayList<>();
     private final List<Double> times = new ArrayList<>();
 
-    private TagTrial(LocalServer contestant, Filling filling, String... deletion) throws IOException {
-        this.contestant = contestant;
+    private TagTrial(LocalServer server, Filling filling, String... deletion) throws IOException {
+        this.server = server;
         this.filling = filling;
         this.deletion = deletion;
-        client = new BlockingClient(contestant.port());
+        client = new BlockingClient(server.port());
     }
 
-    static TagTrial byNames(LocalServer contestant) throws IOException {
-        return new TagTrial(contestant, new Filling("keys", KEYS, number -> Request.of("SET", "page:" + number, VALUE)),
+    static TagTrial byNames(LocalServer server) throws IOException {
+        return new TagTrial(server, new Filling("keys", KEYS, number -> Request.of("SET", "page:" + number, VALUE)),
                 Stream.concat(Stream.of("UNLINK"), IntStream.range(0, KEYS).mapToObj(number -> "page:" + number))
                         .toArray(String[]::new));
     }
 
-    static TagTrial byTag(LocalServer contestant) throws IOException {
-        return new TagTrial(contestant, new Filling("tagged keys", KEYS,
+    static TagTrial byTag(LocalServer server) throws IOException {
+        return new TagTrial(server, new Filling("tagged keys", KEYS,
                 number -> Request.of("SETTAG", "page:" + number, VALUE, "tea")), "INVALIDATE", "tea");
     }
 
-    /// Fills the server and deletes all, again and again.
+    /// Repeatedly fills the server and times the deletion.
     void round() throws IOException {
         client.ask("CONFIG", "RESETSTAT");
         for (int i = 0; i < DELETIONS; i++) {
@@ -59,7 +58,7 @@ final class TagTrial implements AutoCloseable {
             Reply deleted = client.ask(deletion);
             waits.add((System.nanoTime() - start) / (double) TimeUnit.MILLISECONDS.toNanos(1));
             if (!deleted.equals(Reply.integer(KEYS))) {
-                throw new IOException(contestant.name() + " has answered " + deleted);
+                throw new IOException(server.name() + " replied " + deleted);
             }
         }
         Matcher time = TIME.matcher(client.ask("INFO", "commandstats").toString());
@@ -68,7 +67,7 @@ final class TagTrial implements AutoCloseable {
         }
     }
 
-    /// Forgets what was measured while the JVM compiled.
+    /// Runs unmeasured rounds for the JIT compiler.
     void warmUp() throws IOException {
         round();
         round();
@@ -79,10 +78,10 @@ final class TagTrial implements AutoCloseable {
     @Override
     public void close() throws IOException {
         client.close();
-        contestant.close();
+        server.close();
     }
 
-    /// What two servers' trials gave, as a Markdown table of medians in ms.
+    /// The results as a Markdown table of medians in ms.
     static String table(TagTrial redis, TagTrial readis) {
         return """
                 | %,d keys are deleted | redis-server, by UNLINK | Readis, by INVALIDATE | times |

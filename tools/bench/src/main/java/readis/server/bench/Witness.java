@@ -5,14 +5,14 @@ import java.util.concurrent.TimeUnit;
 import readis.server.nodes.BlockingClient;
 import readis.server.nodes.LocalServer;
 
-/// Looks at a busy server from beside: how large its process is, and how long a client waits for the reply to a PING.
+/// Samples a busy server's resident size and PING latency from another thread.
 final class Witness implements AutoCloseable {
 
     private static final long BETWEEN_PINGS_MILLIS = 2;
-    private static final long BETWEEN_LOOKS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SAMPLE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final LocalServer server;
-    private final Thread thread = Thread.ofPlatform().name("witness").unstarted(this::look);
+    private final Thread thread = Thread.ofPlatform().name("witness").unstarted(this::sample);
     private volatile long resident;
     private volatile long longestWait;
 
@@ -32,21 +32,21 @@ final class Witness implements AutoCloseable {
         return longestWait;
     }
 
-    private void look() {
+    private void sample() {
         try (BlockingClient client = new BlockingClient(server.port())) {
-            long nextLook = System.nanoTime();
+            long nextSample = System.nanoTime();
             while (!Thread.currentThread().isInterrupted()) {
                 long start = System.nanoTime();
                 client.ask("PING");
                 longestWait = Math.max(longestWait, System.nanoTime() - start);
-                if (start - nextLook >= 0) {
+                if (start - nextSample >= 0) {
                     resident = Math.max(resident, server.residentBytes());
-                    nextLook = start + BETWEEN_LOOKS;
+                    nextSample = start + SAMPLE_INTERVAL_NANOS;
                 }
                 TimeUnit.MILLISECONDS.sleep(BETWEEN_PINGS_MILLIS);
             }
         } catch (IOException failed) {
-            System.err.println("bench: size and pauses can be measured no further: " + failed.getMessage());
+            System.err.println("bench: sampling memory and latency failed: " + failed.getMessage());
         } catch (InterruptedException end) {
             Thread.currentThread().interrupt();
         }

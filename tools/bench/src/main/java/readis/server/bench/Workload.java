@@ -13,6 +13,10 @@ interface Workload {
             case FanOut.NAME -> new FanOut(pipeline);
             case BusyServer.DYING_KEYS -> BusyServer.burying(pipeline);
             case BusyServer.BGSAVE -> BusyServer.saving(pipeline);
+            case "set_100kb" -> new LargeValues(test, pipeline, "set", 100_000);
+            case "set_1mb" -> new LargeValues(test, pipeline, "set", 1_000_000);
+            case "get_1mb" -> new LargeValues(test, pipeline, "get", 1_000_000);
+            case "get_10mb" -> new LargeValues(test, pipeline, "get", 10_000_000);
             default -> RedisBenchmark.named(test, pipeline);
         };
     }
@@ -24,6 +28,11 @@ interface Workload {
 
     /// How many ordinary requests take about as long as one of this.
     int weight();
+
+    /// The minimum length of the warm-up round, given `--requests`.
+    default int warmUpRequests(int requests) {
+        return requests;
+    }
 
     /// Runs `requests` requests against the server at `port`.
     ///

@@ -17,8 +17,8 @@ class ComparisonTest {
     void usage() {
         String rows = faster.row() + slower.row();
         assertThat(Comparison.HEADER + rows + Comparison.lastRow(List.of(faster, slower))).isEqualTo("""
-                Above 1.00 Readis is better: at 2.00 it answers twice as many requests a second as redis-server.
-                Latencies are better below 1.00: p99 is what one request of a hundred exceeds.
+                Ratios of Readis to redis-server. Throughput is better above 1.00.
+                Latencies (the 99th percentile and the longest wait) are better below 1.00.
 
                 | test | -P | Readis / redis-server | single rounds | p99 latency | longest wait |
                 |---|---|---|---|---|---|
