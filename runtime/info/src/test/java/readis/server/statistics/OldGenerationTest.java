@@ -43,11 +43,11 @@ class OldGenerationTest {
     }
 
     @Test
-    void isCleanedWhenGarbageAddsAThirdToTheData() {
+    void isCleanedWhenGarbageExceedsHalfTheData() {
         heap.old = DATA + OldGeneration.OWN;
         generation.tick(DATA);
         assertThat(background).isEmpty();
-        heap.old += DATA / 3;
+        heap.old += DATA / 2 + 1;
         generation.tick(DATA);
         background.remove().run();
         assertThat(heap.cleanings).isOne();
@@ -84,12 +84,22 @@ class OldGenerationTest {
     @Test
     void givesBackWhatTheHeapHasTakenInVain() {
         heap.old = DATA;
-        heap.taken = DATA + DATA / 4;
+        heap.taken = DATA + DATA / 2;
         assertThat(isCleaned()).isFalse();
         heap.taken += DATA / 10;
         cleaned();
         heap.collections += OldGeneration.PATIENCE - 1;
         assertThat(isCleaned()).isFalse();
+    }
+
+    @Test
+    void waitsForTheEndOfAMassDeletion() {
+        heap.old = 3 * DATA;
+        for (long data = 3 * DATA; data >= DATA; data -= DATA / 10) {
+            generation.tick(data);
+        }
+        assertThat(background).isEmpty();
+        assertThat(isCleaned()).isTrue();
     }
 
     private void cleaned() {
