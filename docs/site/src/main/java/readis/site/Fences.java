@@ -16,7 +16,7 @@ final class Fences implements NodeRenderer {
     private static final Pattern TYPED = Pattern.compile("([2-9]?> )(.*)");
     private static final Pattern MARK = Pattern.compile("-- .* --");
     /// The only languages that are coloured, of those that highlight.js knows.
-    private static final Set<String> COLOURED = Set.of("java", "lua");
+    private static final Set<String> COLOURED = Set.of("java", "lua", "diff");
 
     private final HtmlWriter html;
 
@@ -36,7 +36,7 @@ final class Fences implements NodeRenderer {
         html.line();
         if (info.length == 2) {
             html.tag("div", Map.of("class", "snippet"));
-            html.text(info[1]);
+            html.text(info[0].equals("diff") ? "Edit " + info[1].replaceFirst(" +", ", then run ") : info[1]);
             html.tag("/div");
         }
         html.tag("pre", Map.of("class", info[0].isEmpty() ? "plain" : info[0]));

@@ -60,7 +60,8 @@ class BookTest {
         assertThat(first.select("main table").size()).isGreaterThan(2);
         Document chapter = PAGES.get(Path.of("04-transactions.html"));
         assertThat(chapter.select("pre.java code.language-java")).isNotEmpty();
-        assertThat(chapter.select(".snippet").eachText()).contains("Watches.isOutdated");
+        assertThat(chapter.select(".snippet").eachText()).contains("Watches.isOutdated")
+                .anyMatch(caption -> caption.matches("Edit \\S+, then run \\S+"));
         assertThat(chapter.select("pre.transcript b").eachText()).contains("WATCH ticket");
     }
 
