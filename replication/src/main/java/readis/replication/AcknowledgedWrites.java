@@ -6,21 +6,21 @@ import java.util.Map;
 import readis.protocol.Reply;
 import readis.protocol.command.Session;
 
-/// The clients that wait until others have their writes: WAIT and WAITAOF (Redis: `clients_waiting_acks`).
+/// The clients blocked in WAIT or WAITAOF (Redis: `clients_waiting_acks`).
 ///
-/// The server notes for each client up to which offset the stream had come when its last command was over. A replica that
-/// has confirmed that offset has all that the client has written. While a client waits, replicas are asked to confirm at
-/// once: otherwise they do so once a second.
+/// The server records the offset at the end of each client's last command. A replica that has acknowledged that offset has
+/// all of the client's writes. Replicas acknowledge once per second; when a client blocks, REPLCONF GETACK asks them to do
+/// so at once.
 ///
 /// Owned by the command thread.
 final class AcknowledgedWrites {
 
     /// What a client waits for.
     ///
-    /// @param offset up to which the stream must have come
-    /// @param isDurable whether the disk counts (WAITAOF), and not the memory
+    /// @param offset the offset that must be acknowledged
+    /// @param isDurable whether it must be fsynced (WAITAOF), not just applied
     /// @param copies how many replicas must have it
-    /// @param isLocal whether it must be safe on the disk of this server as well
+    /// @param isLocal whether this server's own AOF must be fsynced too
     record Wanted(long offset, boolean isDurable, long copies, boolean isLocal) {
     }
 
@@ -41,9 +41,9 @@ final class AcknowledgedWrites {
         return dataset.syncedOffset() >= wanted.offset();
     }
 
-    /// A replica that has not confirmed its snapshot yet may still be loading it.
+    /// A replica that has sent no ACK since its snapshot may still be loading it.
     private long copies(Wanted wanted) {
-        return node.masterRole().count(replica -> !replica.isUnproven
+        return node.masterRole().count(replica -> !replica.awaitsFirstAck
                 && (wanted.isDurable() ? replica.synced : replica.acknowledged) >= wanted.offset());
     }
 
@@ -51,12 +51,12 @@ final class AcknowledgedWrites {
         return wanted.isLocal() && !dataset.hasAof();
     }
 
-    /// Whether there is nothing to wait for, or no longer.
+    /// Whether the client can be answered now.
     boolean isOver(Wanted wanted) {
         return hasLostAof(wanted) || copies(wanted) >= wanted.copies() && (!wanted.isLocal() || isLocallySafe(wanted));
     }
 
-    /// How far it is, as the client is told.
+    /// The reply to WAIT or WAITAOF at this moment.
     Reply result(Wanted wanted) {
         Reply copies = Reply.integer(copies(wanted));
         if (hasLostAof(wanted)) {
@@ -66,26 +66,26 @@ final class AcknowledgedWrites {
                 ? new Reply.Array(List.of(Reply.integer(isLocallySafe(wanted) ? 1 : 0), copies)) : copies;
     }
 
-    /// This client is blocked until it has what it wants.
+    /// Registers a blocked client.
     void add(Session session, Wanted wanted) {
         waiting.put(session, wanted);
         isNew = true;
     }
 
-    /// Whether replicas should be asked to confirm at once: true once for all that have come since.
-    boolean takeQuestion() {
+    /// Whether a client has blocked since the last call. One GETACK serves all such clients.
+    boolean takeAckRequest() {
         boolean asks = isNew;
         isNew = false;
         return asks;
     }
 
-    /// The clients that have what they want.
+    /// The clients that can be answered now.
     List<Session> served() {
         return waiting.isEmpty() ? List.of()
                 : waiting.entrySet().stream().filter(entry -> isOver(entry.getValue())).map(Map.Entry::getKey).toList();
     }
 
-    /// Ends the waiting of a client, be it served or not, and gives its reply: `otherwise` if it does not wait here.
+    /// Unregisters a client and returns its reply, or `otherwise` if it was not blocked here.
     Reply end(Session session, Reply otherwise) {
         Wanted wanted = waiting.remove(session);
         return wanted == null ? otherwise : result(wanted);

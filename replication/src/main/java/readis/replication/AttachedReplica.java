@@ -1,13 +1,13 @@
 package readis.replication;
 
-/// What a server knows of one of its replicas, or of a client that may become one.
+/// The master's record of one replica, or of a client that may become one.
 ///
 /// Owned by the command thread.
 final class AttachedReplica {
 
-    /// How far it is.
+    /// The progress of its synchronization (Redis: `replstate`).
     enum State {
-        /// A client that has only said something about itself.
+        /// Has sent only REPLCONF so far.
         NONE(""),
         /// Waits for a snapshot to begin.
         WAITING("wait_bgsave"),
@@ -17,7 +17,7 @@ final class AttachedReplica {
         SNAPSHOT("wait_bgsave"),
         /// Is being sent the file.
         FILE("send_bulk"),
-        /// Gets the stream.
+        /// Receives the stream.
         ONLINE("online");
 
         private final String shown;
@@ -26,7 +26,7 @@ final class AttachedReplica {
             this.shown = shown;
         }
 
-        /// The word that INFO has for it.
+        /// The name in INFO.
         @Override
         public String toString() {
             return shown;
@@ -36,52 +36,52 @@ final class AttachedReplica {
     private final long client;
     State state = State.NONE;
 
-    /// Where it listens, as it says itself; 0 when it does not.
+    /// Its announced listening port, or 0.
     long port;
-    /// Where it is, as it says itself, or else as its connection does.
+    /// Its announced host, or else the connection's peer address.
     String host;
-    /// Whether it knows a snapshot by the mark behind it.
-    boolean readsMarks;
-    /// Whether it takes a new id for its history when the stream goes on.
-    boolean takesNewId;
-    /// Whether it knows all that Readis knows beyond Redis 7.2.
+    /// `capa eof`: it accepts a snapshot that ends with a marker instead of starting with a length.
+    boolean supportsEof;
+    /// `capa psync2`: it accepts a new replication ID in `+CONTINUE`.
+    boolean supportsPsync2;
+    /// `capa readis`: it supports hash field TTLs, which Redis 7.2 lacks.
     boolean isReadis;
-    /// Whether it has sent SYNC: then it never confirms anything.
-    boolean isOld;
-    /// Whether it wants no stream, as `redis-cli --rdb`.
+    /// It sent SYNC instead of PSYNC, and will never acknowledge.
+    boolean usesSync;
+    /// `rdb-only`: it wants no stream, like `redis-cli --rdb`.
     boolean wantsOnlySnapshot;
     SnapshotFilter filter = SnapshotFilter.ALL;
 
     /// The offset up to which it has been sent the stream.
     long sent;
-    /// Whether all that it was sent has left.
-    boolean isFree;
-    /// Whether the stream waits for its first word after a snapshot with a mark.
-    boolean mustConfirm;
-    /// Whether it has got a snapshot, and has not said yet that it could read it.
-    boolean isUnproven;
-    /// The offset up to which it has applied the stream, as it said last.
+    /// Whether its output buffer is empty.
+    boolean isDrained;
+    /// After a diskless sync the stream waits for an ACK, so that no bytes follow the EOF marker.
+    boolean isStreamHeld;
+    /// It has been sent a snapshot and has not acknowledged it yet.
+    boolean awaitsFirstAck;
+    /// The highest offset that it has acknowledged.
     long acknowledged;
-    /// The offset up to which its AOF has the stream safe on the disk, as it said last; -1 when it has no AOF.
+    /// The offset that it last reported as fsynced (FACK); -1 without an AOF.
     long synced = -1;
-    /// Since when it waits for a snapshot, in Unix ms.
+    /// When it began to wait for a snapshot, in Unix ms.
     long waitingSince;
-    /// When it was last heard, in Unix ms.
-    long lastHeard;
-    /// When it had last taken all that it was sent, in Unix ms.
-    long lastFree;
+    /// When it last sent anything or came online, in Unix ms.
+    long lastReceived;
+    /// When its output buffer was last seen empty, in Unix ms.
+    long lastDrained;
 
     AttachedReplica(long client, String host) {
         this.client = client;
         this.host = host;
     }
 
-    /// The id of its session.
+    /// Its client ID.
     long client() {
         return client;
     }
 
-    /// Where others reach it.
+    /// The address at which other servers reach it.
     MasterAddress address() {
         return new MasterAddress(host, (int) port);
     }
@@ -90,30 +90,30 @@ final class AttachedReplica {
         return host.equalsIgnoreCase(wanted.host()) && port == wanted.port();
     }
 
-    /// The same for the log.
+    /// Its name in the log.
     String name() {
         return address().toString();
     }
 
-    /// For how many seconds it has confirmed nothing, if it gets the stream.
-    long secondsSilent(long now) {
-        return state == State.ONLINE ? (now - lastHeard) / 1000 : 0;
+    /// The `lag` field of INFO.
+    long lagSeconds(long now) {
+        return state == State.ONLINE ? (now - lastReceived) / 1000 : 0;
     }
 
     boolean isAttached() {
         return state != State.NONE;
     }
 
-    /// Whether it has confirmed the whole stream, which has `offset` bytes. Before it has read its snapshot it has nothing.
+    /// Whether it has loaded its snapshot and acknowledged the whole stream, which ends at `offset`.
     boolean hasAll(long offset) {
-        return state == State.ONLINE && !isUnproven && acknowledged == offset;
+        return state == State.ONLINE && !awaitsFirstAck && acknowledged == offset;
     }
 
-    /// Whether it has confirmed nothing for too long; or taken nothing, while it holds up a snapshot.
-    boolean isSilent(long now, long timeout) {
+    /// Whether it has sent no ACK for `timeout` ms, or has stalled a diskless sync for that long.
+    boolean isTimedOut(long now, long timeout) {
         return switch (state) {
-            case ONLINE -> !isOld && now - lastHeard > timeout;
-            case SNAPSHOT -> now - lastFree > timeout;
+            case ONLINE -> !usesSync && now - lastReceived > timeout;
+            case SNAPSHOT -> now - lastDrained > timeout;
             default -> false;
         };
     }
@@ -125,6 +125,6 @@ final class AttachedReplica {
 
     /// Whether more of the stream can be sent now.
     boolean takesStream() {
-        return state == State.ONLINE && isFree && !mustConfirm;
+        return state == State.ONLINE && isDrained && !isStreamHeld;
     }
 }

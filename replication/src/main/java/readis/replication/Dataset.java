@@ -3,10 +3,10 @@ package readis.replication;
 import java.util.List;
 import readis.protocol.Request;
 
-/// What replication asks about the data set of its server.
+/// What the state machine needs to know about the server's data.
 interface Dataset {
 
-    /// Whether it holds what no other server knows.
+    /// Whether it holds hash field TTLs, which Redis 7.2 cannot load.
     default boolean isOnlyForReadis() {
         return false;
     }
@@ -16,7 +16,7 @@ interface Dataset {
         return false;
     }
 
-    /// Whether these requests of the master, which belong together, have to wait until [ReplicationEvent.PauseEnded].
+    /// Whether this unit of the master's stream must wait for [ReplicationEvent.PauseEnded].
     default boolean mustWait(List<Request> requests) {
         return false;
     }
@@ -26,7 +26,7 @@ interface Dataset {
         return false;
     }
 
-    /// Up to which offset the AOF has everything safe on the disk; -1 when that is nothing.
+    /// The offset up to which the AOF is fsynced, or -1.
     default long syncedOffset() {
         return -1;
     }

@@ -17,7 +17,7 @@ import readis.protocol.command.CommandException;
 import readis.protocol.command.Errors;
 import readis.protocol.command.Session;
 
-/// FAILOVER: hands the role of the master over to a replica.
+/// Parses and validates FAILOVER; [Failover] carries it out.
 final class FailoverCommand {
 
     private final ReplicationNode node;
@@ -81,7 +81,7 @@ final class FailoverCommand {
         return now + Math.min(timeout, Long.MAX_VALUE - now);
     }
 
-    /// No replica has a port that is too large.
+    /// An out-of-range port matches no replica.
     private static int port(Bytes word) {
         return Math.clamp(number(word), -1, Integer.MAX_VALUE);
     }

@@ -14,7 +14,7 @@ import readis.protocol.Integers;
 import readis.protocol.Request;
 import readis.protocol.SurrogateEscape;
 
-/// What a replica and its master say to each other before the data comes (Redis: `syncWithMaster`):
+/// The exchange that opens a replication link (Redis: `syncWithMaster`):
 ///
 ///     replica                                       master
 ///     PING                                          +PONG
@@ -22,36 +22,36 @@ import readis.protocol.SurrogateEscape;
 ///     REPLCONF listening-port 6380                  +OK
 ///     REPLCONF ip-address 10.0.0.2                  +OK                        if `replica-announce-ip` is set
 ///     REPLCONF capa eof capa psync2                 +OK
-///     PSYNC <id> <offset + 1>                       +CONTINUE <id>             the stream goes on from there
+///     PSYNC <id> <offset + 1>                       +CONTINUE <id>             the stream resumes
 ///                                                   +FULLRESYNC <id> <offset>  a snapshot follows
 ///
 /// Owned by the command thread.
 final class Handshake {
 
-    /// How it ended.
+    /// The result of the handshake.
     sealed interface Outcome {
 
-        /// The stream goes on where this replica stands; the master has an id for it, unless it is older than Redis 4.
+        /// Partial resync. Masters older than Redis 4 send no replication ID.
         record Continue(Optional<ReplicationId> id) implements Outcome {
         }
 
-        /// A snapshot follows, which is `offset` bytes of the history `id`.
+        /// A snapshot of history `id` at `offset` follows.
         record FullResync(ReplicationId id, long offset) implements Outcome {
         }
 
-        /// The master has no PSYNC: it is asked for a snapshot in the old way.
+        /// The master rejected PSYNC; the replica falls back to SYNC.
         record Unsupported() implements Outcome {
         }
 
-        /// The master can do nothing now, but will soon.
+        /// The master is loading, or has lost its own master.
         record TryLater() implements Outcome {
         }
 
-        /// A PSYNC with FAILOVER was to make a master of a server that is one.
+        /// PSYNC ... FAILOVER reached a server that is already a master.
         record AlreadyMaster() implements Outcome {
         }
 
-        /// The connection is of no use; another one may be.
+        /// Authentication failed, or a reply was malformed.
         record Failure() implements Outcome {
         }
     }
@@ -65,7 +65,7 @@ final class Handshake {
     private final Deque<Consumer<String>> awaited = new ArrayDeque<>();
     private Optional<Outcome> outcome = Optional.empty();
 
-    /// @param port on which this replica listens
+    /// @param port this server's listening port
     /// @param psync the PSYNC to send at the end
     /// @param master sends a request to the master
     Handshake(ReplicationSettings settings, long port, Request psync, Consumer<Request> master, Notices notices) {
@@ -77,7 +77,7 @@ final class Handshake {
         ask(this::onPong, "PING");
     }
 
-    /// Reads answers, and goes on as they say. An outcome, once there is one, stands before the bytes that are left.
+    /// Reads replies and sends the next requests. Bytes after the reply to PSYNC stay in `bytes`.
     Optional<Outcome> take(ByteBuffer bytes) {
         Optional<String> line = lines.next(bytes);
         while (line.isPresent() && outcome.isEmpty()) {
@@ -128,7 +128,7 @@ final class Handshake {
         }
     }
 
-    /// Not every master knows all of REPLCONF, and none needs to.
+    /// REPLCONF options are optional: an older master may reject them.
     private Consumer<String> tolerating(String option) {
         return reply -> {
             if (reply.startsWith("-")) {

@@ -1,6 +1,6 @@
 package readis.replication;
 
-/// Where a master is.
+/// A master's host and port.
 public record MasterAddress(String host, int port) {
 
     /// Host names are case-insensitive.

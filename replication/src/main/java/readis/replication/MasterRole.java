@@ -27,10 +27,10 @@ import readis.storage.Effect;
 import readis.storage.EffectEncoder;
 import readis.storage.Effects;
 
-/// What a server does for its replicas: answers their PSYNC, and sends them the stream.
+/// The master's side of replication: answers PSYNC, sends the stream, and tracks acknowledgements.
 ///
-/// Each replica has a place in the [backlog][ReplicationBacklog] up to which it has been sent the stream. It gets the next
-/// piece when the one before has left, so that what a slow replica lacks lies there once, and not in a buffer of its own.
+/// Each replica has a cursor into the [backlog][ReplicationBacklog], and gets the next piece when its output buffer has
+/// drained. The bytes that slow replicas lack are therefore stored once, not once per replica.
 ///
 /// Owned by the command thread.
 final class MasterRole {
@@ -48,11 +48,11 @@ final class MasterRole {
     private final SyncRequests requests;
     private final EffectEncoder stream = new EffectEncoder(Effects.Audience.REPLICAS);
     private final WireBuffer encoded = new WireBuffer();
-    private long aloneSince;
+    private long idleSince;
 
-    /// @param isCutOff whether this server is a replica that has lost its own master
-    /// @param hostOf from where a client is connected
-    MasterRole(ReplicationHistory history, ReplicationSettings settings, BooleanSupplier isCutOff, Dataset dataset,
+    /// @param isLinkDown whether this server is a replica that has lost its own master
+    /// @param hostOf a client's peer address
+    MasterRole(ReplicationHistory history, ReplicationSettings settings, BooleanSupplier isLinkDown, Dataset dataset,
             LongFunction<String> hostOf, RandomGenerator random, Notices notices, Consumer<ReplicationAction> actions) {
         this.history = history;
         this.settings = settings;
@@ -61,14 +61,14 @@ final class MasterRole {
         this.actions = actions;
         this.hostOf = hostOf;
         snapshots = new SnapshotSharing(history, stream, clients.values(), settings, random, notices, actions);
-        requests = new SyncRequests(history, settings, isCutOff, dataset, snapshots, notices, actions);
+        requests = new SyncRequests(history, settings, isLinkDown, dataset, snapshots, notices, actions);
     }
 
     SnapshotSharing snapshots() {
         return snapshots;
     }
 
-    /// All that are attached, in the order in which they came.
+    /// The attached replicas, oldest first.
     List<AttachedReplica> replicas() {
         return clients.values().stream().filter(AttachedReplica::isAttached).toList();
     }
@@ -84,7 +84,7 @@ final class MasterRole {
         return replica != null && replica.isAttached();
     }
 
-    /// Whether a replica is attached that is no Readis. Each request asks; mostly there is none at all.
+    /// Whether a replica other than Readis is attached. Called for every request.
     boolean hasForeignReplicas() {
         if (clients.isEmpty()) {
             return false;
@@ -97,7 +97,7 @@ final class MasterRole {
         return false;
     }
 
-    /// How many replicas that get the stream are as `test` wants them.
+    /// Counts the online replicas that satisfy `test`.
     int count(Predicate<AttachedReplica> test) {
         int count = 0;
         for (AttachedReplica client : clients.values()) {
@@ -106,10 +106,10 @@ final class MasterRole {
         return count;
     }
 
-    /// How many replicas were heard lately enough to count for `min-replicas-to-write`.
+    /// Counts the replicas whose lag is small enough for `min-replicas-to-write`.
     int countGood(long now) {
-        long longest = settings.mostLagMillis();
-        return count(replica -> now - replica.lastHeard <= longest);
+        long longest = settings.maxLagMillis();
+        return count(replica -> now - replica.lastReceived <= longest);
     }
 
     /// How many bytes of the stream this client has not been sent yet; 0 when it gets none.
@@ -127,12 +127,11 @@ final class MasterRole {
         return false;
     }
 
-    /// How replicas that came have been served.
     SyncRequests requests() {
         return requests;
     }
 
-    /// The next effect names its database: replicas come that do not know it.
+    /// Emits SELECT before the next effect, for replicas that do not know the current database.
     void selectAnew() {
         stream.selectAnew();
     }
@@ -142,29 +141,29 @@ final class MasterRole {
         return stream.database();
     }
 
-    /// What a command has done goes to the replicas.
+    /// Appends one command's effects to the stream.
     void propagate(List<Effect> group) {
         stream.encode(group, encoded);
-        passOnEncoded();
+        appendEncoded();
     }
 
-    /// Says something to all replicas that has nothing to do with a database.
-    void say(Request request) {
+    /// Appends a command that needs no SELECT, such as PING.
+    void broadcast(Request request) {
         RequestEncoder.encode(request, encoded);
-        passOnEncoded();
+        appendEncoded();
     }
 
-    private void passOnEncoded() {
-        encoded.last(encoded.length()).forEach(this::passOn);
+    private void appendEncoded() {
+        encoded.last(encoded.length()).forEach(this::append);
         encoded.clear();
     }
 
     /// Appends to the stream.
-    void passOn(ByteBuffer bytes) {
+    void append(ByteBuffer bytes) {
         history.append(bytes, needed());
     }
 
-    /// From which offset on the stream must be kept for replicas.
+    /// The oldest offset that an attached replica still needs.
     private long needed() {
         long needed = Long.MAX_VALUE;
         for (AttachedReplica client : clients.values()) {
@@ -173,7 +172,7 @@ final class MasterRole {
         return needed;
     }
 
-    /// PSYNC, SYNC or REPLCONF of a client.
+    /// Handles PSYNC, SYNC or REPLCONF.
     void answer(long client, Request request, long now) {
         AttachedReplica replica = clients.computeIfAbsent(client, id -> new AttachedReplica(id, hostOf.apply(id)));
         try {
@@ -192,46 +191,46 @@ final class MasterRole {
             throw new CommandException(Errors.SYNTAX);
         }
         if (request.size() > 1 && request.word(1).equalsIgnoreCase("ack")) {
-            confirm(replica, request.word(2), now);
+            onAck(replica, request.word(2), now);
             replica.synced = request.size() > 4 && request.word(3).equalsIgnoreCase("fack")
                     ? Integers.parse(request.word(4)).orElse(-1) : -1;
         } else {
-            ReplicaIntroduction.take(request, replica);
+            ReplconfOptions.take(request, replica);
             actions.accept(new Answer(replica.client(), Reply.OK));
         }
     }
 
-    /// The replica has applied so much. There is no reply: the stream would be broken by it.
-    private void confirm(AttachedReplica replica, Bytes offset, long now) {
+    /// REPLCONF ACK. It has no reply, which would corrupt the stream.
+    private void onAck(AttachedReplica replica, Bytes offset, long now) {
         OptionalLong applied = Integers.parse(offset);
         if (replica.isAttached() && applied.isPresent()) {
             replica.acknowledged = Math.max(replica.acknowledged, applied.getAsLong());
-            replica.lastHeard = now;
-            replica.mustConfirm = false;
-            replica.isUnproven = false;
+            replica.lastReceived = now;
+            replica.isStreamHeld = false;
+            replica.awaitsFirstAck = false;
             feed(replica, now);
         }
     }
 
-    /// A replica has sent something, be it only an empty line: it lives.
-    void heard(long client, long now) {
+    /// Any input, even an empty line, shows that the replica is alive.
+    void onInput(long client, long now) {
         AttachedReplica replica = clients.get(client);
         if (replica != null) {
-            replica.lastHeard = now;
+            replica.lastReceived = now;
         }
     }
 
-    /// All that was sent to this replica has left.
-    void took(long client, long now) {
+    /// The replica's output buffer has drained.
+    void onDrained(long client, long now) {
         AttachedReplica replica = clients.get(client);
         if (replica != null) {
-            replica.isFree = true;
-            replica.lastFree = now;
+            replica.isDrained = true;
+            replica.lastDrained = now;
             feed(replica, now);
         }
     }
 
-    /// The stream has grown.
+    /// Sends new bytes of the stream to every replica that is ready for them.
     void feedAll(long now) {
         if (hasForeignReplicas() && dataset.isOnlyForReadis()) {
             notices.warning("Disconnecting replicas that are no Readis: " + SyncRequests.ONLY_FOR_READIS);
@@ -241,40 +240,40 @@ final class MasterRole {
     }
 
     private void feed(AttachedReplica replica, long now) {
-        if (replica.state == State.ONLINE && replica.isFree && replica.wantsOnlySnapshot) {
+        if (replica.state == State.ONLINE && replica.isDrained && replica.wantsOnlySnapshot) {
             drop(replica, now);
         } else if (replica.takesStream() && replica.sent < history.offset()) {
             ByteBuffer piece = history.read(replica.sent, LARGEST_PIECE);
             replica.sent += piece.remaining();
-            replica.isFree = false;
+            replica.isDrained = false;
             actions.accept(new Send(replica.client(), piece));
         }
     }
 
-    /// This replica has taken the whole file.
+    /// The whole RDB file has been sent.
     void fileSent(long client, long now) {
         AttachedReplica replica = clients.get(client);
         if (replica != null) {
             snapshots.finish(replica, now);
-            took(client, now);
+            onDrained(client, now);
         }
     }
 
-    /// The client is gone.
+    /// The client has disconnected.
     void left(long client, long now) {
         AttachedReplica gone = clients.remove(client);
         if (gone != null && gone.isAttached()) {
-            if (gone.isUnproven) {
+            if (gone.awaitsFirstAck) {
                 notices.warning("Replica " + gone.name() + " has left right after it got the snapshot. Redis 7.0 and older "
                         + "cannot read it, unless rdb-save-version is 10.");
             }
-            aloneSince = now;
+            idleSince = now;
             snapshots.left();
             history.trim(needed());
         }
     }
 
-    /// Closes all connections: the history has another name from now on, or is another one.
+    /// Disconnects all replicas, which must resynchronize because the replication ID has changed.
     void dropAll(long now) {
         replicas().forEach(replica -> drop(replica, now));
     }
@@ -288,38 +287,38 @@ final class MasterRole {
         snapshots.failed(reason).forEach(replica -> drop(replica, now));
     }
 
-    /// A second has passed.
+    /// Once per second: keepalives, timeouts and pending snapshots (Redis: `replicationCron`).
     void tick(boolean isMaster, long now) {
         for (AttachedReplica replica : replicas()) {
-            if (replica.isFree) {
-                replica.lastFree = now;
+            if (replica.isDrained) {
+                replica.lastDrained = now;
             }
             if (replica.state == State.REFUSED) {
                 drop(replica, now);
             } else if (snapshots.isWaiting(replica)) {
                 actions.accept(new Send(replica.client(), ByteBuffer.wrap(new byte[] {'\n'})));
-            } else if (replica.isSilent(now, settings.timeoutMillis())) {
+            } else if (replica.isTimedOut(now, settings.timeoutMillis())) {
                 notices.warning("Disconnecting timedout replica (%s sync): %s".formatted(
                         replica.state == State.ONLINE ? "streaming" : "full", replica.name()));
                 drop(replica, now);
             }
         }
         snapshots.tick(now);
-        forgetBacklog(isMaster, now);
+        expireBacklog(isMaster, now);
     }
 
-    /// Without replicas the backlog is kept only for a while, and with it the history: what comes next is in no stream.
-    private void forgetBacklog(boolean isMaster, long now) {
+    /// Frees the backlog after `repl-backlog-ttl`. Later writes are in no stream, so the replication ID must change too.
+    private void expireBacklog(boolean isMaster, long now) {
         long seconds = settings.backlogSeconds().value();
-        boolean isUseful = !isMaster || seconds == 0 || hasReplicas() || (now - aloneSince) / 1000 <= seconds;
+        boolean isUseful = !isMaster || seconds == 0 || hasReplicas() || (now - idleSince) / 1000 <= seconds;
         if (!isUseful && history.backlog().isPresent()) {
             history.begin();
             notices.notice("Replication backlog freed after %d seconds without connected replicas.".formatted(seconds));
         }
     }
 
-    /// From now on the backlog is forgotten some time after `now`, unless replicas come.
-    void beginAlone(long now) {
-        aloneSince = now;
+    /// Starts the `repl-backlog-ttl` timer.
+    void startIdleTimer(long now) {
+        idleSince = now;
     }
 }

@@ -2,7 +2,7 @@ package readis.replication;
 
 import java.time.InstantSource;
 
-/// How a server does as a replica: a cluster decides by that who may replace a master.
+/// How current this replica is. Cluster elections use it to rank and exclude candidates.
 public final class ReplicaCondition {
 
     private static final long SECOND_MS = 1000;
@@ -25,19 +25,19 @@ public final class ReplicaCondition {
         return replicaSettings.master().value().isPresent();
     }
 
-    /// How far the data set is: nowhere on a replica that waits for its first one, or gets a new one.
+    /// The replication offset; 0 on a replica that has no position or is in a full sync.
     public long offset() {
         ReplicaRole role = node.replicaRole();
         return node.isMaster() || role.mayContinue() && role.state() != LinkState.SYNC ? node.history().offset() : 0;
     }
 
-    /// For how long nothing has come from the master, in ms.
+    /// The time since the master last sent anything, or since the link went down, in ms.
     public long masterSilence() {
         ReplicaRole role = node.replicaRole();
         return clock.millis() - (role.state() == LinkState.CONNECTED ? role.lastReceived() : role.downSince());
     }
 
-    /// How often a master says something when it has nothing to say, in ms.
+    /// `repl-ping-replica-period`, in ms.
     public long pingPeriod() {
         return settings.pingSeconds().value() * SECOND_MS;
     }

@@ -3,10 +3,10 @@ package readis.replication;
 import java.util.function.Supplier;
 import readis.storage.DeadlinePolicy;
 
-/// When keys go on a replica: their master decides, and says so by a DEL. Until then clients do not see what has expired.
+/// A replica does not delete expired keys: it hides them from clients until the master's DEL arrives.
 ///
 /// @param replication a supplier, because it is built on the keyspace that uses this policy
-/// @param policy what holds for a master
+/// @param policy the policy of a master
 public record ReplicaExpirations(Supplier<Replication> replication, DeadlinePolicy policy) implements DeadlinePolicy {
 
     @Override

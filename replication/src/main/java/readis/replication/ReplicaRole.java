@@ -323,7 +323,7 @@ final class ReplicaRole {
         } else {
             actions.accept(new ReplicationAction.Apply(unit.requests()));
         }
-        replicas.passOn(unit.bytes());
+        replicas.append(unit.bytes());
     }
 
     static boolean isGetAck(Request request) {

@@ -6,13 +6,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import readis.protocol.command.Directive;
 
-/// How a server behaves as a replica, by the names in `redis.conf`.
+/// The settings that apply to a server while it is a replica.
 ///
-/// @param master whose replica it is; REPLICAOF changes it as well
+/// @param master its master; REPLICAOF updates it
 /// @param isReadOnly whether only the master may write
 /// @param servesStaleData whether clients are served while there is no link to the master
 /// @param priority which replica Sentinel promotes first: the lowest, but never 0
-/// @param isAnnounced whether Sentinel tells clients of it
+/// @param isAnnounced whether Sentinel reports it to clients
 /// @param ignoresMemoryLimit whether only the master evicts
 record ReplicaSettings(Directive<Optional<MasterAddress>> master, Directive<Boolean> isReadOnly,
         Directive<Boolean> servesStaleData, Directive<Long> priority, Directive<Boolean> isAnnounced,

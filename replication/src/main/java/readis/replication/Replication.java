@@ -21,18 +21,18 @@ import readis.storage.Effect;
 import readis.storage.Effects;
 import readis.storage.Keyspace;
 
-/// What replication adds to the server: commands, settings, statistics, and what a replica refuses (Redis:
+/// The replication subsystem: commands, settings, INFO fields and gates around a [ReplicationNode] (Redis:
 /// `replication.c`).
 ///
 /// Owned by the command thread.
 public final class Replication implements Subsystem {
 
-    /// The way to sockets and files.
+    /// What the subsystem needs from the server: sockets, files and clients.
     public interface Port {
 
         void perform(ReplicationAction action);
 
-        /// Whether these requests of the master have to wait, as clients do: they are paused.
+        /// Whether a client pause postpones these requests of the master.
         boolean mustWait(List<Request> requests);
 
         /// Whether clients are paused. WAIT then sends no GETACK, which would move the offset.
@@ -49,22 +49,22 @@ public final class Replication implements Subsystem {
         default void deliverDeferred() {
         }
 
-        /// Ends what clients wait for that only a master can give them.
+        /// Unblocks blocked clients with an error, because this server is becoming a replica.
         void becomeReplica();
 
-        /// This client is a replica from now on.
+        /// Marks a client as a replica.
         void attach(long client);
 
-        /// The offset of the stream at which the last command of this client was over.
+        /// The offset at the end of this client's last command.
         long lastOffset(long client);
 
-        /// This client need not wait any longer.
+        /// Unblocks a client with this reply.
         void serve(Session session, Reply reply);
 
         /// The address from which a client is connected, without its port.
         String hostOf(long client);
 
-        /// This client is gone, and with it what was still to be sent.
+        /// Releases what was still to be sent to a disconnected client.
         void forget(long client);
     }
 
@@ -89,7 +89,7 @@ public final class Replication implements Subsystem {
     private long sent;
 
     /// @param listeningPort of this server
-    /// @param random draws the ids of histories
+    /// @param random generates replication IDs
     public Replication(InstantSource clock, LongSupplier listeningPort, RandomGenerator random,
             Notices notices, Port port, Keyspace keyspace, AppendOnlyLog aof) {
         this.keyspace = keyspace;
@@ -110,7 +110,7 @@ public final class Replication implements Subsystem {
     /// The data set of this server.
     private final class ServedDataset implements Dataset {
 
-        /// Redis 7.2 knows no deadlines of hash fields.
+        /// Redis 7.2 has no hash field TTLs.
         @Override
         public boolean isOnlyForReadis() {
             return keyspace.databases().stream().anyMatch(database -> !database.partDeadlines().isEmpty());
@@ -137,7 +137,6 @@ public final class Replication implements Subsystem {
         }
     }
 
-    /// What is refused for the sake of replicas, or on one.
     public ReplicationGates gates() {
         return gates;
     }
@@ -146,27 +145,24 @@ public final class Replication implements Subsystem {
         return report;
     }
 
-    /// How this server does as a replica.
     public ReplicaCondition condition() {
         return new ReplicaCondition(node, settings, replicaSettings, clock);
     }
 
-    /// Whether this server decides by itself what is in its data set.
     public boolean isMaster() {
         return node.isMaster();
     }
 
-    /// How sockets and files are to serve it.
     public TransferSettings transfers() {
         return transfers;
     }
 
-    /// Whether only a master may write here.
+    /// `replica-read-only`.
     public boolean isReadOnly() {
         return replicaSettings.isReadOnly().value();
     }
 
-    /// Whether a replica is about to take this server's place.
+    /// Whether a FAILOVER is running.
     boolean isFailingOver() {
         return node.failover().isOn();
     }
@@ -176,28 +172,28 @@ public final class Replication implements Subsystem {
         return node.masterRole().isAttached(session.id());
     }
 
-    /// Whether the replicas have taken all that they were sent of a snapshot so far.
+    /// Whether the replicas of a diskless sync are ready for its next piece.
     public boolean isReadyForSnapshot() {
         return node.masterRole().snapshots().isReadyForPiece();
     }
 
-    /// Whether the stream of a master is being applied.
+    /// Whether the link to the master is up.
     public boolean hasMasterLink() {
         return node.replicaRole().state() == LinkState.CONNECTED;
     }
 
-    /// Whether all replicas have confirmed all that there is.
+    /// Whether every replica has acknowledged the whole stream.
     public boolean isInSync() {
         return node.masterRole().replicas().stream().allMatch(replica -> replica.hasAll(offset()));
     }
 
-    /// Says in the log which replicas lack something, before the server ends.
+    /// Logs the lagging replicas at shutdown.
     public void reportLag() {
         List<AttachedReplica> replicas = node.masterRole().replicas();
         List<AttachedReplica> late = replicas.stream().filter(replica -> !replica.hasAll(offset())).toList();
         late.forEach(replica -> notices.notice(
                 "Lagging replica %s reported offset %d behind master, lag=%d, state=%s.".formatted(replica.name(),
-                        offset() - replica.acknowledged, replica.secondsSilent(clock.millis()),
+                        offset() - replica.acknowledged, replica.lagSeconds(clock.millis()),
                         replica.state)));
         if (!replicas.isEmpty()) {
             notices.notice("%d of %d replicas are in sync when shutting down."
@@ -205,24 +201,24 @@ public final class Replication implements Subsystem {
         }
     }
 
-    /// Asks the replicas to confirm at once what they have. During a failover the stream has to stand still.
+    /// Sends REPLCONF GETACK, unless a failover has frozen the offset.
     public void askReplicas() {
         if (node.hasStream() && !node.isFrozen()) {
-            node.masterRole().say(GETACK);
+            node.masterRole().broadcast(GETACK);
         }
     }
 
-    /// How far the stream has come.
+    /// The replication offset (`master_repl_offset`).
     public long offset() {
         return node.history().offset();
     }
 
-    /// How many bytes replicas could have been sent so far; 0 while there is no stream. The offset counts on even then.
+    /// The length of the stream; 0 while there is none, although the offset may advance then.
     public long streamedBytes() {
         return node.hasStream() ? offset() : 0;
     }
 
-    /// How many bytes of the stream are kept for replicas whose link was cut.
+    /// `repl-backlog-size`, in bytes.
     public long backlogSize() {
         return settings.backlogSize().value();
     }
@@ -237,7 +233,7 @@ public final class Replication implements Subsystem {
         return node.masterRole().waiting(replica);
     }
 
-    /// Lets the state machine learn of `event`, and does what it wants.
+    /// Passes `event` to the state machine and performs the resulting actions.
     public void happen(ReplicationEvent event) {
         node.on(event, clock.millis()).forEach(this::perform);
     }
@@ -252,7 +248,7 @@ public final class Replication implements Subsystem {
         }
     }
 
-    /// The AOF was closed if the last snapshot of a master could not be used.
+    /// Reopens the AOF, which stays closed after a failed full sync.
     private void becomeMaster() {
         ownKeys.forgetAll();
         aof.reopen();
@@ -284,15 +280,15 @@ public final class Replication implements Subsystem {
         return isNew;
     }
 
-    /// In a cluster `nodes.conf` says who follows whom: CONFIG REWRITE writes no `replicaof`, which could not be read again.
+    /// In a cluster `nodes.conf` names the master. CONFIG REWRITE must omit `replicaof`, which would prevent a restart.
     public void joinCluster() {
         replicaSettings.master().writtenAs(_ -> List.of());
     }
 
-    /// All files have been read: connects to the master that the settings name.
+    /// Starts replication once the data has been loaded.
     ///
-    /// @param position where the data set stands, as the file said that was read
-    /// @param expired tells replicas which go on from there what had expired meanwhile
+    /// @param position the replication ID and offset in the RDB file
+    /// @param expired a DEL for each expired key that loading skipped, for replicas that resume from `position`
     public void begin(Optional<ReplicationPosition> position, List<Effect> expired) {
         happen(new ReplicationEvent.Started(position, replicaSettings.master().value()));
         if (node.hasStream()) {
@@ -310,10 +306,10 @@ public final class Replication implements Subsystem {
         return isMidWrite ? Optional.empty() : node.position(selected);
     }
 
-    /// Replicas are to run `request`, and this server does not: they differ from then on.
+    /// Sends `request` to the replicas without running it here (DEBUG REPLICATE).
     public void replicateAlone(Request request) {
         if (node.hasStream()) {
-            node.masterRole().say(request);
+            node.masterRole().broadcast(request);
         }
     }
 
@@ -322,7 +318,7 @@ public final class Replication implements Subsystem {
         return isApplying;
     }
 
-    /// Runs something that the master has decided: meanwhile no key is expired, since the master would have said so.
+    /// Runs the master's commands. No key counts as expired meanwhile: the master would have sent a DEL first.
     public void apply(Runnable commands) {
         replay(() -> {
             commands.run();
@@ -401,7 +397,7 @@ public final class Replication implements Subsystem {
         }
     }
 
-    /// What a client is told whose wait is over without a result.
+    /// The reply to a blocked client that times out.
     public Reply timeoutReply(Session session) {
         return writes.end(session, Reply.NULL_ARRAY);
     }
@@ -412,9 +408,9 @@ public final class Replication implements Subsystem {
         }
     }
 
-    /// Sends the replicas what has come into the stream, and answers the clients that have waited for them.
+    /// Sends new stream bytes and ACKs, and answers WAIT. Call it after the AOF has been written.
     public void flush() {
-        if (!port.isPaused() && writes.takeQuestion()) {
+        if (!port.isPaused() && writes.takeAckRequest()) {
             askReplicas();
         }
         serveWaiting();

@@ -6,14 +6,14 @@ import java.util.Optional;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
-/// What a [ReplicationNode] wants to be done, in this order. Byte buffers are only good until the next event.
+/// An output of a [ReplicationNode]. Perform actions in order; their buffers are valid only until the next event.
 public sealed interface ReplicationAction {
 
-    /// The server is a replica of that master from now on, or a master itself.
+    /// The server becomes a replica of `master`, or a master if that is empty.
     record ChangeRole(Optional<MasterAddress> master) implements ReplicationAction {
     }
 
-    /// Let clients wait that want to write, or let them go on.
+    /// Pause or resume writes.
     record HoldWrites(boolean wanted) implements ReplicationAction {
     }
 
@@ -24,21 +24,21 @@ public sealed interface ReplicationAction {
     record SendToMaster(Request request) implements ReplicationAction {
     }
 
-    /// Send the master an empty line: it says that this replica lives, and nothing else.
+    /// Send the master an empty line as a keepalive, if the connection is open.
     record KeepMasterAlive() implements ReplicationAction {
     }
 
-    /// Read nothing more from the master, or go on: as much as there is room for waits for the end of a pause.
+    /// Stop or resume reading from the master. This bounds what is buffered during a client pause.
     record HoldMaster(boolean wanted) implements ReplicationAction {
     }
 
-    /// Close the connection to the master.
+    /// Close the connection to the master, if it is still open.
     record Disconnect() implements ReplicationAction {
     }
 
-    /// A snapshot from the master is about to come: make room for it.
+    /// Prepare to store the master's snapshot.
     ///
-    /// @param isSameHistory whether the data set at hand is an earlier state of the one that comes
+    /// @param isSameHistory whether the current data set is an earlier state of the snapshot's
     record ReceiveSnapshot(boolean isSameHistory) implements ReplicationAction {
     }
 
@@ -46,16 +46,16 @@ public sealed interface ReplicationAction {
     record StoreSnapshot(ByteBuffer bytes) implements ReplicationAction {
     }
 
-    /// All of the master's snapshot is stored: replace the data set by it, and read no more from the master until
-    /// [ReplicationEvent.SnapshotLoaded] or [ReplicationEvent.SnapshotUnusable] says what came of it.
+    /// The snapshot is complete: load it. Report [ReplicationEvent.DatasetDiscarded] before deleting the old data, and stop
+    /// reading from the master until [ReplicationEvent.SnapshotLoaded] or [ReplicationEvent.SnapshotUnusable].
     record LoadSnapshot() implements ReplicationAction {
     }
 
-    /// Forget what was stored of the master's snapshot.
+    /// Delete the stored snapshot, and cancel a pending [LoadSnapshot].
     record DiscardSnapshot() implements ReplicationAction {
     }
 
-    /// Run these requests of the master, all or none: one command, or a transaction.
+    /// Run one command or one transaction of the master, atomically.
     record Apply(List<Request> requests) implements ReplicationAction {
     }
 
@@ -63,8 +63,8 @@ public sealed interface ReplicationAction {
     record Answer(long client, Reply reply) implements ReplicationAction {
     }
 
-    /// Send these bytes to a replica as they are. There will be no more before it [took][ReplicationEvent.ReplicaTook]
-    /// them, but for a few that keep the connection alive.
+    /// Send these bytes to a replica. Apart from framing and keepalives, no more follow until
+    /// [ReplicationEvent.ReplicaTook].
     record Send(long replica, ByteBuffer bytes) implements ReplicationAction {
     }
 
@@ -72,19 +72,18 @@ public sealed interface ReplicationAction {
     record Drop(long replica) implements ReplicationAction {
     }
 
-    /// Begin a snapshot if that is possible now, and then say [ReplicationEvent.SnapshotBegan] before anything else
-    /// happens.
+    /// Start a snapshot if possible, and report [ReplicationEvent.SnapshotBegan] before any other event.
     ///
-    /// @param direct whether its pieces go directly to the replicas, and not into a file
+    /// @param direct whether it is diskless: sent straight to the replicas, not written to a file
     record BeginSnapshot(boolean direct, SnapshotFilter filter) implements ReplicationAction {
     }
 
-    /// No replica waits for the snapshot any more. A file may be of use all the same; if not,
-    /// [ReplicationEvent.SnapshotFailed] follows.
+    /// No replica needs the snapshot any more. The server may finish a file for its own use; otherwise it reports
+    /// [ReplicationEvent.SnapshotFailed].
     record CancelSnapshot(boolean direct) implements ReplicationAction {
     }
 
-    /// Send a replica the file with the snapshot.
+    /// Send the RDB file to a replica.
     record SendSnapshotFile(long replica) implements ReplicationAction {
     }
 }

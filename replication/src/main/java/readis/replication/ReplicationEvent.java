@@ -6,16 +6,16 @@ import java.util.OptionalLong;
 import readis.persistence.rdb.ReplicationPosition;
 import readis.protocol.Request;
 
-/// What a [ReplicationNode] learns from the world around it.
+/// An input of a [ReplicationNode].
 ///
-/// The server makes events of its sockets, files and timers; a test makes them of a simulated network. Connections of
-/// clients that are or become replicas have the ids of their sessions. Byte buffers are only good until the next event.
+/// In production, events come from sockets, files and timers; in tests, from a simulated network. Replicas are identified
+/// by client ID. Buffers are valid only until the next event.
 public sealed interface ReplicationEvent {
 
-    /// The server starts, and has read its files.
+    /// The server has loaded its data.
     ///
-    /// @param position where in which history the data set stands, if a file has told
-    /// @param master whose replica it is to be
+    /// @param position the replication ID and offset in the RDB file, if any
+    /// @param master the configured master, if any
     record Started(Optional<ReplicationPosition> position, Optional<MasterAddress> master) implements ReplicationEvent {
     }
 
@@ -23,47 +23,47 @@ public sealed interface ReplicationEvent {
     record SecondPassed() implements ReplicationEvent {
     }
 
-    /// The stream has grown, or may have: what the replicas do not have yet can be sent.
+    /// The AOF has been written, so new stream bytes and a pending ACK may be sent.
     record StreamGrew() implements ReplicationEvent {
     }
 
-    /// This server is to be a replica of `master`.
+    /// REPLICAOF host port.
     record Follow(MasterAddress master) implements ReplicationEvent {
     }
 
-    /// This server is to be a master.
+    /// REPLICAOF NO ONE.
     record Promote() implements ReplicationEvent {
     }
 
-    /// One of the replicas is to take this server's place.
+    /// FAILOVER.
     ///
-    /// @param target the one; if there is none, the first that has everything
-    /// @param deadline the Unix time in ms at which it has taken too long, if it can
-    /// @param isForced whether the target then becomes the master all the same
+    /// @param target the replica to promote; if empty, the first that catches up
+    /// @param deadline when the wait times out, in Unix ms
+    /// @param isForced whether a timeout promotes the target anyway
     record FailoverWanted(Optional<MasterAddress> target, OptionalLong deadline, boolean isForced)
             implements ReplicationEvent {
     }
 
-    /// The running failover is to end; this server stays the master.
+    /// FAILOVER ABORT: this server stays the master, or becomes it again.
     record FailoverUnwanted() implements ReplicationEvent {
     }
 
-    /// A moment has passed during a failover, which may have taken too long by now.
+    /// A timer tick during a failover, which may have timed out.
     record MomentPassed() implements ReplicationEvent {
     }
 
-    /// The connection to the master stands.
+    /// The TCP connection to the master is established.
     record MasterConnected() implements ReplicationEvent {
     }
 
     record MasterSent(ByteBuffer bytes) implements ReplicationEvent {
     }
 
-    /// Clients may go on that were paused, and with them the stream of the master.
+    /// A client pause has ended, so the postponed stream can be applied.
     record PauseEnded() implements ReplicationEvent {
     }
 
-    /// The connection to the master is gone, or never came to be.
+    /// The connection to the master closed or could not be opened.
     record MasterLost(String reason) implements ReplicationEvent {
     }
 
@@ -71,11 +71,11 @@ public sealed interface ReplicationEvent {
     record DatasetDiscarded() implements ReplicationEvent {
     }
 
-    /// The master's snapshot is what is in memory now.
+    /// The master's snapshot is now the data set.
     record SnapshotLoaded() implements ReplicationEvent {
     }
 
-    /// The master's snapshot cannot be used, or not be stored; there may be nothing in memory now.
+    /// The master's snapshot could not be stored or loaded.
     record SnapshotUnusable(String reason) implements ReplicationEvent {
     }
 
@@ -83,18 +83,18 @@ public sealed interface ReplicationEvent {
     record ClientAsked(long client, Request request) implements ReplicationEvent {
     }
 
-    /// A replica has sent something, be it only an empty line.
+    /// A replica sent something, possibly just a keepalive.
     record ReplicaHeard(long replica) implements ReplicationEvent {
     }
 
-    /// All that was sent to this replica has left: there is room for more.
+    /// This replica's output buffer has drained.
     record ReplicaTook(long replica) implements ReplicationEvent {
     }
 
     record ClientLeft(long client) implements ReplicationEvent {
     }
 
-    /// A snapshot for the waiting replicas has begun: it shows the data set as it is at this very moment.
+    /// The requested snapshot has started. It shows the data set at the current offset.
     record SnapshotBegan() implements ReplicationEvent {
     }
 
@@ -102,13 +102,13 @@ public sealed interface ReplicationEvent {
     record SnapshotRefused(String reason) implements ReplicationEvent {
     }
 
-    /// A piece of the snapshot that goes directly to the replicas.
+    /// The next piece of a diskless snapshot.
     record SnapshotPiece(ByteBuffer bytes) implements ReplicationEvent {
     }
 
     /// The snapshot is complete.
     ///
-    /// @param size how many bytes the file has; of no meaning when it went directly to the replicas
+    /// @param size the file's length in bytes; unused for a diskless snapshot
     record SnapshotCompleted(long size) implements ReplicationEvent {
     }
 

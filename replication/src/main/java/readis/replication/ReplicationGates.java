@@ -14,7 +14,7 @@ import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
 import readis.storage.Effects;
 
-/// What replication refuses clients: to write where no replica would follow, and to read what may be old.
+/// The gates of replication: READONLY, NOREPLICAS and MASTERDOWN.
 ///
 /// Owned by the command thread.
 public final class ReplicationGates {
@@ -55,8 +55,8 @@ public final class ReplicationGates {
         return node.isMaster() && !settings.needsReplicas();
     }
 
-    /// The gate: only the master may write to a replica, and to a master only as long as there are enough replicas. A script
-    /// that has begun to write may finish.
+    /// Rejects writes on a read-only replica, and on a master with too few good replicas. A script that has already written
+    /// may finish.
     public Gate.Verdict checkWrite(Session session, boolean isWrite) {
         if (!isWrite || session.isReplay()) {
             return Gate.Verdict.PASS;
@@ -65,25 +65,26 @@ public final class ReplicationGates {
             return replicaSettings.isReadOnly().value() ? READ_ONLY : Gate.Verdict.PASS;
         }
         boolean isEnough = !settings.needsReplicas()
-                || node.masterRole().countGood(clock.millis()) >= settings.leastReplicas().value()
+                || node.masterRole().countGood(clock.millis()) >= settings.minReplicas().value()
                 || session.isScript() && effects.get().hasChanged();
         return isEnough ? Gate.Verdict.PASS : TOO_FEW_REPLICAS;
     }
 
-    /// The gate: a replica gets the data by the stream alone. A pause does not stop replicas, so they could pass by it.
+    /// Rejects keyspace commands on a replica's connection. Replicas are exempt from pauses, and could otherwise bypass
+    /// one.
     public Gate.Verdict checkSender(Session session, Command command, Request request) {
         return node.masterRole().isAttached(session.id())
                 && (command.has(READONLY) || command.has(WRITE) || command.has(MAY_REPLICATE))
                 ? NOT_FOR_REPLICAS : Gate.Verdict.PASS;
     }
 
-    /// The gate: no field of a hash gets a deadline as long as a replica could not follow.
+    /// Rejects hash field TTLs while a replica that lacks them is attached.
     public Gate.Verdict checkOldReplicas(Session session, Command command, Request request) {
         return node.masterRole().hasForeignReplicas() && node.isMaster() && GIVING_DEADLINES.contains(command.name())
                 && givesDeadline(request) ? FOREIGN_REPLICA : Gate.Verdict.PASS;
     }
 
-    /// HSETEX and HGETEX do so only when they are told a time, which stands before the fields.
+    /// HSETEX and HGETEX set a TTL only with a time option, which precedes FIELDS.
     private static boolean givesDeadline(Request request) {
         for (int i = 2; i < request.size() && !request.word(i).equalsIgnoreCase("fields"); i++) {
             if (TIMES.contains(request.word(i).toLowerCase().toLatin1())) {
@@ -93,14 +94,14 @@ public final class ReplicationGates {
         return !request.name().toLowerCase().toLatin1().endsWith("etex");
     }
 
-    /// Whether the data may be old, and is not for everybody.
+    /// Whether the link is down and `replica-serve-stale-data` is `no`.
     public boolean isStale() {
-        return node.isCutOff() && !replicaSettings.servesStaleData().value();
+        return node.isLinkDown() && !replicaSettings.servesStaleData().value();
     }
 
-    /// The gate for such times.
+    /// Rejects commands that need current data while the replica [is stale][#isStale].
     ///
-    /// @param needsData whether the request, or one inside it, needs data that are up to date
+    /// @param needsData whether the request, or one queued in it, lacks the `stale` flag
     public Gate.Verdict checkStale(Session session, boolean needsData) {
         if (!isStale() || !needsData) {
             return Gate.Verdict.PASS;

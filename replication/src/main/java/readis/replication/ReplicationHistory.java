@@ -4,13 +4,13 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// Which history the data set of this server is the state of, and how far it has come: an id and an offset.
+/// The replication ID and offset, which together identify the state of the data set.
 ///
-/// The offset counts the bytes of the replication stream. A replica takes id, offset and bytes over from its master, so
-/// that all servers of a chain have one history, and any of them can continue the stream for any other.
+/// The offset counts the bytes of the replication stream. A replica adopts its master's ID, offset and bytes, so all
+/// servers in a chain share one history and any of them can serve a partial resync to any other.
 ///
-/// A replica that is promoted begins a history of its own, but remembers the old one as its second id: up to the offset of
-/// its promotion both are the same, so the other replicas of the old master can go on with it.
+/// A promoted replica generates a new ID and keeps the old one as its secondary ID. Both name the same history up to the
+/// offset of the promotion, so the old master's other replicas can resync partially.
 ///
 ///     old master    id A  =========================|  lost
 ///     promoted      id A  ===================|- id B ------->
@@ -28,7 +28,6 @@ final class ReplicationHistory {
     private long offset;
     private Optional<ReplicationBacklog> backlog = Optional.empty();
 
-    /// A history that begins now.
     ReplicationHistory(RandomGenerator random) {
         this.random = random;
         this.id = ReplicationId.random(random);
@@ -42,12 +41,12 @@ final class ReplicationHistory {
         return secondId;
     }
 
-    /// Up to which offset the second id names this history, too; -1 when there is none.
+    /// The last offset at which the secondary ID is valid; -1 if there is none.
     long secondEnd() {
         return secondEnd;
     }
 
-    /// How many bytes the stream has had.
+    /// The length of the stream so far, in bytes.
     long offset() {
         return offset;
     }
@@ -56,21 +55,21 @@ final class ReplicationHistory {
         return backlog;
     }
 
-    /// Begins to keep the last bytes of the stream, unless it does.
+    /// Creates the backlog unless it exists.
     void keepBacklog(long size) {
         if (backlog.isEmpty()) {
             backlog = Optional.of(new ReplicationBacklog(size, offset));
         }
     }
 
-    /// From now on so many bytes of the stream are kept; what is too much is [trimmed][#trim] later.
+    /// Changes the backlog's size. Any excess is [trimmed][#trim] later.
     void resizeBacklog(long size) {
         backlog.ifPresent(kept -> kept.resize(size));
     }
 
-    /// Appends to the stream; nobody could continue it when it is not kept.
+    /// Appends to the stream.
     ///
-    /// @param needed the offset from which on an attached replica still needs it
+    /// @param needed the oldest offset that an attached replica still needs
     void append(ByteBuffer bytes, long needed) {
         offset += bytes.remaining();
         backlog.ifPresent(kept -> kept.append(bytes, needed));
@@ -85,29 +84,29 @@ final class ReplicationHistory {
         return piece.flip();
     }
 
-    /// Something has happened that is in no stream, since no replica has ever asked for one.
+    /// Advances the offset for a write made while there is no stream, so that WAITAOF can track it.
     void count() {
         offset++;
     }
 
-    /// Forgets what was kept for a replica that is gone.
+    /// Frees the bytes that were kept only for a disconnected replica.
     ///
-    /// @param needed the offset from which on an attached replica still needs the stream
+    /// @param needed the oldest offset that an attached replica still needs
     void trim(long needed) {
         backlog.ifPresent(kept -> kept.trim(needed));
     }
 
-    /// Whether `asked` names this history, at least as far as `from`.
-    boolean isNamed(String asked, long from) {
-        return id.isSpelled(asked) || secondId.isSpelled(asked) && from <= secondEnd;
+    /// Whether the first `from` bytes of the history `asked` can be a prefix of this one.
+    boolean sharesPrefix(String asked, long from) {
+        return id.matches(asked) || secondId.matches(asked) && from <= secondEnd;
     }
 
-    /// Whether a server that has `from` bytes of the history `asked` can get the rest from here.
+    /// Whether a replica at offset `from` of the history `asked` can resync partially.
     boolean canContinue(String asked, long from) {
-        return isNamed(asked, from) && backlog.filter(kept -> kept.covers(from)).isPresent();
+        return sharesPrefix(asked, from) && backlog.filter(kept -> kept.covers(from)).isPresent();
     }
 
-    /// Begins a history that has nothing to do with any before.
+    /// Starts a new history, unrelated to any earlier one.
     void begin() {
         id = ReplicationId.random(random);
         forgetSecond();
@@ -119,19 +118,19 @@ final class ReplicationHistory {
         secondEnd = -1;
     }
 
-    /// Begins a history of its own where this one stands: from here on, this server decides (Redis: `shiftReplicationId`).
+    /// Continues this history under a new ID, on promotion (Redis: `shiftReplicationId`).
     void fork() {
         rename(ReplicationId.random(random));
     }
 
-    /// The master goes on under another name. What there was is also known by the old one.
+    /// Switches to the ID `next`. The old ID stays valid up to the current offset.
     void rename(ReplicationId next) {
         secondId = id;
         secondEnd = offset;
         id = next;
     }
 
-    /// The data set is from now on that of another server: `received` bytes of the history `taken`.
+    /// Adopts the ID and offset of a loaded snapshot.
     void adopt(ReplicationId taken, long received) {
         id = taken;
         offset = received;

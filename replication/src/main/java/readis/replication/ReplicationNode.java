@@ -14,13 +14,12 @@ import readis.protocol.Request;
 import readis.storage.Effect;
 import readis.storage.Effects;
 
-/// One server, as replication sees it: a state machine that gets events and says what is to be done.
+/// One server's replication state machine: an event goes in, and actions come out.
 ///
-/// It opens no socket and reads no clock. So a test runs a dozen of them in one thread, over a network that loses, delays
-/// and cuts.
+/// It does no I/O and reads no clock, so a test can run many nodes in one thread over a simulated network.
 ///
-/// Every server has both roles: a replica may have replicas of its own, and passes its master's stream on to them. Both
-/// roles share one [history][ReplicationHistory].
+/// Every server has both roles, because a replica may forward the stream to replicas of its own. The roles share one
+/// [history][ReplicationHistory].
 ///
 /// Owned by the command thread.
 public final class ReplicationNode implements Effects.Listener {
@@ -39,23 +38,23 @@ public final class ReplicationNode implements Effects.Listener {
 
     /// A master without replicas.
     ///
-    /// @param port on which this server listens
-    /// @param hostOf from where a client is connected
-    /// @param random draws the ids of histories
+    /// @param port this server's listening port
+    /// @param hostOf a client's peer address
+    /// @param random generates replication IDs
     ReplicationNode(ReplicationSettings settings, LongSupplier port, LongFunction<String> hostOf, Dataset dataset,
             RandomGenerator random, Notices notices) {
         this.settings = settings;
         this.dataset = dataset;
         history = new ReplicationHistory(random);
         this.notices = notices;
-        masterRole = new MasterRole(history, settings, this::isCutOff, dataset, hostOf, random, notices, this::act);
+        masterRole = new MasterRole(history, settings, this::isLinkDown, dataset, hostOf, random, notices, this::act);
         failover = new Failover(history, masterRole, notices, this::act);
         settings.backlogSize().onChange(history::resizeBacklog);
         replicaRole = new ReplicaRole(history, masterRole, failover, settings, port, dataset, notices, this::act);
     }
 
     /// Whether this is a replica without a link to its master.
-    boolean isCutOff() {
+    boolean isLinkDown() {
         return !isMaster() && replicaRole.state() != LinkState.CONNECTED;
     }
 
@@ -83,7 +82,7 @@ public final class ReplicationNode implements Effects.Listener {
         return replicaRole.master().isEmpty();
     }
 
-    /// Learns of `event`, which happens at `now` (Unix ms); gives what is to be done, in this order.
+    /// Handles `event` at time `now` (Unix ms), and returns the actions to perform, in order.
     public List<ReplicationAction> on(ReplicationEvent event, long now) {
         handle(event, now);
         advanceFailover(now);
@@ -110,8 +109,8 @@ public final class ReplicationNode implements Effects.Listener {
             case ReplicationEvent.SnapshotLoaded() -> replicaRole.loaded(now);
             case ReplicationEvent.SnapshotUnusable(String reason) -> replicaRole.failedToLoad(reason, now);
             case ReplicationEvent.ClientAsked(long client, Request request) -> ask(client, request, now);
-            case ReplicationEvent.ReplicaHeard(long replica) -> masterRole.heard(replica, now);
-            case ReplicationEvent.ReplicaTook(long replica) -> masterRole.took(replica, now);
+            case ReplicationEvent.ReplicaHeard(long replica) -> masterRole.onInput(replica, now);
+            case ReplicationEvent.ReplicaTook(long replica) -> masterRole.onDrained(replica, now);
             case ReplicationEvent.ClientLeft(long client) -> masterRole.left(client, now);
             case ReplicationEvent.SnapshotBegan() -> masterRole.snapshots().began();
             case ReplicationEvent.SnapshotRefused(String reason) -> masterRole.snapshots().refused(reason);
@@ -134,14 +133,14 @@ public final class ReplicationNode implements Effects.Listener {
         }
     }
 
-    /// Somebody has to be the master: this server again, if it is none any more.
+    /// If this server has already demoted itself, it becomes the master again.
     private void endFailover(String reason, long now) {
         failover.abort(reason);
         promote(now);
     }
 
-    /// A replica goes on where it stood. A master begins a history of its own, since it may have lost its last writes; but
-    /// the replicas that have no more than it can go on, too.
+    /// A replica resumes from its saved position. A master may have lost its last writes, so it takes a new ID; replicas
+    /// that are not ahead of it can still resync partially.
     private void start(Optional<ReplicationPosition> position, Optional<MasterAddress> master, long now) {
         position.ifPresent(known -> history.adopt(new ReplicationId(known.id()), known.offset()));
         if (master.isPresent()) {
@@ -149,11 +148,11 @@ public final class ReplicationNode implements Effects.Listener {
         } else if (position.isPresent()) {
             history.fork();
             history.keepBacklog(settings.backlogSize().value());
-            masterRole.beginAlone(now);
+            masterRole.startIdleTimer(now);
         }
     }
 
-    /// Where in its history the data set stands: unknown when nobody could go on from there.
+    /// The replication ID and offset, if they describe the data set.
     ///
     /// @param selected the database that the master's stream has selected, if this is a replica
     Optional<ReplicationPosition> position(int selected) {
@@ -162,7 +161,7 @@ public final class ReplicationNode implements Effects.Listener {
                 isMaster() ? masterRole.database() : selected)) : Optional.empty();
     }
 
-    /// GETACK asks this server as a replica, and everything else as a master.
+    /// GETACK addresses the replica role; everything else addresses the master role.
     private void ask(long client, Request request, long now) {
         if (ReplicaRole.isGetAck(request)) {
             replicaRole.scheduleAck();
@@ -174,15 +173,15 @@ public final class ReplicationNode implements Effects.Listener {
                 () -> masterRole.answer(client, request, now));
     }
 
-    /// PSYNC with FAILOVER comes from the master: it will be the replica from now on, and this server the master. Gives the
-    /// reason when that cannot be.
+    /// PSYNC ... FAILOVER comes from the demoted master and promotes this server. Returns the error if the PSYNC must be
+    /// refused.
     private Optional<Reply.Error> takeOver(Request request, long now) {
         if (request.size() > 3 && request.word(3).equalsIgnoreCase("failover")) {
             notices.notice("Failover request received for replid %s.".formatted(request.word(1)));
             if (isMaster()) {
                 return Optional.of(SyncRequests.ALREADY_MASTER);
             }
-            if (!history.id().isSpelled(request.word(1).toLatin1())) {
+            if (!history.id().matches(request.word(1).toLatin1())) {
                 return Optional.of(SyncRequests.OTHER_HISTORY);
             }
             promote(now);
@@ -191,13 +190,13 @@ public final class ReplicationNode implements Effects.Listener {
         return failover.isInProgress() ? Optional.of(SyncRequests.FAILING_OVER) : Optional.empty();
     }
 
-    /// The replicas come back at once and learn the new name of the history.
+    /// The dropped replicas reconnect at once and learn the new replication ID.
     private void promote(long now) {
         if (!isMaster()) {
             replicaRole.promote(now);
             masterRole.dropAll(now);
             masterRole.selectAnew();
-            masterRole.beginAlone(now);
+            masterRole.startIdleTimer(now);
         }
     }
 
@@ -209,7 +208,7 @@ public final class ReplicationNode implements Effects.Listener {
     private void tick(long now) {
         if (isMaster()) {
             if (seconds++ % settings.pingSeconds().value() == 0 && masterRole.hasReplicas() && !isFrozen()) {
-                masterRole.say(PING);
+                masterRole.broadcast(PING);
             }
         } else {
             replicaRole.tick(now);
@@ -218,12 +217,12 @@ public final class ReplicationNode implements Effects.Listener {
         masterRole.feedAll(now);
     }
 
-    /// Whether there is a stream of this server's own. A replica passes on that of its master.
+    /// Whether this server produces a stream. A replica only forwards its master's.
     boolean hasStream() {
         return isMaster() && history.backlog().isPresent();
     }
 
-    /// Whether effects are of use. With an AOF they are counted at least: WAITAOF must know which of them are safe.
+    /// Without a stream, effects are still counted if there is an AOF: WAITAOF compares offsets.
     @Override
     public boolean listens() {
         return hasStream() || isMaster() && dataset.hasAof();

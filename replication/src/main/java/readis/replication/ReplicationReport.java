@@ -9,7 +9,7 @@ import readis.protocol.Reply;
 import readis.protocol.command.InfoPage;
 import readis.replication.AttachedReplica.State;
 
-/// What ROLE and INFO tell about replication, in Redis's old words: a replica is a `slave` there.
+/// The reply to ROLE and the replication fields of INFO. Both call a replica `slave`, as Redis does.
 final class ReplicationReport {
 
     private static final long SECOND_MS = 1000;
@@ -99,7 +99,7 @@ final class ReplicationReport {
         for (int i = 0; i < replicas.size(); i++) {
             AttachedReplica replica = replicas.get(i);
             add(page, "slave" + i, "ip=%s,port=%d,state=%s,offset=%d,lag=%d".formatted(replica.host, replica.port,
-                    replica.state, replica.acknowledged, replica.secondsSilent(clock.millis())));
+                    replica.state, replica.acknowledged, replica.lagSeconds(clock.millis())));
         }
     }
 

@@ -6,23 +6,23 @@ import readis.protocol.command.Directive;
 
 /// The settings of replication, by their names in `redis.conf`.
 ///
-/// @param user by which this replica authenticates with its master, if not as `default`
-/// @param password the same; empty when the master needs none
-/// @param announcedHost what the master tells others about where this replica is; empty for what it sees itself
-/// @param announcedPort the same; 0 for the port of this server
-/// @param timeout after how many seconds of silence a link is given up
-/// @param backlogSize how many bytes of the stream are kept for replicas whose link was cut
-/// @param backlogSeconds for how long they are kept when there is no replica; 0 for ever
-/// @param pingSeconds how often a master says something when it has nothing to say
-/// @param isDirect whether snapshots go directly to replicas, and not into a file first
-/// @param directDelay for how many seconds such a snapshot waits, so that more replicas can share it
-/// @param directReplicas how many waiting replicas are enough not to wait any longer; 0 for no such number
-/// @param leastReplicas how many replicas must be there, so that clients may write; 0 for none
-/// @param mostLag for how many seconds a replica may have been silent to count among them; 0 lets clients write in any case
+/// @param user the user as which a replica authenticates; empty for `default`
+/// @param password that user's password; empty if none is needed
+/// @param announcedHost the host that a replica announces; empty for its peer address
+/// @param announcedPort the port that it announces; 0 for its listening port
+/// @param timeout the seconds of silence after which a link is closed
+/// @param backlogSize the bytes of the stream kept for partial resyncs
+/// @param backlogSeconds how long the backlog outlives the last replica; 0 for ever
+/// @param pingSeconds the interval between the master's PINGs
+/// @param isDiskless whether snapshots go straight to the replicas' sockets, not through a file
+/// @param disklessDelay the seconds that a diskless sync waits for more replicas to share it
+/// @param disklessMaxReplicas the number of waiting replicas that ends this delay; 0 for no limit
+/// @param minReplicas the number of good replicas that writes require; 0 disables the check
+/// @param maxLag the largest lag of a good replica, in seconds; 0 disables the check
 record ReplicationSettings(Directive<String> user, Directive<String> password, Directive<String> announcedHost,
         Directive<Long> announcedPort, Directive<Long> timeout, Directive<Long> backlogSize, Directive<Long> backlogSeconds,
-        Directive<Long> pingSeconds, Directive<Boolean> isDirect, Directive<Long> directDelay,
-        Directive<Long> directReplicas, Directive<Long> leastReplicas, Directive<Long> mostLag) {
+        Directive<Long> pingSeconds, Directive<Boolean> isDiskless, Directive<Long> disklessDelay,
+        Directive<Long> disklessMaxReplicas, Directive<Long> minReplicas, Directive<Long> maxLag) {
 
     private static final long MEGABYTE = 1 << 20;
 
@@ -43,23 +43,22 @@ record ReplicationSettings(Directive<String> user, Directive<String> password, D
                 Directive.integer("min-replicas-max-lag", 10, 0, Integer.MAX_VALUE).formerly("min-slaves-max-lag"));
     }
 
-    /// For how long a link may be silent, in ms.
     long timeoutMillis() {
         return timeout.value() * 1000;
     }
 
-    /// For how long a replica may have been silent that counts, in ms. Redis compares whole seconds.
-    long mostLagMillis() {
-        return mostLag.value() * 1000 + 999;
+    /// The largest lag of a good replica, in ms. Redis compares whole seconds.
+    long maxLagMillis() {
+        return maxLag.value() * 1000 + 999;
     }
 
     /// Whether clients may write only as long as there are enough replicas.
     boolean needsReplicas() {
-        return leastReplicas.value() > 0 && mostLag.value() > 0;
+        return minReplicas.value() > 0 && maxLag.value() > 0;
     }
 
     List<Directive<?>> directives() {
         return Stream.<Directive<?>>of(user, password, announcedHost, announcedPort, timeout, backlogSize, backlogSeconds,
-                pingSeconds, isDirect, directDelay, directReplicas, leastReplicas, mostLag).toList();
+                pingSeconds, isDiskless, disklessDelay, disklessMaxReplicas, minReplicas, maxLag).toList();
     }
 }

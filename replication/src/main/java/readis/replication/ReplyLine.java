@@ -3,15 +3,14 @@ package readis.replication;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/// The lines in which a master answers before its stream begins, however their bytes arrive.
+/// Reassembles the lines that a master sends before the stream starts.
 final class ReplyLine {
 
     private static final int LONGEST = 1024;
 
     private final StringBuilder begun = new StringBuilder();
 
-    /// The next line of `bytes` without its end, if it is complete; of a line that is too long only the beginning. What
-    /// stands behind the line stays in `bytes`.
+    /// Returns the next complete line without its terminator, truncated if it is too long. Later bytes stay in `bytes`.
     Optional<String> next(ByteBuffer bytes) {
         while (bytes.hasRemaining()) {
             char letter = (char) (bytes.get() & 0xff);

@@ -1,8 +1,8 @@
 package readis.replication;
 
-/// Which parts of a snapshot a client wants that is no real replica (`REPLCONF rdb-filter-only`).
+/// The parts of a snapshot that a backup client requests (`REPLCONF rdb-filter-only`).
 public record SnapshotFilter(boolean hasData, boolean hasFunctions) {
 
-    /// Everything, as each replica needs it.
+    /// Everything, as a replica needs.
     public static final SnapshotFilter ALL = new SnapshotFilter(true, true);
 }

@@ -8,13 +8,13 @@ import readis.persistence.Notices;
 import readis.protocol.Bytes;
 import readis.protocol.Integers;
 
-/// Takes a snapshot out of the bytes of the master (Redis: `readSyncBulkPayload`).
+/// Extracts the snapshot from the master's bytes (Redis: `readSyncBulkPayload`).
 ///
 ///     $<length>\r\n  <snapshot>                       from a file: its length is known
 ///     $EOF:<40 bytes>\r\n  <snapshot>  <40 bytes>     straight from memory: those random bytes mark its end
 ///
-/// Before that the master may send empty lines, which say that it is still at work. Behind a mark it sends nothing until
-/// the replica has confirmed: so a mark is looked for only at the end of what has come.
+/// Empty lines before the header are keepalives. After an EOF marker the master sends nothing until the replica
+/// acknowledges, so the marker can only be the last 40 bytes received.
 ///
 /// Owned by the command thread.
 final class SnapshotReceiver {
@@ -38,17 +38,17 @@ final class SnapshotReceiver {
         this.notices = notices;
     }
 
-    /// How many bytes there will be; 0 when that is not known.
+    /// The announced length: -1 before the header, and 0 for a diskless sync.
     long total() {
         return total;
     }
 
-    /// How many bytes have come.
+    /// The bytes received after the header.
     long read() {
         return received + tail.length;
     }
 
-    /// Takes what belongs to the snapshot; what stands behind it stays in `bytes`.
+    /// Consumes the snapshot's bytes. Later bytes stay in `bytes`.
     State take(ByteBuffer bytes) {
         while (bytes.hasRemaining() && state == State.WAITING) {
             lines.next(bytes).filter(line -> !line.isEmpty()).ifPresent(this::begin);
@@ -90,7 +90,7 @@ final class SnapshotReceiver {
         }
     }
 
-    /// The last bytes are held back, since they may be the mark.
+    /// Holds back the last 40 bytes, which may be the EOF marker.
     private void takeMarked(ByteBuffer bytes) {
         int kept = Math.min(ReplicationId.LENGTH, tail.length + bytes.remaining());
         int fromTail = Math.max(0, kept - bytes.remaining());

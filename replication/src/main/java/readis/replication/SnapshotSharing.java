@@ -16,21 +16,21 @@ import readis.replication.ReplicationAction.Send;
 import readis.replication.ReplicationAction.SendSnapshotFile;
 import readis.storage.EffectEncoder;
 
-/// How replicas that lack too much get everything: one snapshot serves all that wait for it (Redis:
-/// `startBgsaveForReplication`, `updateSlavesWaitingBgsave`).
+/// The master's side of a full sync. One snapshot serves all waiting replicas (Redis: `startBgsaveForReplication`,
+/// `updateSlavesWaitingBgsave`).
 ///
-/// A snapshot shows one moment, and the stream is kept from that moment on, until each replica has the snapshot and then
-/// the stream. The snapshot goes straight from memory into the connections, as fast as the slowest of them; or into a file
-/// first, which each replica then gets at its own speed.
+/// A snapshot shows the data at one offset, and the backlog keeps the stream from there until each replica has received it.
+/// A diskless snapshot goes straight to the sockets, at the pace of the slowest replica. Otherwise it is written to a file,
+/// which each replica receives at its own pace.
 ///
 /// Owned by the command thread.
 final class SnapshotSharing {
 
     /// The snapshot that is being written.
     ///
-    /// @param offset of the history at its moment
-    /// @param mark what stands behind it when it is direct
-    private record Running(boolean isDirect, SnapshotFilter filter, ReplicationId id, long offset, String mark) {
+    /// @param offset the offset of history `id` that it shows
+    /// @param mark the EOF marker of a diskless snapshot
+    private record Running(boolean isDiskless, SnapshotFilter filter, ReplicationId id, long offset, String mark) {
     }
 
     private final ReplicationHistory history;
@@ -43,7 +43,7 @@ final class SnapshotSharing {
     private Optional<BeginSnapshot> wanted = Optional.empty();
     private Optional<Running> running = Optional.empty();
 
-    /// @param stream whose next effect must name its database once a snapshot has begun
+    /// @param stream must emit SELECT again after a snapshot starts
     SnapshotSharing(ReplicationHistory history, EffectEncoder stream, Collection<AttachedReplica> replicas,
             ReplicationSettings settings, RandomGenerator random, Notices notices, Consumer<ReplicationAction> actions) {
         this.history = history;
@@ -55,42 +55,43 @@ final class SnapshotSharing {
         this.actions = actions;
     }
 
-    /// This replica needs a snapshot: one that is being written into a file, or one that is still to begin.
+    /// Attaches a replica to the file being written, or queues it for the next snapshot.
     void add(AttachedReplica replica, long now) {
         replica.state = State.WAITING;
         replica.waitingSince = now;
-        replica.lastHeard = now;
-        replica.lastFree = now;
+        replica.lastReceived = now;
+        replica.lastDrained = now;
         if (running.filter(snapshot -> mayJoin(replica, snapshot)).isPresent()) {
             notices.notice("Waiting for end of BGSAVE for SYNC");
             join(replica);
         } else if (running.isPresent()) {
             notices.notice("Can't attach the replica to the current BGSAVE. Waiting for next BGSAVE for SYNC");
-        } else if (isDirect(replica) && settings.directDelay().value() > 0) {
+        } else if (isDiskless(replica) && settings.disklessDelay().value() > 0) {
             notices.notice("Delay next BGSAVE for diskless SYNC");
         } else {
             begin();
         }
     }
 
-    /// Whether this snapshot is a file, and the stream is still kept from its moment on.
+    /// A replica can join a file snapshot late if the backlog still holds everything written since it started.
     private boolean mayJoin(AttachedReplica replica, Running snapshot) {
-        return !snapshot.isDirect() && snapshot.filter().equals(replica.filter) && snapshot.id().equals(history.id())
+        return !snapshot.isDiskless() && snapshot.filter().equals(replica.filter) && snapshot.id().equals(history.id())
                 && history.backlog().filter(kept -> kept.covers(snapshot.offset())).isPresent();
     }
 
-    /// What is only a part of the data set never becomes a file.
-    private boolean isDirect(AttachedReplica replica) {
-        return replica.readsMarks && (settings.isDirect().value() || !replica.filter.equals(SnapshotFilter.ALL));
+    /// A filtered snapshot must never replace the RDB file.
+    private boolean isDiskless(AttachedReplica replica) {
+        return replica.supportsEof && (settings.isDiskless().value() || !replica.filter.equals(SnapshotFilter.ALL));
     }
 
-    /// Asks for a snapshot that all can read which want the same as the first.
+    /// Requests a snapshot for the first waiting replica and all others with the same filter.
     private void begin() {
         List<AttachedReplica> waiting = in(State.WAITING);
         if (!waiting.isEmpty() && running.isEmpty()) {
             SnapshotFilter filter = waiting.getFirst().filter;
-            boolean isDirect = waiting.stream().filter(replica -> replica.filter.equals(filter)).allMatch(this::isDirect);
-            wanted = Optional.of(new BeginSnapshot(isDirect, filter));
+            boolean isDiskless = waiting.stream().filter(replica -> replica.filter.equals(filter))
+                    .allMatch(this::isDiskless);
+            wanted = Optional.of(new BeginSnapshot(isDiskless, filter));
             actions.accept(wanted.get());
         }
     }
@@ -99,7 +100,7 @@ final class SnapshotSharing {
         return replicas.stream().filter(replica -> replica.state == state).toList();
     }
 
-    /// The snapshot that was asked for has begun, and shows this moment.
+    /// The requested snapshot has started, at the current offset.
     void began() {
         BeginSnapshot begun = wanted.orElseThrow();
         notices.notice("Starting BGSAVE for SYNC with target: " + (begun.direct() ? "replicas sockets" : "disk"));
@@ -122,41 +123,41 @@ final class SnapshotSharing {
         Running snapshot = running.orElseThrow();
         replica.state = State.SNAPSHOT;
         replica.sent = snapshot.offset();
-        String answer = replica.isOld ? "" : "+FULLRESYNC %s %d\r\n".formatted(history.id(), snapshot.offset());
-        send(replica, answer + (snapshot.isDirect() ? "$EOF:" + snapshot.mark() + "\r\n" : ""));
+        String answer = replica.usesSync ? "" : "+FULLRESYNC %s %d\r\n".formatted(history.id(), snapshot.offset());
+        send(replica, answer + (snapshot.isDiskless() ? "$EOF:" + snapshot.mark() + "\r\n" : ""));
     }
 
     private void send(AttachedReplica replica, String text) {
         if (!text.isEmpty()) {
-            replica.isFree = false;
+            replica.isDrained = false;
             actions.accept(new Send(replica.client(), ByteBuffer.wrap(Bytes.ofLatin1(text).toArray())));
         }
     }
 
-    /// Whether the next piece can come: all that was sent has left.
+    /// Whether every receiver's output buffer has drained.
     boolean isReadyForPiece() {
-        return in(State.SNAPSHOT).stream().allMatch(replica -> replica.isFree);
+        return in(State.SNAPSHOT).stream().allMatch(replica -> replica.isDrained);
     }
 
     void pass(ByteBuffer piece) {
         for (AttachedReplica replica : in(State.SNAPSHOT)) {
-            replica.isFree = false;
+            replica.isDrained = false;
             actions.accept(new Send(replica.client(), piece.duplicate()));
         }
     }
 
-    /// The snapshot is complete: what stands behind it follows, or the file with it.
+    /// The snapshot is complete: sends the EOF marker, or the file.
     void completed(long size, long now) {
         Running snapshot = running.orElseThrow();
         running = Optional.empty();
-        if (snapshot.isDirect()) {
+        if (snapshot.isDiskless()) {
             notices.notice("Diskless rdb transfer, done reading from pipe, %d replicas still up."
                     .formatted(in(State.SNAPSHOT).size()));
         }
         for (AttachedReplica replica : in(State.SNAPSHOT)) {
-            if (snapshot.isDirect()) {
+            if (snapshot.isDiskless()) {
                 send(replica, snapshot.mark());
-                replica.mustConfirm = true;
+                replica.isStreamHeld = true;
                 finish(replica, now);
             } else {
                 replica.state = State.FILE;
@@ -167,53 +168,53 @@ final class SnapshotSharing {
         begin();
     }
 
-    /// This replica has the snapshot; the stream comes next.
+    /// Puts a replica online. Its ACK timeout starts now, however long the transfer took (Redis: `replicaPutOnline`).
     void finish(AttachedReplica replica, long now) {
         replica.state = State.ONLINE;
-        replica.lastHeard = now;
+        replica.lastReceived = now;
         if (replica.wantsOnlySnapshot) {
             notices.notice("RDB transfer completed, rdb only replica (" + replica.name()
                     + ") should be disconnected asap");
         } else {
-            replica.isUnproven = !replica.isOld;
+            replica.awaitsFirstAck = !replica.usesSync;
             notices.notice("Synchronization with replica " + replica.name() + " succeeded");
         }
     }
 
-    /// Whether this replica waits for something that it cannot see coming: an empty line now and then keeps it patient.
+    /// Whether this replica receives nothing yet, and needs keepalives.
     boolean isWaiting(AttachedReplica replica) {
         return replica.state == State.WAITING
-                || replica.state == State.SNAPSHOT && running.filter(Running::isDirect).isEmpty();
+                || replica.state == State.SNAPSHOT && running.filter(Running::isDiskless).isEmpty();
     }
 
-    /// There will be no snapshot: gives those who have waited for it in vain.
+    /// The snapshot failed: returns the replicas that depended on it.
     List<AttachedReplica> failed(String reason) {
         running = Optional.empty();
-        List<AttachedReplica> disappointed = in(State.SNAPSHOT);
-        if (!disappointed.isEmpty()) {
+        List<AttachedReplica> affected = in(State.SNAPSHOT);
+        if (!affected.isEmpty()) {
             notices.warning("SYNC failed. " + reason);
         }
-        return disappointed;
+        return affected;
     }
 
-    /// A replica is gone: a snapshot that went only to it is of no use.
+    /// A replica has disconnected: cancels the snapshot if no other needs it.
     void left() {
         if (running.isEmpty() || !in(State.SNAPSHOT).isEmpty()) {
             return;
         }
-        boolean isDirect = running.get().isDirect();
-        if (isDirect) {
+        boolean isDiskless = running.get().isDiskless();
+        if (isDiskless) {
             notices.warning("Diskless rdb transfer, last replica dropped, killing fork child.");
             running = Optional.empty();
         }
-        actions.accept(new CancelSnapshot(isDirect));
+        actions.accept(new CancelSnapshot(isDiskless));
     }
 
-    /// A second has passed: begins a snapshot when enough replicas wait for it, or long enough.
+    /// Once per second: starts a snapshot if enough replicas are waiting, or the delay has passed.
     void tick(long now) {
         List<AttachedReplica> waiting = in(State.WAITING);
-        long enough = settings.directReplicas().value();
-        long delay = settings.isDirect().value() ? settings.directDelay().value() * 1000 : 0;
+        long enough = settings.disklessMaxReplicas().value();
+        long delay = settings.isDiskless().value() ? settings.disklessDelay().value() * 1000 : 0;
         Predicate<AttachedReplica> isOverdue = replica -> now - replica.waitingSince >= delay;
         if (enough > 0 && waiting.size() >= enough || waiting.stream().anyMatch(isOverdue)) {
             begin();

@@ -14,8 +14,7 @@ import readis.protocol.command.Errors;
 import readis.replication.AttachedReplica.State;
 import readis.replication.ReplicationAction.Send;
 
-/// Decides what a replica gets that comes: the part of the stream that it has missed, or everything (Redis: `syncCommand`,
-/// `masterTryPartialResynchronization`).
+/// Chooses between a partial and a full resync (Redis: `syncCommand`, `masterTryPartialResynchronization`).
 ///
 /// Owned by the command thread.
 final class SyncRequests {
@@ -30,7 +29,7 @@ final class SyncRequests {
 
     private final ReplicationHistory history;
     private final ReplicationSettings settings;
-    private final BooleanSupplier isCutOff;
+    private final BooleanSupplier isLinkDown;
     private final Dataset dataset;
     private final SnapshotSharing snapshots;
     private final Notices notices;
@@ -39,29 +38,29 @@ final class SyncRequests {
     private long partial;
     private long refused;
 
-    /// @param isCutOff whether this server is a replica that has lost its own master
-    SyncRequests(ReplicationHistory history, ReplicationSettings settings, BooleanSupplier isCutOff, Dataset dataset,
+    /// @param isLinkDown whether this server is a replica that has lost its own master
+    SyncRequests(ReplicationHistory history, ReplicationSettings settings, BooleanSupplier isLinkDown, Dataset dataset,
             SnapshotSharing snapshots, Notices notices, Consumer<ReplicationAction> actions) {
         this.history = history;
         this.settings = settings;
-        this.isCutOff = isCutOff;
+        this.isLinkDown = isLinkDown;
         this.dataset = dataset;
         this.snapshots = snapshots;
         this.notices = notices;
         this.actions = actions;
     }
 
-    /// How many replicas were given everything.
+    /// `sync_full` in INFO.
     long full() {
         return full;
     }
 
-    /// How many were given what they had missed.
+    /// `sync_partial_ok` in INFO.
     long partial() {
         return partial;
     }
 
-    /// How many asked for what they had missed, and were given everything.
+    /// `sync_partial_err` in INFO.
     long refused() {
         return refused;
     }
@@ -74,29 +73,29 @@ final class SyncRequests {
 
     /// PSYNC or SYNC.
     ///
-    /// @throws CommandException when it gets nothing
+    /// @throws CommandException if the request is refused
     void answer(AttachedReplica replica, Request request, long now) {
-        if (isCutOff.getAsBoolean()) {
+        if (isLinkDown.getAsBoolean()) {
             throw new CommandException(NO_MASTER_LINK);
         }
         notices.notice("Replica " + replica.name() + " asks for synchronization");
-        if (!replica.filter.equals(SnapshotFilter.ALL) && !replica.readsMarks) {
+        if (!replica.filter.equals(SnapshotFilter.ALL) && !replica.supportsEof) {
             throw new CommandException(Reply.error("ERR Filtered replica requires EOF capability"));
         }
         if (!replica.isReadis && dataset.isOnlyForReadis()) {
             notices.warning("Replica " + replica.name() + " is refused: " + ONLY_FOR_READIS);
             throw new CommandException(Reply.error("ERR " + ONLY_FOR_READIS));
         }
-        replica.isOld = request.name().equalsIgnoreCase("sync");
-        if (replica.isOld || !continues(replica, request, now)) {
+        replica.usesSync = request.name().equalsIgnoreCase("sync");
+        if (replica.usesSync || !tryPartialResync(replica, request, now)) {
             full++;
-            keepHistory();
+            createBacklog();
             snapshots.add(replica, now);
         }
     }
 
-    /// Goes on with the stream where the replica stands, if that is possible.
-    private boolean continues(AttachedReplica replica, Request request, long now) {
+    /// Starts a partial resync if possible. PSYNC counts bytes from 1, so the replica's offset is `next - 1`.
+    private boolean tryPartialResync(AttachedReplica replica, Request request, long now) {
         String id = request.word(1).toLatin1();
         long next = offset(replica, request.word(2));
         if (!history.canContinue(id, next - 1)) {
@@ -108,9 +107,9 @@ final class SyncRequests {
         partial++;
         replica.state = State.ONLINE;
         replica.sent = next - 1;
-        replica.isFree = false;
-        replica.lastHeard = now;
-        String answer = replica.takesNewId ? "+CONTINUE " + history.id() : "+CONTINUE";
+        replica.isDrained = false;
+        replica.lastReceived = now;
+        String answer = replica.supportsPsync2 ? "+CONTINUE " + history.id() : "+CONTINUE";
         actions.accept(new Send(replica.client(), ByteBuffer.wrap(Bytes.of(answer + "\r\n").toArray())));
         notices.notice("Partial resynchronization request accepted. Sending %d bytes of backlog starting from offset %d."
                 .formatted(history.offset() - replica.sent, next));
@@ -126,8 +125,8 @@ final class SyncRequests {
         return offset.getAsLong();
     }
 
-    /// From the first replica on the stream is kept. What happened before is in no stream, so the history begins now.
-    private void keepHistory() {
+    /// The first replica creates the backlog. Earlier writes are in no stream, so the history starts here, under a new ID.
+    private void createBacklog() {
         if (history.backlog().isEmpty()) {
             history.begin();
             history.keepBacklog(settings.backlogSize().value());

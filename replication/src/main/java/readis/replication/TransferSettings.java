@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Locale;
 import readis.protocol.command.Directive;
 
-/// How sockets and files serve replication, by the names in `redis.conf`.
+/// The replication settings that concern sockets and files.
 ///
-/// @param load whether a replica reads a snapshot while it comes, without its disk: `swapdb` always, `on-empty-db` when it
-///     has no data, `disabled` never
-/// @param savesPackets whether the system may hold back small pieces of the stream, to send fewer packets
-/// @param deletesFiles whether a file with a snapshot is deleted that only replication has needed
-/// @param ignoresDisk whether a replica goes on when it cannot write its own files
+/// @param load when a replica parses a snapshot straight from the socket: `swapdb` always, `on-empty-db` if it has no keys,
+///     `disabled` never
+/// @param savesPackets whether Nagle's algorithm is enabled on replica connections
+/// @param deletesFiles whether a server without persistence deletes the RDB files of full syncs
+/// @param ignoresDisk whether a replica keeps applying writes that it cannot persist
 public record TransferSettings(Directive<String> load, Directive<Boolean> savesPackets,
         Directive<Boolean> deletesFiles, Directive<Boolean> ignoresDisk) {
 
@@ -18,7 +18,7 @@ public record TransferSettings(Directive<String> load, Directive<Boolean> savesP
     private static final String SWAP = "swapdb";
     private static final List<String> LOADS = List.of("disabled", ON_EMPTY, SWAP);
 
-    /// Whether a replica reads the snapshot while it comes.
+    /// Whether a replica parses the snapshot straight from the socket.
     ///
     /// @param isEmpty whether it has no data so far
     public boolean isDiskless(boolean isEmpty) {

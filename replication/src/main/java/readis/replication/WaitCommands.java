@@ -20,7 +20,7 @@ import readis.storage.BlockedClients;
 import readis.storage.Value;
 import readis.storage.Wait;
 
-/// WAIT and WAITAOF: has anybody else what I have written?
+/// WAIT and WAITAOF block a client until its writes are replicated or fsynced.
 final class WaitCommands {
 
     private static final String NOT_ON_A_REPLICA = " cannot be used with replica instances. Please also note that ";
@@ -36,7 +36,7 @@ final class WaitCommands {
     private final InstantSource clock;
     private final Supplier<BlockedClients> blocked;
 
-    /// @param lastOffset the offset at which the last command of a client was over
+    /// @param lastOffset the offset at the end of a client's last command
     WaitCommands(ReplicationNode node, AcknowledgedWrites writes, LongUnaryOperator lastOffset, InstantSource clock,
             Supplier<BlockedClients> blocked) {
         this.node = node;
@@ -95,7 +95,7 @@ final class WaitCommands {
         return lastOffset.applyAsLong(session.id());
     }
 
-    /// No key wakes the client: [Replication#flush] does, when replicas have confirmed enough.
+    /// The client blocks on no key: [Replication#flush] unblocks it after enough ACKs.
     private Reply await(Session session, Request request, long deadline, Wanted wanted) {
         if (writes.isOver(wanted)) {
             return writes.result(wanted);

@@ -10,8 +10,8 @@ import readis.storage.KeyspaceEvent;
 import readis.storage.KeyspaceListener;
 import readis.storage.Place;
 
-/// The keys that clients of a writable replica let expire: no master says when they are gone, since it has never heard of
-/// them (Redis: `slaveKeysWithExpire`).
+/// The keys to which clients of a writable replica gave a TTL. The master will send no DEL for them, so the replica expires
+/// them itself (Redis: `slaveKeysWithExpire`).
 ///
 /// Owned by the command thread.
 final class WritableReplicaKeys implements KeyspaceListener {
@@ -22,7 +22,7 @@ final class WritableReplicaKeys implements KeyspaceListener {
     private final BooleanSupplier isWrittenHere;
     private final SequencedSet<Place> places = new LinkedHashSet<>();
 
-    /// @param isWrittenHere whether what happens now comes from a client of a replica
+    /// @param isWrittenHere whether the running command comes from a client of a replica
     WritableReplicaKeys(BooleanSupplier isWrittenHere) {
         this.isWrittenHere = isWrittenHere;
     }
@@ -32,7 +32,7 @@ final class WritableReplicaKeys implements KeyspaceListener {
         return isWrittenHere.getAsBoolean() || !places.isEmpty();
     }
 
-    /// A key that the master writes over is the master's from then on.
+    /// Once the master sets a key's TTL, it is responsible for expiring it.
     @Override
     public void on(KeyspaceEvent event) {
         if (!MAY_SET_TTL.contains(event.name())) {
@@ -45,7 +45,7 @@ final class WritableReplicaKeys implements KeyspaceListener {
         }
     }
 
-    /// What comes into the database next, such as a snapshot, is the master's.
+    /// Whatever fills the database next, such as a snapshot, belongs to the master.
     @Override
     public void onFlush(int database) {
         places.removeIf(place -> place.database() == database);
@@ -57,7 +57,7 @@ final class WritableReplicaKeys implements KeyspaceListener {
         onFlush(other);
     }
 
-    /// This server is a master, which deletes all keys that expire.
+    /// On promotion: a master expires all keys itself.
     void forgetAll() {
         places.clear();
     }
@@ -66,7 +66,7 @@ final class WritableReplicaKeys implements KeyspaceListener {
         return places.size();
     }
 
-    /// Deletes some of those that have expired, and forgets those that will not any more.
+    /// Checks a batch of keys: deletes the expired ones, and stops tracking those without a TTL.
     void expire(List<Database> databases) {
         for (int left = Math.min(places.size(), MOST_AT_ONCE); left > 0; left--) {
             Place place = places.removeFirst();

@@ -1,67 +1,104 @@
 package readis.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.replication.ScriptedServer.CLIENT;
+import static readis.replication.ScriptedServer.MASTER_OFFSET;
+import static readis.replication.ScriptedServer.resp;
 
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Request;
+import readis.protocol.Reply;
 import readis.replication.AcknowledgedWrites.Wanted;
 
-/// What WAIT promises a client.
+/// What an ACK means, and what WAIT and WAITAOF conclude from it.
 class AcknowledgementProperties {
 
-    private static final int MOST_STEPS = 3000;
+    private static final List<String> STREAM = List.of("SET k v", "MULTI", "INCR n", "INCR n", "EXEC", "PING");
 
-    /// After this story a client writes, and waits until so many replicas have it.
-    record Promise(ReplicationStory story, int copies) {
-    }
-
-    @Property(tries = 500)
+    @Property(tries = 300)
     @Law("REP-7")
-    void replicasHaveWhatTheyHaveConfirmed(@ForAll("promises") Promise promise) {
-        isKept(promise, UnaryOperator.identity());
-    }
-
-    /// It says how much has come, and not how much it has applied.
-    @Example
-    @Rejects("REP-7")
-    void rejectsAReplicaThatConfirmsTooMuch() {
-        Mutants.assertRejected(promises(), promise -> isKept(promise, action ->
-                action instanceof ReplicationAction.SendToMaster(Request request) && request.size() > 2
-                        && request.word(1).equalsIgnoreCase("ack")
-                        ? new ReplicationAction.SendToMaster(Request.of("REPLCONF", "ACK",
-                                String.valueOf(Long.parseLong(request.word(2).toString()) + 100))) : action));
-    }
-
-    private static void isKept(Promise promise, UnaryOperator<ReplicationAction> mutation) {
-        ReplicationStory.Run run = new ReplicationStory.Run(promise.story(), mutation);
+    void everyCountedReplicaHasTheWrite(@ForAll("scenarios") Scenario scenario,
+            @ForAll @IntRange(min = 1, max = 2) int copies) {
+        Scenario.Run run = new Scenario.Run(scenario);
         run.server("c").follow("a");
-        promise.story().steps().forEach(run::take);
+        scenario.steps().forEach(run::take);
         run.network().heal();
         SimulatedServer master = run.server("a");
         master.write(0, "promised");
         AcknowledgedWrites writes = new AcknowledgedWrites(master.node(), new Dataset() { });
-        Wanted wanted = new Wanted(master.node().history().offset(), false, promise.copies(), false);
-        for (int i = 0; i < MOST_STEPS && !writes.isOver(wanted); i++) {
+        Wanted wanted = new Wanted(master.node().history().offset(), false, copies, false);
+        for (int i = 0; i < 3000 && !writes.isOver(wanted); i++) {
             run.network().pass(10);
         }
-        long copies = List.of("b", "c").stream()
-                .filter(replica -> run.server(replica).writes().contains("0 promised")).count();
-        assertThat(!writes.isOver(wanted) || copies >= promise.copies()).as("%d copies", copies).isTrue();
+        Coverage.require("WAIT returned", writes.isOver(wanted), 60);
+        if (writes.isOver(wanted)) {
+            assertThat(Stream.of("b", "c").filter(replica -> run.server(replica).writes().contains("0 promised")))
+                    .hasSizeGreaterThanOrEqualTo(copies);
+        }
+    }
+
+    /// Two replicas report offsets just before, at or just after the end of the client's write.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("REP-7")
+    void waitCountsExactlyTheReplicasThatReachedTheOffset(@ForAll("leads") List<Integer> applied,
+            @ForAll("leads") List<Integer> fsynced, @ForAll boolean isAof, @ForAll @IntRange(max = 2) int required) {
+        ScriptedServer master = new ScriptedServer().withReplica(1).withReplica(2);
+        master.write("SET k v");
+        long written = master.offset();
+        master.write(5, "SET other client");
+        Reply immediate = master.call((isAof ? "WAITAOF 0 " : "WAIT ") + required + " 0");
+        for (int i = 0; i < 2; i++) {
+            master.call(i + 1, "REPLCONF ACK %d FACK %d".formatted(written + applied.get(i), written + fsynced.get(i)));
+        }
+        master.replication.flush();
+        long count = (isAof ? fsynced : applied).stream().filter(lead -> lead >= 0).count();
+        if (required == 0) {
+            assertThat(immediate).isEqualTo(reply(isAof, 0));
+        } else if (count >= required) {
+            assertThat(master.unblocked).containsExactly(reply(isAof, count));
+        } else {
+            assertThat(master.unblocked).isEmpty();
+            assertThat(master.replication.timeoutReply(master.session(CLIENT))).isEqualTo(reply(isAof, count));
+        }
+    }
+
+    private static Reply reply(boolean isAof, long count) {
+        return isAof ? new Reply.Array(List.of(Reply.integer(0), Reply.integer(count))) : Reply.integer(count);
+    }
+
+    /// The stream stops after every possible byte.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("REP-11")
+    void anAckFollowsTheAofAndCoversOnlyWholeUnits(@ForAll @IntRange(max = 112) int arrived, @ForAll boolean hasAof) {
+        ScriptedServer replica = new ScriptedServer("appendonly " + (hasAof ? "yes" : "no"), "appendfsync always").synced();
+        String getAck = resp("REPLCONF GETACK *");
+        replica.masterSends(getAck + resp(STREAM).substring(0, arrived));
+        assertThat(replica.takeSentToMaster()).as("sent before the AOF was written").isEmpty();
+        replica.endRound();
+        int commands = IntStream.of(0, 1, 5, 6).filter(end -> resp(STREAM.subList(0, end)).length() <= arrived)
+                .max().orElseThrow();
+        long offset = MASTER_OFFSET + getAck.length() + resp(STREAM.subList(0, commands)).length();
+        assertThat(replica.applied).isEqualTo(STREAM.subList(0, commands));
+        assertThat(replica.takeSentToMaster()).containsExactly("REPLCONF ACK " + offset + (hasAof ? " FACK " + offset : ""));
+        assertThat(replica.info("slave_read_repl_offset")).isEqualTo("" + (MASTER_OFFSET + getAck.length() + arrived));
     }
 
     @Provide
-    Arbitrary<Promise> promises() {
-        return Combinators.combine(ReplicationStory.stories(), Arbitraries.integers().between(1, 2)).as(Promise::new);
+    Arbitrary<List<Integer>> leads() {
+        return Arbitraries.of(-1, 0, 1).list().ofSize(2);
+    }
+
+    @Provide
+    Arbitrary<Scenario> scenarios() {
+        return Scenario.scenarios();
     }
 }

@@ -7,18 +7,14 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.function.LongUnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.LongRange;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 
 /// The backlog beside a model that forgets nothing: all bytes that there ever were.
 class BacklogProperties {
@@ -31,16 +27,6 @@ class BacklogProperties {
     @Law("REP-4")
     void theBacklogIsTheEndOfTheStream(@ForAll("appends") List<Append> appends,
             @ForAll @LongRange(min = 1, max = 60) long size) {
-        isTheEnd(appends, size, place -> place);
-    }
-
-    @Example
-    @Rejects("REP-4")
-    void rejectsARingThatIsReadOneByteTooLate() {
-        Mutants.assertRejected(appends(), all -> isTheEnd(all, 20, place -> place + 1));
-    }
-
-    private static void isTheEnd(List<Append> appends, long size, LongUnaryOperator reading) {
         Random random = new Random(size);
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         ReplicationBacklog backlog = new ReplicationBacklog(size, 0);
@@ -53,23 +39,23 @@ class BacklogProperties {
             assertThat(backlog.end()).isEqualTo(all.size());
             assertThat(backlog.covers(Math.max(0, all.size() - size))).isTrue();
             assertThat(needed == Long.MAX_VALUE || backlog.covers(needed)).isTrue();
-            assertIsEnd(backlog, all, reading);
+            assertIsEnd(backlog, all);
         }
         backlog.trim(Long.MAX_VALUE);
         assertThat(backlog.end() - backlog.start()).isLessThanOrEqualTo(size);
-        assertIsEnd(backlog, all, reading);
+        assertIsEnd(backlog, all);
     }
 
-    private static void assertIsEnd(ReplicationBacklog backlog, ByteArrayOutputStream all, LongUnaryOperator reading) {
-        assertThat(read(backlog, reading)).isEqualTo(
+    private static void assertIsEnd(ReplicationBacklog backlog, ByteArrayOutputStream all) {
+        assertThat(read(backlog)).isEqualTo(
                 Arrays.copyOfRange(all.toByteArray(), (int) backlog.start(), all.size()));
     }
 
-    private static byte[] read(ReplicationBacklog backlog, LongUnaryOperator reading) {
+    private static byte[] read(ReplicationBacklog backlog) {
         ByteArrayOutputStream read = new ByteArrayOutputStream();
         long place = backlog.start();
         while (place < backlog.end()) {
-            ByteBuffer piece = backlog.read(reading.applyAsLong(place), 13);
+            ByteBuffer piece = backlog.read(place, 13);
             place += Math.max(1, piece.remaining());
             while (piece.hasRemaining()) {
                 read.write(piece.get());

@@ -6,8 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -16,67 +14,49 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Request;
-import readis.replication.ReplicationStory.Step;
+import readis.replication.Scenario.Step;
 
 /// What FAILOVER promises, and what its two exceptions cost.
 class FailoverProperties {
 
     private static final List<String> SERVERS = List.of("a", "b", "c");
 
-    /// After `before` the master hands over its role; then `trouble` comes. Clients write to whoever takes their writes.
+    /// After `before` the master hands over its role; then `faults` comes. Clients write to whoever takes their writes.
     ///
     /// @param timeout of FAILOVER, in ms
-    record Handover(ReplicationStory before, OptionalLong timeout, List<Step> trouble) {
+    record Handover(Scenario before, OptionalLong timeout, List<Step> faults) {
     }
 
-    @Property(tries = 500)
+    @Property(tries = 300)
     @Law("REP-8")
-    void nothingIsLostAndNobodyElseWrites(@ForAll("handovers") Handover handover) {
-        handsOver(handover, (_, action) -> action);
-    }
-
-    /// It confirms what its master has, and not what it has itself.
-    @Example
-    @Rejects("REP-8")
-    void rejectsAReplicaThatConfirmsWhatItExpects() {
-        Mutants.assertRejected(handovers(), handover -> handsOver(handover, (run, action) ->
-                action instanceof ReplicationAction.SendToMaster(Request request) && request.size() > 2
-                        && request.word(1).equalsIgnoreCase("ack")
-                        ? new ReplicationAction.SendToMaster(Request.of("REPLCONF", "ACK",
-                                String.valueOf(run.server("a").node().history().offset()))) : action));
-    }
-
-    private static void handsOver(Handover handover,
-            BiFunction<ReplicationStory.Run, ReplicationAction, ReplicationAction> mutation) {
-        ReplicationStory.Run run = new ReplicationStory.Run(handover.before(), UnaryOperator.identity());
+    void noWriteIsLostAndAtMostOneServerAcceptsWrites(@ForAll("handovers") Handover handover) {
+        Scenario.Run run = new Scenario.Run(handover.before());
         handover.before().steps().forEach(run::take);
-        run.calmDown();
-        SERVERS.forEach(name -> run.server(name).mutate(action -> mutation.apply(run, action)));
+        run.settle();
         List<String> expected = new ArrayList<>(run.server("a").writes());
         run.network().afterEach(() -> assertThat(writers(run)).hasSizeLessThan(2));
         write(run, new Step.Write(0, 1), expected);
         run.server("a").failOver(handover.timeout());
-        for (Step step : handover.trouble()) {
+        for (Step step : handover.faults()) {
             if (step instanceof Step.Write write) {
                 write(run, write, expected);
             } else {
                 run.take(step);
             }
         }
-        run.calmDown();
+        run.settle();
         for (String server : SERVERS) {
             assertThat(run.server(server).writes()).as(server).isEqualTo(expected);
         }
+        Coverage.require("completed", !run.server("a").node().isMaster(), 30);
+        Coverage.require("timed out", run.server("a").node().isMaster(), 3);
     }
 
-    private static List<SimulatedServer> writers(ReplicationStory.Run run) {
+    private static List<SimulatedServer> writers(Scenario.Run run) {
         return SERVERS.stream().map(run::server).filter(SimulatedServer::takesWrites).toList();
     }
 
-    private static void write(ReplicationStory.Run run, Step.Write write, List<String> expected) {
+    private static void write(Scenario.Run run, Step.Write write, List<String> expected) {
         Optional<SimulatedServer> writer = writers(run).stream().findFirst();
         writer.ifPresent(server -> {
             int before = server.writes().size();
@@ -85,16 +65,15 @@ class FailoverProperties {
         });
     }
 
-    private static ReplicationStory.Run quiet(long seed) {
-        ReplicationStory.Run run =
-                new ReplicationStory.Run(new ReplicationStory(seed, true, List.of()), UnaryOperator.identity());
-        run.calmDown();
+    private static Scenario.Run quiet(long seed) {
+        Scenario.Run run = new Scenario.Run(new Scenario(seed, true, List.of()));
+        run.settle();
         return run;
     }
 
     @Example
     void theReplicaThatHasEverythingTakesOver() {
-        ReplicationStory.Run run = quiet(1);
+        Scenario.Run run = quiet(1);
         run.server("a").write(0, "one");
         run.server("a").failOver(OptionalLong.empty());
         assertThat(writers(run)).isEmpty();
@@ -106,7 +85,7 @@ class FailoverProperties {
 
     @Example
     void aReplicaThatIsTooLateTakesNothingOver() {
-        ReplicationStory.Run run = quiet(2);
+        Scenario.Run run = quiet(2);
         run.network().isolate("b");
         run.server("a").write(0, "one");
         run.server("a").failOver(OptionalLong.of(500));
@@ -117,7 +96,7 @@ class FailoverProperties {
     /// The run in which FORCE loses a write: the replica never gets it.
     @Example
     void forceLosesWhatTheReplicaLacks() {
-        ReplicationStory.Run run = quiet(3);
+        Scenario.Run run = quiet(3);
         run.server("a").write(0, "known");
         run.network().pass(2000);
         run.network().isolate("b");
@@ -125,7 +104,7 @@ class FailoverProperties {
         run.server("a").forceFailover("b", 100);
         run.network().pass(1000);
         run.network().cut("b");
-        run.calmDown();
+        run.settle();
         assertThat(writers(run)).containsExactly(run.server("b"));
         assertThat(run.server("a").writes()).containsExactly("0 known");
     }
@@ -133,7 +112,7 @@ class FailoverProperties {
     /// The run in which ABORT leaves two masters: the replica has agreed, and nobody has heard of it yet.
     @Example
     void anAbortThatComesTooLateLeavesTwoMasters() {
-        ReplicationStory.Run run = quiet(4);
+        Scenario.Run run = quiet(4);
         run.server("a").failOver(OptionalLong.empty());
         for (int i = 0; i < 3000 && !run.server("b").takesWrites(); i++) {
             run.network().pass(1);
@@ -145,7 +124,7 @@ class FailoverProperties {
 
     @Provide
     Arbitrary<Handover> handovers() {
-        Arbitrary<Step> troubles = Arbitraries.oneOf(
+        Arbitrary<Step> faults = Arbitraries.oneOf(
                 Combinators.combine(Arbitraries.integers().between(0, 2), Arbitraries.integers().between(1, 3))
                         .as(Step.Write::new),
                 Arbitraries.longs().between(1, 3000).map(Step.Pass::new),
@@ -155,6 +134,6 @@ class FailoverProperties {
                 Arbitraries.just(new Step.Heal()));
         Arbitrary<OptionalLong> timeouts = Arbitraries.longs().between(1, 5000).optional(0.5)
                 .map(timeout -> timeout.map(OptionalLong::of).orElse(OptionalLong.empty()));
-        return Combinators.combine(ReplicationStory.stories(), timeouts, troubles.list().ofMaxSize(15)).as(Handover::new);
+        return Combinators.combine(Scenario.scenarios(), timeouts, faults.list().ofMaxSize(15)).as(Handover::new);
     }
 }

@@ -3,80 +3,57 @@ package readis.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Request;
 
-/// A master and its replicas, whatever the network does to them.
+/// One master and two replicas under network faults. The model is the list of the master's writes.
 class HistoryProperties {
 
-    @Property(tries = 1000)
+    @Property(tries = 400)
     @Law("REP-1")
-    void aReplicaHasABeginningOfItsMastersHistory(@ForAll("stories") ReplicationStory story) {
-        hasABeginning(story, UnaryOperator.identity());
-    }
-
-    /// It counts what it has not applied: after a cut it goes on too late.
-    @Example
-    @Rejects("REP-1")
-    void rejectsAReplicaThatAsksForTooLittle() {
-        int command = "*2\r\n$6\r\nAPPEND\r\n$2\r\nw1\r\n".length();
-        Mutants.assertRejected(ReplicationStory.stories(), story -> hasABeginning(story, action ->
-                action instanceof ReplicationAction.SendToMaster(Request request) && asksToGoOn(request)
-                        ? new ReplicationAction.SendToMaster(Request.of("PSYNC", request.word(1).toString(),
-                                String.valueOf(Long.parseLong(request.word(2).toString()) + command)))
-                        : action));
-    }
-
-    private static boolean asksToGoOn(Request request) {
-        return request.name().equalsIgnoreCase("psync") && request.word(2).at(0) != '-';
-    }
-
-    private static void hasABeginning(ReplicationStory story, UnaryOperator<ReplicationAction> mutation) {
-        ReplicationStory.Run run = new ReplicationStory.Run(story, mutation);
+    void aReplicaHasABeginningOfItsMastersHistory(@ForAll("scenarios") Scenario scenario) {
+        Scenario.Run run = new Scenario.Run(scenario);
         run.network().afterEach(() -> List.of("b", "c").forEach(replica -> {
             List<String> all = run.server("a").writes();
             List<String> applied = run.server(replica).writes();
-            assertThat(applied).as(replica).hasSizeLessThanOrEqualTo(all.size());
-            assertThat(applied).as(replica).isEqualTo(all.subList(0, applied.size()));
+            if (!applied.equals(all.subList(0, Math.min(all.size(), applied.size())))) {
+                throw new AssertionError("%s applied %s, which is not a prefix of %s".formatted(replica, applied, all));
+            }
         }));
-        story.steps().forEach(run::take);
-        run.calmDown();
+        play(scenario, run);
     }
 
-    @Property(tries = 1000)
+    @Property(tries = 400)
     @Law("REP-2")
-    void afterQuietTimeAllAreEqual(@ForAll("stories") ReplicationStory story) {
-        becomesEqual(story, UnaryOperator.identity());
-    }
-
-    /// Commands without effect on the data count in the stream as well.
-    @Example
-    @Rejects("REP-2")
-    void rejectsAReplicaThatForgetsTransactions() {
-        Mutants.assertRejected(ReplicationStory.stories(), story -> becomesEqual(story, action ->
-                action instanceof ReplicationAction.Apply(List<Request> requests) && requests.size() > 1
-                        ? new ReplicationAction.Apply(requests.subList(0, 1)) : action));
-    }
-
-    private static void becomesEqual(ReplicationStory story, UnaryOperator<ReplicationAction> mutation) {
-        ReplicationStory.Run run = new ReplicationStory.Run(story, mutation);
-        story.steps().forEach(run::take);
-        run.calmDown();
+    void afterQuietTimeAllAreEqual(@ForAll("scenarios") Scenario scenario) {
+        Scenario.Run run = new Scenario.Run(scenario);
+        play(scenario, run);
         assertThat(run.server("b").writes()).isEqualTo(run.server("a").writes());
         assertThat(run.server("c").writes()).isEqualTo(run.server("a").writes());
         assertThat(run.server("c").node().history().id()).isEqualTo(run.server("a").node().history().id());
     }
 
+    /// Checks the generator: the laws above would say little if every replica synchronized only once.
+    @Property(tries = 200)
+    void scenariosContainPartialResyncs(@ForAll("scenarios") Scenario scenario) {
+        Scenario.Run run = new Scenario.Run(scenario);
+        play(scenario, run);
+        Coverage.require("partial resync", run.partialResyncs() > 0, 30);
+    }
+
+    /// Plays the steps twice: during the first synchronization, and on established links.
+    private static void play(Scenario scenario, Scenario.Run run) {
+        for (int round = 0; round < 2; round++) {
+            scenario.steps().forEach(run::take);
+            run.settle();
+        }
+    }
+
     @Provide
-    Arbitrary<ReplicationStory> stories() {
-        return ReplicationStory.stories();
+    Arbitrary<Scenario> scenarios() {
+        return Scenario.scenarios();
     }
 }

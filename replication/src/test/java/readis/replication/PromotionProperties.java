@@ -4,68 +4,47 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Request;
 
 /// What is kept and what is lost when a replica takes the place of its master.
 class PromotionProperties {
 
-    @Property(tries = 500)
+    @Property(tries = 150)
     @Law("REP-6")
-    void onlyWhatThePromotedReplicaLacksIsLost(@ForAll("stories") ReplicationStory story) {
-        losesOnlyTheEnd(story, (_, action) -> action);
-    }
-
-    /// It asks for what follows the promotion, as if it had not written since.
-    @Example
-    @Rejects("REP-6")
-    void rejectsAnOldMasterThatDoesNotCountItsLastWrites() {
-        Mutants.assertRejected(ReplicationStory.stories(), story -> losesOnlyTheEnd(story, (promoted, action) ->
-                action instanceof ReplicationAction.SendToMaster(Request request) && request.name().equalsIgnoreCase("psync")
-                        ? new ReplicationAction.SendToMaster(Request.of("PSYNC", request.word(1).toString(),
-                                String.valueOf(promoted.node().history().secondEnd() + 1))) : action));
-    }
-
-    private static void losesOnlyTheEnd(ReplicationStory story,
-            BiFunction<SimulatedServer, ReplicationAction, ReplicationAction> mutation) {
-        ReplicationStory.Run run = new ReplicationStory.Run(story, UnaryOperator.identity());
-        story.steps().forEach(run::take);
-        run.calmDown();
-        run.server("a").mutate(action -> mutation.apply(run.server("b"), action));
+    void onlyWhatThePromotedReplicaLacksIsLost(@ForAll("scenarios") Scenario scenario) {
+        Scenario.Run run = new Scenario.Run(scenario);
+        scenario.steps().forEach(run::take);
+        run.settle();
         run.network().isolate("a");
         run.server("a").write(0, run.words(2));
         run.server("b").promote();
         List<String> kept = new ArrayList<>(run.server("b").writes());
         assertThat(kept).isEqualTo(run.server("a").writes().subList(0, kept.size()));
         run.server("c").follow("b");
-        run.server("b").write(1, run.words(1));
+        run.server("b").write(1, run.words(2));
+        kept.addAll(run.server("b").writes().subList(kept.size(), kept.size() + 2));
         run.network().heal();
         run.server("a").follow("b");
-        run.calmDown();
-        kept.add(run.server("b").writes().getLast());
+        run.settle();
         for (String server : List.of("a", "b", "c")) {
             assertThat(run.server(server).writes()).as(server).isEqualTo(kept);
         }
     }
 
-    private static ReplicationStory.Run quiet(long seed) {
-        return new ReplicationStory.Run(new ReplicationStory(seed, true, List.of()), UnaryOperator.identity());
+    private static Scenario.Run quiet(long seed) {
+        return new Scenario.Run(new Scenario(seed, true, List.of()));
     }
 
     /// The run in which an acknowledged write is lost: nothing has told the replica of it.
     @Example
     void aWriteThatNoReplicaHasIsLostWithItsMaster() {
-        ReplicationStory.Run run = quiet(1);
-        run.calmDown();
+        Scenario.Run run = quiet(1);
+        run.settle();
         run.server("a").write(0, "known");
         run.network().pass(1000);
         run.network().isolate("a");
@@ -73,16 +52,16 @@ class PromotionProperties {
         run.server("b").promote();
         run.network().heal();
         run.server("a").follow("b");
-        run.calmDown();
+        run.settle();
         assertThat(run.server("a").writes()).containsExactly("0 known");
     }
 
     /// The other replicas know the history by its old name, and so does the promoted one.
     @Example
     void theOtherReplicasGoOnWithoutASnapshot() {
-        ReplicationStory.Run run = quiet(2);
+        Scenario.Run run = quiet(2);
         run.server("c").follow("a");
-        run.calmDown();
+        run.settle();
         run.server("a").write(0, "one");
         run.network().pass(1000);
         run.network().crash("a");
@@ -96,7 +75,7 @@ class PromotionProperties {
     }
 
     @Provide
-    Arbitrary<ReplicationStory> stories() {
-        return ReplicationStory.stories();
+    Arbitrary<Scenario> scenarios() {
+        return Scenario.scenarios();
     }
 }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import readis.persistence.Notices;
+import readis.persistence.rdb.ReplicationPosition;
 import readis.protocol.Bytes;
 import readis.protocol.Decoded;
 import readis.protocol.Reply;
@@ -52,7 +52,7 @@ final class SimulatedServer {
     private Optional<Bytes> direct = Optional.empty();
     private Bytes file = Bytes.EMPTY;
     private int cancelled;
-    private UnaryOperator<ReplicationAction> mutation = UnaryOperator.identity();
+    private int discarded;
     private final List<Long> fileReceivers = new ArrayList<>();
 
     /// @param settings names and values
@@ -88,15 +88,21 @@ final class SimulatedServer {
     }
 
     private void happen(ReplicationEvent event) {
-        node.on(event, network.now()).forEach(action -> perform(mutation.apply(action)));
+        node.on(event, network.now()).forEach(this::perform);
         if (node.replicaRole().isAckDue()) {
             happen(new ReplicationEvent.StreamGrew());
         }
     }
 
-    /// From now on does other things than the node wants: a planted bug.
-    void mutate(UnaryOperator<ReplicationAction> bug) {
-        mutation = bug;
+    /// Starts from the snapshot that `old` would save now.
+    void startFrom(SimulatedServer old) {
+        writes = new ArrayList<>(old.writes);
+        old.position().ifPresent(saved -> database = saved.database());
+        happen(new ReplicationEvent.Started(old.position(), old.node.replicaRole().master()));
+    }
+
+    Optional<ReplicationPosition> position() {
+        return node.position(database);
     }
 
     /// A client writes `words` into a database, all as one.
@@ -138,7 +144,7 @@ final class SimulatedServer {
 
     /// Whether a client that wants to write is served.
     boolean takesWrites() {
-        return node.isMaster() && !holdsWrites;
+        return node.isMaster() && !holdsWrites && !isLoading;
     }
 
     /// Its best replica is to take its place, but not after so many ms, if it can be late.
@@ -180,8 +186,8 @@ final class SimulatedServer {
             case ReplicationAction.HoldMaster _ -> { }
             case ReplicationAction.ReceiveSnapshot _ -> received = new WireBuffer();
             case ReplicationAction.StoreSnapshot(ByteBuffer bytes) -> received.write(copy(bytes));
-            case ReplicationAction.LoadSnapshot() -> load();
-            case ReplicationAction.DiscardSnapshot() -> received = new WireBuffer();
+            case ReplicationAction.LoadSnapshot() -> fsyncAndLoad();
+            case ReplicationAction.DiscardSnapshot() -> discarded++;
             case ReplicationAction.Apply(List<Request> requests) -> requests.forEach(this::apply);
             case ReplicationAction.Answer(long client, Reply reply) -> {
                 WireBuffer encoded = new WireBuffer();
@@ -193,8 +199,8 @@ final class SimulatedServer {
                 clients.remove(replica).close();
                 happen(new ReplicationEvent.ClientLeft(replica));
             }
-            case ReplicationAction.BeginSnapshot(boolean isDirect, var _) -> beginSnapshot(isDirect);
-            case ReplicationAction.CancelSnapshot(boolean isDirect) -> cancel(isDirect);
+            case ReplicationAction.BeginSnapshot(boolean isDiskless, _) -> beginSnapshot(isDiskless);
+            case ReplicationAction.CancelSnapshot(boolean isDiskless) -> cancel(isDiskless);
             case ReplicationAction.SendSnapshotFile(long replica) -> {
                 clients.get(replica).send(ByteBuffer.wrap(file.toArray()));
                 fileReceivers.add(replica);
@@ -221,13 +227,13 @@ final class SimulatedServer {
         return Bytes.of(selected + "\n" + String.join("\n", writes));
     }
 
-    private void beginSnapshot(boolean isDirect) {
+    private void beginSnapshot(boolean isDiskless) {
         if (direct.isPresent()) {
             return;
         }
         Bytes snapshot = snapshot();
         happen(new ReplicationEvent.SnapshotBegan());
-        if (isDirect) {
+        if (isDiskless) {
             direct = Optional.of(snapshot);
             passPiece(snapshot, 0);
         } else {
@@ -242,8 +248,8 @@ final class SimulatedServer {
     }
 
     /// Some servers complete a file all the same.
-    private void cancel(boolean isDirect) {
-        if (isDirect) {
+    private void cancel(boolean isDiskless) {
+        if (isDiskless) {
             direct = Optional.empty();
         } else if (random.nextBoolean()) {
             cancelled++;
@@ -267,6 +273,15 @@ final class SimulatedServer {
             } else {
                 direct = Optional.empty();
                 happen(new ReplicationEvent.SnapshotCompleted(0));
+            }
+        });
+    }
+
+    private void fsyncAndLoad() {
+        int discardedBefore = discarded;
+        network.schedule(name, random.nextLong(LONGEST_LOAD / 2), () -> {
+            if (discarded == discardedBefore) {
+                load();
             }
         });
     }

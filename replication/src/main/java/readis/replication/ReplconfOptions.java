@@ -8,17 +8,17 @@ import readis.protocol.Request;
 import readis.protocol.command.CommandException;
 import readis.protocol.command.Errors;
 
-/// What a client says about itself before it asks for data: REPLCONF, but for ACK and GETACK (Redis: `replconfCommand`).
-final class ReplicaIntroduction {
+/// Parses the REPLCONF options that a replica sends before PSYNC (Redis: `replconfCommand`).
+final class ReplconfOptions {
 
     private static final int LONGEST_HOST = 256;
 
-    private ReplicaIntroduction() {
+    private ReplconfOptions() {
     }
 
-    /// Notes the options of `request` one after the other.
+    /// Applies the options of `request` in order.
     ///
-    /// @throws CommandException at the first one that is wrong; those before it count
+    /// @throws CommandException at the first invalid option; earlier ones stay applied
     static void take(Request request, AttachedReplica replica) {
         for (int i = 1; i < request.size(); i += 2) {
             take(request.word(i), request.word(i + 1), replica);
@@ -31,9 +31,9 @@ final class ReplicaIntroduction {
                     () -> new CommandException(Errors.NOT_AN_INTEGER));
             case "ip-address" -> replica.host = host(value);
             case "capa" -> {
-                replica.readsMarks |= value.equalsIgnoreCase("eof");
+                replica.supportsEof |= value.equalsIgnoreCase("eof");
                 replica.isReadis |= value.equalsIgnoreCase("readis");
-                replica.takesNewId |= value.equalsIgnoreCase("psync2");
+                replica.supportsPsync2 |= value.equalsIgnoreCase("psync2");
             }
             case "rdb-only" -> replica.wantsOnlySnapshot = isOne(value);
             case "rdb-filter-only" -> replica.filter = filter(value.toLatin1());
@@ -59,7 +59,7 @@ final class ReplicaIntroduction {
         return number.getAsLong() == 1;
     }
 
-    /// The only part that can be asked for by name is `functions`.
+    /// `functions` is the only part that can be requested.
     private static SnapshotFilter filter(String text) {
         boolean hasFunctions = false;
         for (String part : text.strip().split("\\s+", -1)) {

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -13,15 +12,15 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.Tuple;
 import readis.simulation.SimulatedNetwork;
 
-/// What happens to a master `a` and its replicas `b` and `c`: writes, and trouble with the network.
+/// What happens to a master `a` and its replicas `b` and `c`: writes, and faults with the network.
 ///
 /// @param seed of all chance: delays, ids, how bytes are cut into pieces
-/// @param isDirect whether snapshots go directly to the replicas
-record ReplicationStory(long seed, boolean isDirect, List<Step> steps) {
+/// @param isDiskless whether snapshots go directly to the replicas
+record Scenario(long seed, boolean isDiskless, List<Step> steps) {
 
     private static final long QUIET = 40_000;
 
-    /// One line of a story.
+    /// One line of a scenario.
     sealed interface Step {
 
         /// A client writes so many things at once.
@@ -59,7 +58,7 @@ record ReplicationStory(long seed, boolean isDirect, List<Step> steps) {
         }
     }
 
-    static Arbitrary<ReplicationStory> stories() {
+    static Arbitrary<Scenario> scenarios() {
         Arbitrary<String> replicas = Arbitraries.of("b", "c");
         Arbitrary<Step> steps = Arbitraries.frequencyOf(
                 Tuple.of(6, Combinators.combine(Arbitraries.integers().between(0, 2),
@@ -73,23 +72,21 @@ record ReplicationStory(long seed, boolean isDirect, List<Step> steps) {
                 Tuple.of(1, Arbitraries.of("a", "b").map(Step.Follow::new)),
                 Tuple.of(1, replicas.map(Step.Restart::new)));
         return Combinators.combine(Arbitraries.longs(), Arbitraries.of(true, false), steps.list().ofMaxSize(30))
-                .as(ReplicationStory::new);
+                .as(Scenario::new);
     }
 
-    /// The servers while the story happens to them.
+    /// The servers while the scenario happens to them.
     static final class Run {
 
         private final SimulatedNetwork network;
         private final Random random;
-        private final boolean isDirect;
-        private final UnaryOperator<ReplicationAction> mutation;
+        private final boolean isDiskless;
         private final Map<String, SimulatedServer> servers = new LinkedHashMap<>();
         private int written;
 
-        Run(ReplicationStory story, UnaryOperator<ReplicationAction> mutation) {
-            this.random = new Random(story.seed());
-            this.isDirect = story.isDirect();
-            this.mutation = mutation;
+        Run(Scenario scenario) {
+            this.random = new Random(scenario.seed());
+            this.isDiskless = scenario.isDiskless();
             network = new SimulatedNetwork(random);
             List.of("a", "b", "c").forEach(this::start);
             server("b").follow("a");
@@ -99,9 +96,8 @@ record ReplicationStory(long seed, boolean isDirect, List<Step> steps) {
         private void start(String name) {
             SimulatedServer server = new SimulatedServer(name, network, new Random(random.nextLong()),
                     "replica-announce-ip", name, "repl-timeout", "5", "repl-backlog-size", "300",
-                    "repl-ping-replica-period", "1", "repl-diskless-sync", isDirect ? "yes" : "no",
-                    "repl-diskless-sync-delay", "1");
-            server.mutate(mutation);
+                    "repl-ping-replica-period", "1", "repl-diskless-sync", isDiskless ? "yes" : "no",
+                    "repl-diskless-sync-delay", "1", "repl-backlog-ttl", "8");
             servers.put(name, server);
         }
 
@@ -131,6 +127,18 @@ record ReplicationStory(long seed, boolean isDirect, List<Step> steps) {
             }
         }
 
+        /// Saves, stops and restarts a server in the same role.
+        void restartFromSnapshot(String name) {
+            SimulatedServer old = server(name);
+            network.crash(name);
+            start(name);
+            server(name).startFrom(old);
+        }
+
+        long partialResyncs() {
+            return servers.values().stream().mapToLong(server -> server.node().masterRole().requests().partial()).sum();
+        }
+
         String[] words(int count) {
             List<String> words = new ArrayList<>();
             for (int i = 0; i < count; i++) {
@@ -140,7 +148,7 @@ record ReplicationStory(long seed, boolean isDirect, List<Step> steps) {
         }
 
         /// The network works again, and nothing else happens for a while.
-        void calmDown() {
+        void settle() {
             network.heal();
             network.pass(QUIET);
         }
@@ -148,7 +156,7 @@ record ReplicationStory(long seed, boolean isDirect, List<Step> steps) {
 
     @Override
     public String toString() {
-        return "seed " + seed + (isDirect ? ", directly\n" : ", by file\n")
+        return "seed " + seed + (isDiskless ? ", diskless\n" : ", by file\n")
                 + steps.stream().map(Step::toString).collect(Collectors.joining("\n"));
     }
 }
