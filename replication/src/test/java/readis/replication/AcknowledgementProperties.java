@@ -15,11 +15,13 @@ import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.replication.AcknowledgedWrites.Wanted;
 
 /// What an ACK means, and what WAIT and WAITAOF conclude from it.
+@StatisticsReport(onFailureOnly = true)
 class AcknowledgementProperties {
 
     private static final List<String> STREAM = List.of("SET k v", "MULTI", "INCR n", "INCR n", "EXEC", "PING");

@@ -19,6 +19,7 @@ import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
 import readis.persistence.rdb.ReplicationPosition;
 import readis.replication.ReplicationAction.BeginSnapshot;
@@ -30,6 +31,7 @@ import readis.replication.ReplicationEvent.SnapshotCompleted;
 import readis.replication.ReplicationEvent.SnapshotLoaded;
 
 /// Fuzzes both ends of the protocol. Inputs are valid exchanges with a few tokens replaced, so that they reach every state.
+@StatisticsReport(onFailureOnly = true)
 class BadPeerProperties {
 
     private static final String MARKER = "m".repeat(40);

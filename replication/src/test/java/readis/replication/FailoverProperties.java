@@ -13,10 +13,12 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
 import readis.replication.Scenario.Step;
 
 /// What FAILOVER promises, and what its two exceptions cost.
+@StatisticsReport(onFailureOnly = true)
 class FailoverProperties {
 
     private static final List<String> SERVERS = List.of("a", "b", "c");

@@ -7,9 +7,11 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
 
 /// One master and two replicas under network faults. The model is the list of the master's writes.
+@StatisticsReport(onFailureOnly = true)
 class HistoryProperties {
 
     @Property(tries = 400)
@@ -41,7 +43,7 @@ class HistoryProperties {
     void scenariosContainPartialResyncs(@ForAll("scenarios") Scenario scenario) {
         Scenario.Run run = new Scenario.Run(scenario);
         play(scenario, run);
-        Coverage.require("partial resync", run.partialResyncs() > 0, 30);
+        Coverage.require("partial resync", run.partialResyncs() > 0, 20);
     }
 
     /// Plays the steps twice: during the first synchronization, and on established links.

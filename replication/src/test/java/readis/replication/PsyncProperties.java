@@ -13,12 +13,14 @@ import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
 
 /// Every PSYNC that a promoted replica can be sent: each kind of ID, at each offset around its backlog.
 ///
 /// The model keeps each history as a whole string. A partial resync is correct if what the requester has is a prefix of the
 /// server's history, and possible if the rest fits in the backlog.
+@StatisticsReport(onFailureOnly = true)
 class PsyncProperties {
 
     private static final String SNAPSHOT = "s".repeat((int) MASTER_OFFSET);
