@@ -29,7 +29,7 @@ import readis.server.client.ClientState;
 import readis.server.process.ServerMode;
 import readis.server.process.Version;
 
-/// The commands by which a client gets to know the server and the server the client.
+/// The connection commands: PING, ECHO, QUIT, HELLO and RESET.
 final class ConnectionCommands implements Subsystem {
 
     private final Authentication authentication;
@@ -38,8 +38,8 @@ final class ConnectionCommands implements Subsystem {
     private final Supplier<ServerMode> mode;
     private final BooleanSupplier isMaster;
 
-    /// @param listening whether a client listens to messages
-    /// @param forgetting lets all rooms forget what they know of a client
+    /// @param listening whether a client has subscriptions
+    /// @param forgetting clears a client's state in all subsystems
     ConnectionCommands(Authentication authentication, Predicate<Session> listening, Consumer<Session> forgetting,
             Supplier<ServerMode> mode, BooleanSupplier isMaster) {
         this.isMaster = isMaster;
@@ -75,7 +75,7 @@ final class ConnectionCommands implements Subsystem {
                         .runs(this::reset));
     }
 
-    /// Who listens in RESP2 expects nothing but arrays, as all messages are.
+    /// A RESP2 subscriber expects only arrays, like the messages that it receives.
     private Reply ping(Session session, Request request) {
         if (request.size() > 2) {
             throw new CommandException(Errors.wrongArity("ping"));
@@ -91,7 +91,7 @@ final class ConnectionCommands implements Subsystem {
         return Reply.OK;
     }
 
-    /// The client is again as it was when it came.
+    /// Restores the state of a new connection.
     private Reply reset(Session session, Request request) {
         ClientState.of(session).reset();
         forgetting.accept(session);

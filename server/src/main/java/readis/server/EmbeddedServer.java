@@ -17,14 +17,13 @@ import readis.server.config.ConfigurationLine;
 import readis.server.execution.ClientRequests;
 import readis.server.network.ClientServices;
 
-/// A server that is a guest in the process of another program, such as a test. It has a thread of its own and serves
-/// sockets as any server does; signals, the log, the locale, standard output and the end of the process stay with that
-/// program.
+/// A server inside another program, such as a test. It has its own thread and real sockets, but leaves signals, logging, the
+/// locale, standard output and process exit to that program.
 ///
 /// Its methods may be called from any thread but its own.
 public final class EmbeddedServer implements AutoCloseable {
 
-    /// As much as the launcher gives: what a script packs may be nested deep.
+    /// The launcher's stack size: scripts can serialize deeply nested tables.
     private static final long STACK = 16L << 20;
 
     private final Server server;
@@ -42,13 +41,13 @@ public final class EmbeddedServer implements AutoCloseable {
         Thread.ofPlatform().name("readis-" + port()).daemon().stackSize(STACK).start(this::serve);
     }
 
-    /// Starts a server and waits until it has read its files.
+    /// Starts a server and waits until it has loaded its data.
     ///
     /// @param time the clock by which keys expire
-    /// @param entrance the gate that requests of clients pass before all others, on the command thread. What it postpones
-    ///     waits for [#resume]
+    /// @param entrance a gate that checks client requests before all others, on the command thread. A request that it
+    ///     postpones waits for [#resume]
     /// @throws IOException when the server cannot listen
-    /// @throws RuntimeException when its settings or its files are refused
+    /// @throws RuntimeException when its settings or files are invalid
     public static EmbeddedServer start(InstantSource time, List<ConfigurationLine> settings, Gate entrance)
             throws IOException {
         Server server = new Server(time, new SecureRandom());
@@ -88,14 +87,14 @@ public final class EmbeddedServer implements AutoCloseable {
         return loop.port();
     }
 
-    /// Runs a command that does not block, and gives its reply. Nobody has to have a right for that.
+    /// Runs a non-blocking command without ACL checks and returns its reply.
     public Reply ask(String... words) {
         Request request = Request.of(List.of(words).stream().map(Bytes::of).toList());
         return call(() -> server.dispatch(session, request));
     }
 
-    /// Does all that is due by its clock, which may have been put forward: when this returns, expired keys are deleted,
-    /// blocked clients whose time is over have their replies, and what follows from both has been sent.
+    /// Processes a jump of the clock. On return, expired keys are deleted, overdue blocked clients have timed out, and the
+    /// resulting messages have been sent.
     public void catchUp() {
         call(() -> {
             server.housekeeping().catchUp();
@@ -104,12 +103,12 @@ public final class EmbeddedServer implements AutoCloseable {
         awaitRound();
     }
 
-    /// Replies are sent at the end of a round: when the next one has begun, they are on their way.
+    /// Replies are sent at the end of a round, so they have been written once the next one begins.
     private void awaitRound() {
         call(() -> true);
     }
 
-    /// Lets the postponed request of `client` come again. To be called from any thread.
+    /// Retries the postponed request of `client`. May be called from any thread.
     public void resume(Session client) {
         loop.execute(() -> services.clients().find(client.id()).ifPresent(found -> found.connection().resume()));
     }
@@ -131,7 +130,7 @@ public final class EmbeddedServer implements AutoCloseable {
         return answer.join();
     }
 
-    /// Ends the server and all its connections. Does nothing when it has ended already.
+    /// Stops the server and closes its connections. Does nothing if it has stopped already.
     @Override
     public void close() {
         try {

@@ -8,15 +8,13 @@ import readis.protocol.command.CommandException;
 import readis.protocol.command.Errors;
 import readis.server.client.ClientState;
 
-/// What a client asks for behind `HELLO protover`.
-///
-/// All of it is read before any of it takes effect: a HELLO that fails changes nothing.
+/// The options after `HELLO protover`. All are parsed before any takes effect, so a failed HELLO changes nothing.
 record HelloOptions(Optional<Login> login, Optional<Bytes> clientName) {
 
     record Login(Bytes user, Bytes password) {
     }
 
-    /// The options of `request`; of equal ones the last counts.
+    /// Parses `request`; the last occurrence of an option wins.
     static HelloOptions of(Request request) {
         HelloOptions options = new HelloOptions(Optional.empty(), Optional.empty());
         int position = 2;

@@ -13,8 +13,8 @@ import readis.server.debug.DebugCommand;
 import readis.server.persistence.ServerPersistence;
 import readis.server.process.LoopClock;
 
-/// What the server does although no client asks for it: a little `hz` times a second, and a little before it waits for
-/// requests (Redis: `serverCron`, `beforeSleep`).
+/// The work that no request triggers: a *tick* `hz` times per second, and a step at the end of each round (Redis:
+/// `serverCron`, `beforeSleep`).
 ///
 /// Owned by the command thread.
 final class Housekeeping {
@@ -49,7 +49,7 @@ final class Housekeeping {
         this.expiration = expiration;
     }
 
-    /// The housekeeping of all subsystems; to be called `hz` times a second.
+    /// Runs the periodic work of all subsystems.
     void tick() {
         clock.refresh();
         if (debug.ticksArePaused()) {
@@ -68,7 +68,7 @@ final class Housekeeping {
         }
     }
 
-    /// The clock has been put forward: does at once what has become due, instead of a little a tick.
+    /// After a jump of the clock, does all overdue work at once instead of a little per tick.
     void catchUp() {
         clock.refresh();
         expiration.deleteAllExpired();
@@ -76,17 +76,17 @@ final class Housekeeping {
         resumeClients();
     }
 
-    /// Whether there is work that should go on at once, and not when the next request comes.
+    /// Whether the next round must start without waiting for a socket.
     boolean hasWork() {
         return eviction.isUnfinished() || files.hasWork();
     }
 
-    /// How long until the next blocked client has waited long enough, in ms; at most `limit`.
+    /// Milliseconds until the next blocked client times out; at most `limit`.
     long untilNextTimeout(long limit) {
         return unblocker.untilNextTimeout(clock.millis(), limit);
     }
 
-    /// Lets clients go on whose time has come: those blocked for long enough, and those that a pause has stopped.
+    /// Resumes clients whose pause has ended or whose blocking command has timed out.
     void resumeClients() {
         pause.release().forEach(id -> clients.find(id).ifPresent(client -> client.connection().resume()));
         if (unblocker.isNeeded()) {
@@ -95,8 +95,7 @@ final class Housekeeping {
         }
     }
 
-    /// What the subsystems have to do before replies are sent. In the end the AOF is written: no reply promises more than
-    /// it keeps.
+    /// Runs before replies are sent. The AOF is written last, so that it holds every write that a reply acknowledges.
     void beforeSleep() {
         if (!files.isIncomplete()) {
             subsystems.forEach(Subsystem::beforeSleep);

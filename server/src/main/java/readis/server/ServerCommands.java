@@ -36,9 +36,9 @@ final class ServerCommands implements Subsystem {
     private final List<Command> rows;
     private final LoopClock clock;
 
-    /// @param guardedSettings the change of settings that are guarded
-    /// @param files know when a setting cannot change
-    /// @param subsystems report to INFO, and begin to count anew at CONFIG RESETSTAT
+    /// @param guardedSettings decides which clients may change protected settings
+    /// @param files forbid some changes during loading
+    /// @param subsystems report to INFO, and reset their counters on CONFIG RESETSTAT
     ServerCommands(Supplier<CommandTable> table, Supplier<Configuration> configuration, ProtectedAction guardedSettings,
             ServerPersistence files, Supplier<List<Subsystem>> subsystems, LoopClock clock,
             Supplier<ServerMode> mode) {
@@ -62,13 +62,13 @@ final class ServerCommands implements Subsystem {
         return rows;
     }
 
-    /// Seconds and the microseconds above them.
+    /// Returns Unix time as seconds and microseconds.
     private Reply time(Session session, Request request) {
         Instant now = clock.told();
         return Reply.array(Reply.bulk(Bytes.of(now.getEpochSecond())), Reply.bulk(Bytes.of(now.getNano() / 1000L)));
     }
 
-    /// Redis paints a picture in its versions 5 and 6 and signs it; later versions, as this one, only sign.
+    /// Redis 5 and 6 draw a picture; Redis 7.2 prints only its version by default.
     private static Reply art(Session session, Request request) {
         if (request.size() > 2 && request.word(1).equalsIgnoreCase("version")) {
             Integers.parse(request.word(2)).orElseThrow(() -> new CommandException(Errors.NOT_AN_INTEGER));

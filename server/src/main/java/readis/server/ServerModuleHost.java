@@ -23,10 +23,10 @@ import readis.server.modules.ModuleHost;
 import readis.server.statistics.Statistics;
 import readis.storage.Keyspace;
 
-/// What a [Server] does for its modules.
+/// Gives loadable modules access to a [Server].
 ///
-/// @param runner runs the commands of modules
-/// @param replay runs the commands of files
+/// @param runner runs the commands that modules call
+/// @param replay runs commands that restore a module's data from a file
 record ServerModuleHost(Server server, InstantSource clock, RandomGenerator random, Door runner, Door replay, Post post,
         Statistics statistics) implements ModuleHost {
 
@@ -60,7 +60,7 @@ record ServerModuleHost(Server server, InstantSource clock, RandomGenerator rand
         return server.sentinel().isEmpty();
     }
 
-    /// Inside of a module's command nobody can wait, and a SELECT ends with it: as in a script.
+    /// As in a script, the command cannot block, and a SELECT does not affect the caller.
     @Override
     public Reply run(Session session, Request request) {
         Optional<Command> command = table().find(request);

@@ -18,7 +18,7 @@ import readis.transactions.Transactions;
 public record MemoryGate(Eviction eviction, Transactions transactions, EventsWhileBlocked events,
         LatencyMonitor latency, TimeSource clock) implements Gate {
 
-    /// What may be said inside a transaction when there is no memory left.
+    /// The commands allowed inside MULTI when memory is full.
     private static final Set<String> ENDS_OF_TRANSACTIONS = Set.of("exec", "discard", "quit", "reset");
 
     /// A command that is only queued takes memory, too.

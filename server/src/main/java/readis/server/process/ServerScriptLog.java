@@ -6,7 +6,7 @@ import readis.protocol.Reply;
 import readis.protocol.command.Command;
 import readis.scripting.ScriptLog;
 
-/// What scripts write into the server's log, and the errors that they cause.
+/// Passes the log messages and errors of scripts to the server's log and statistics.
 public final class ServerScriptLog implements ScriptLog {
 
     private static final Log LOG = Log.of(ServerScriptLog.class);

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
-/// An address as Redis writes it: `127.0.0.1:6379`, `[::1]:6379` (RFC 5952).
+/// Formats addresses as Redis does: `127.0.0.1:6379`, `[::1]:6379` (RFC 5952).
 public final class AddressText {
 
     private static final int GROUPS = 8;
@@ -19,7 +19,7 @@ public final class AddressText {
     private AddressText() {
     }
 
-    /// The IP address that `text` is, if it is one. No name is ever looked up (Redis: `inet_pton`).
+    /// Parses an IP literal. Never looks up a name (Redis: `inet_pton`).
     public static Optional<InetAddress> literal(String text) {
         if (!IPV4.matcher(text).matches() && !PERHAPS_IPV6.matcher(text).matches()) {
             return Optional.empty();
@@ -36,12 +36,12 @@ public final class AddressText {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort();
     }
 
-    /// The IP address alone.
+    /// Formats an IP address without port or brackets.
     public static String host(InetAddress address) {
         return address instanceof Inet6Address ? of(address.getAddress()) : address.getHostAddress();
     }
 
-    /// The groups in hexadecimal; the longest run of zeros, if there are two or more, is left out.
+    /// Formats IPv6: hexadecimal groups, with the longest run of two or more zero groups replaced by `::`.
     private static String of(byte[] bytes) {
         int[] groups = new int[GROUPS];
         for (int i = 0; i < GROUPS; i++) {

@@ -15,11 +15,11 @@ import readis.server.client.Clients;
 import readis.server.client.OutputBufferLimits;
 import readis.server.config.ServerSettings;
 
-/// Which clients may connect, how much they may ask for, and how many replies may wait for them (Redis:
-/// `acceptCommonHandler`, `clientAcceptHandler`).
+/// Decides which clients may connect and limits their request and reply buffers (Redis: `acceptCommonHandler`,
+/// `clientAcceptHandler`).
 ///
-/// A server without a password that listens to a whole network belongs to the first client that finds it. So in *protected
-/// mode* such a server only accepts connections from its own machine.
+/// A server without a password is open to every host that can reach it, so in *protected mode* it accepts only local
+/// connections.
 public final class ClientLimits {
 
     private static final int LONGEST_ARRAY = Integer.MAX_VALUE - 8;
@@ -45,9 +45,9 @@ public final class ClientLimits {
     private RequestLimits requestLimits = RequestLimits.DEFAULT;
 
     /// @param isOpen whether the default user has no password
-    /// @param passwordRequired whether a client that has shown none can do nothing
-    /// @param queuedBytes how many bytes of requests a client has queued for EXEC
-    /// @param backlogSize how many bytes of the stream a replica may always lack
+    /// @param passwordRequired whether clients must authenticate
+    /// @param queuedBytes the size of the requests that a client has queued for EXEC
+    /// @param backlogSize the size of the replication backlog
     public ClientLimits(ServerSettings settings, Clients clients, BooleanSupplier isOpen,
             BooleanSupplier passwordRequired, ToLongFunction<Session> queuedBytes, LongSupplier backlogSize) {
         this.settings = settings;
@@ -58,7 +58,7 @@ public final class ClientLimits {
         this.backlogSize = backlogSize;
     }
 
-    /// The error for a client from `address` that may not connect; empty when it may.
+    /// Returns the error for a client from `address` that must be rejected.
     public Optional<Reply> refusal(SocketAddress address) {
         if (clients.count() >= settings.maxClients().value()) {
             return Optional.of(TOO_MANY);
@@ -68,7 +68,8 @@ public final class ClientLimits {
         return refused ? Optional.of(DENIED) : Optional.empty();
     }
 
-    /// How much a client may ask for. What it has queued for EXEC counts as well: otherwise it could grow without end.
+    /// The limits for this client's next request. Commands queued for EXEC count too, or a transaction could grow without
+    /// bound.
     RequestLimits requests(Session session) {
         long bulkLength = Math.min(settings.bulkLength().value(), LONGEST_ARRAY);
         long requestLength = settings.requestLength().value() - queuedBytes(session);
@@ -84,8 +85,8 @@ public final class ClientLimits {
         return queuedBytes.applyAsLong(session);
     }
 
-    /// How many bytes of replies may wait for `client`. A replica could otherwise be cut for a gap that the backlog fills,
-    /// again and again.
+    /// The output buffer limit of `client`. A replica's is at least the backlog size, or a partial resync could exceed it on
+    /// every attempt.
     OutputBufferLimits.Limit replies(Client client) {
         OutputBufferLimits.Limit limit = settings.outputLimits().value().of(client.type());
         return client.type() == ClientType.REPLICA ? limit.atLeast(backlogSize.getAsLong()) : limit;

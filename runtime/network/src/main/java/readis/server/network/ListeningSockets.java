@@ -7,12 +7,12 @@ import java.util.function.Consumer;
 import readis.persistence.FileFailure;
 import readis.server.config.ServerSettings;
 
-/// All sockets that the server listens on: the [TcpListener] of `bind` and `port`, and the [UnixListener] of `unixsocket`.
+/// The sockets on which clients connect: TCP for `bind` and `port`, and a Unix socket for `unixsocket`.
 ///
-/// When a setting changes, the sockets change with it (Redis: `changeListener`), and when they cannot, the change is
-/// refused (law SRV-12). Clients that are connected stay connected.
+/// The sockets follow CONFIG SET (Redis: `changeListener`), and a change that cannot be applied is rejected (law SRV-12).
+/// Existing connections stay open.
 ///
-/// Owned by the event loop's thread.
+/// Owned by the command thread.
 public final class ListeningSockets {
 
     private final ServerSettings settings;
@@ -27,12 +27,10 @@ public final class ListeningSockets {
         this.acceptor = acceptor;
     }
 
-    /// Listens where `settings` say, and follows them from now on. Port 0 lets the system choose one, which then is the
-    /// setting.
+    /// Listens on the configured addresses and follows later changes. Port 0 picks a free port and stores it in the setting.
     ///
-    /// @param folder where relative paths begin
-    /// @param connections accept the clients
-    /// @throws IOException when an address cannot be had, or when there is none
+    /// @param folder the base of a relative `unixsocket` path
+    /// @throws IOException when an address cannot be bound, or there is none
     public static ListeningSockets open(ServerSettings settings, Path folder, Transport transport,
             ClientConnections connections) throws IOException {
         ListeningSockets sockets = new ListeningSockets(settings, transport, connections::accept);
@@ -54,7 +52,7 @@ public final class ListeningSockets {
         return sockets;
     }
 
-    /// Listens where the settings want it now.
+    /// Applies the current `bind` and `port`.
     private void follow(String refusal) {
         String addresses = settings.bind().value();
         int port = Math.toIntExact(settings.port().value());
@@ -70,8 +68,8 @@ public final class ListeningSockets {
         }
     }
 
-    /// At another port, the new sockets are opened before the old ones are closed. At the same port they could be in each
-    /// other's way, so there the old ones are closed first; if it fails, the setting goes back, and opens them again.
+    /// For a new port, opens the new sockets before closing the old ones. On the same port they could conflict, so the old
+    /// ones are closed first; if opening then fails, the rollback of the setting reopens them.
     private void move(int port) throws IOException {
         TcpListener old = tcp;
         if (port == old.port()) {
@@ -113,7 +111,7 @@ public final class ListeningSockets {
         return Math.toIntExact(settings.backlog().value());
     }
 
-    /// The port that is listened on; 0 when none is.
+    /// The TCP port; 0 if there is none.
     public int port() {
         return tcp.port();
     }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import readis.protocol.command.Directive;
 import readis.server.process.Log;
 
-/// How many clients the system can hold: each needs a file descriptor (Redis: `adjustOpenFilesLimit`).
+/// Limits `maxclients` to the available file descriptors, one per client (Redis: `adjustOpenFilesLimit`).
 public final class OpenFilesLimit {
 
     private static final Log LOG = Log.of(OpenFilesLimit.class);
@@ -14,9 +14,9 @@ public final class OpenFilesLimit {
     private OpenFilesLimit() {
     }
 
-    /// Brings `maxClients` down to what can be held, and from now on refuses more.
+    /// Lowers `maxClients` if necessary, and rejects higher values from now on.
     ///
-    /// @throws IOException when not even one client can be held
+    /// @throws IOException when there is no descriptor for even one client
     public static void bound(Directive<Long> maxClients, long descriptors) throws IOException {
         long most = descriptors - RESERVED;
         if (most < 1) {

@@ -15,27 +15,25 @@ import readis.server.client.Client;
 import readis.server.client.ClientBuffers;
 import readis.server.client.OutputBufferLimits;
 
-/// The requests and replies of one client: bytes in, requests to their commands, replies out. It knows no socket (Redis:
-/// `processInputBuffer`).
+/// Decodes one client's requests, runs them and encodes the replies. It knows no socket (Redis: `processInputBuffer`).
 ///
-/// A request may have to wait, and a client may ask for so much that other clients must have their turn first. In both cases
-/// the bytes behind are kept as they came, and nothing further is read until the pipeline can go on: the order of a client's
-/// requests always holds.
+/// The pipeline stops when a request blocks or is postponed, and when the client has used up its turn. The remaining input
+/// is then buffered undecoded, so a client's requests always run in order.
 ///
 /// Owned by the command thread.
 public final class RequestPipeline {
 
-    /// From how many bytes of replies on a client has had its turn, and goes on in the next round of the loop.
+    /// After this many bytes of replies, a client's remaining requests wait for the next round.
     private static final int TURN = 1 << 20;
 
-    /// How many bytes of replies may wait for a client at most, without any other limit.
+    /// The output limit that applies even if none is configured.
     private static final int MOST_WAITING = 1 << 30;
     private static final int KEPT_WHILE_WAITING = 64 * 1024;
 
     /// More than replication sends before it waits for the output to drain.
     private static final int IN_FLIGHT_TO_REPLICA = 512 * 1024;
 
-    /// For how long the largest number of waiting bytes is remembered.
+    /// How long the peak output size is remembered.
     private static final long PEAK_MS = 5000;
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -62,13 +60,12 @@ public final class RequestPipeline {
         this.session = client.session();
     }
 
-    /// The replies on their way to the client.
+    /// The encoded replies that have not been written yet.
     public WireBuffer output() {
         return output;
     }
 
-    /// Whether more input can be taken in. From a client that waits a little is taken in, too: that is how the server
-    /// notices that it has gone.
+    /// Whether the socket should be read. A blocked client is still read a little, to notice when it disconnects.
     public boolean takesInput() {
         return waits() ? unread.remaining() < KEPT_WHILE_WAITING : mayRun() && !unread.hasRemaining();
     }
@@ -77,26 +74,26 @@ public final class RequestPipeline {
         return session.isBlocked() || client.state().isPostponed();
     }
 
-    /// Whether something that was kept can be run now.
+    /// Whether buffered input can be processed now.
     boolean canGoOn() {
         return unread.hasRemaining() && mayRun();
     }
 
-    /// How much memory the requests and replies take that are on their way.
+    /// The current sizes of this client's buffers.
     ClientBuffers buffers() {
         long waitingWords = client.state().postponed().map(ClientBuffers::bytes).orElse(0L);
         return new ClientBuffers(decoder.held() + unread.remaining(), decoder.spare(), decoder.heldWords() + waitingWords,
                 client.queuedBytes(), client.rememberedBytes(), output.size(), output.capacity(), peak);
     }
 
-    /// Runs the requests that are complete with `input`; what must wait is kept. Only for a pipeline that takes input.
+    /// Runs the requests that `input` completes and buffers what has to wait. Requires [#takesInput].
     public void take(ByteBuffer input) {
         services.lifecycle().received(client);
         answerAll(input);
         keep(input);
     }
 
-    /// Runs a request that has waited, and those behind it, as far as nothing stops them again.
+    /// Retries a postponed request, then continues with the buffered input.
     public void goOn() {
         Optional<Request> postponed = client.state().takePostponed();
         postponed.ifPresent(this::run);
@@ -111,30 +108,29 @@ public final class RequestPipeline {
                 && answered < TURN;
     }
 
-    /// How many of the waiting bytes count against limits: all but the first 16 KB, as in Redis, and for a replica all but
-    /// the piece in flight, which may belong to a snapshot.
+    /// The output that counts against limits: all but the first 16 KB, as in Redis.
     private long counted() {
         return Math.max(0, output.length() - uncounted) + waitingElsewhere.getAsLong();
     }
 
-    /// Bytes that wait for this client outside the output count against its limit as well.
+    /// Also counts pending bytes held elsewhere, such as the replication backlog, against the limit.
     void countAlso(LongSupplier waiting) {
         waitingElsewhere = waiting;
         uncounted = IN_FLIGHT_TO_REPLICA;
     }
 
-    /// A new round of the loop begins: all clients have had their turn.
+    /// Gives the client a new turn.
     void beginTurn() {
         answered = 0;
     }
 
-    /// Whether more replies wait than the limit of this client allows: the connection is to end at once. What waits is
-    /// then never sent, so what the client has got is the beginning of its replies, without a gap (law SRV-9).
+    /// Whether the output buffer limit is exceeded and the connection must close. The buffered output is then never sent, so
+    /// the client has received a prefix of its replies (law SRV-9).
     public boolean isOverLimit() {
         return overLimit;
     }
 
-    /// Compares what waits with the limit of this client. Nearly always that is too little to look for a limit.
+    /// Checks the output against the hard and soft limits.
     void checkLimit() {
         if (counted() == 0) {
             aboveSoftSince = OptionalLong.empty();
@@ -150,7 +146,7 @@ public final class RequestPipeline {
         overLimit = overLimit || output.length() > MOST_WAITING || limit.isExceeded(counted(), aboveSoftSince, now);
     }
 
-    /// Remembers how much waits, if it is more than before.
+    /// Updates the peak output size.
     void notePeak() {
         long now = services.clock().millis();
         boolean isOld = now - peakSince > PEAK_MS;
@@ -173,7 +169,7 @@ public final class RequestPipeline {
         }
     }
 
-    /// Whether a request of this client runs just now.
+    /// Whether a request of this client is running.
     boolean isRunning() {
         return running;
     }
@@ -185,7 +181,7 @@ public final class RequestPipeline {
         answer(reply);
     }
 
-    /// Adds the reply to a request that is over, and the messages that have waited for it.
+    /// Appends a reply, followed by the push messages that were held back for it.
     void answer(Reply reply) {
         if (!overLimit) {
             long before = output.length();
@@ -199,8 +195,8 @@ public final class RequestPipeline {
         }
     }
 
-    /// Adds a message, in the client's version of the protocol. While a command of this very client runs, the message waits
-    /// for its reply; what the gates before it have caused, such as an eviction, does not.
+    /// Appends an encoded push message. While this client's own command runs, the message is held back until after the
+    /// reply; one that a gate caused earlier, for example by eviction, is not.
     void push(byte[] message) {
         if (client.state().runsCommand()) {
             pushes.write(message);
@@ -210,7 +206,7 @@ public final class RequestPipeline {
         }
     }
 
-    /// A copy: the bytes stand in the loop's one buffer, which the next client gets.
+    /// Copies the input, because the next client reuses the buffer.
     private void keep(ByteBuffer input) {
         if (input.hasRemaining() && !session.isClosing()) {
             unread = ByteBuffer.allocate(unread.remaining() + input.remaining()).put(unread).put(input).flip();

@@ -14,11 +14,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// The socket of `unixsocket` (Redis: `unix.c`).
+/// The listening socket for `unixsocket` (Redis: `unix.c`).
 ///
-/// Who may connect is decided by the permissions of its file, and Java cannot name them before clients can connect. So a
-/// socket with `unixsocketperm` is opened in a folder that only this user may enter, gets its permissions there, and then
-/// moves to its place.
+/// The permissions of its file decide who may connect, and Java cannot set them before it listens. So with `unixsocketperm`
+/// the socket is created in a private directory, given its permissions, and then moved into place.
 record UnixListener(Path path, ServerSocketChannel channel) implements Closeable {
 
     private static final Set<PosixFilePermission> ONLY_THIS_USER = PosixFilePermissions.fromString("rwx------");
@@ -58,7 +57,7 @@ record UnixListener(Path path, ServerSocketChannel channel) implements Closeable
         }
     }
 
-    /// A new folder beside `path`, with a short name: the path of a socket has 107 characters at most.
+    /// Creates a directory next to `path`. Its name is short, because a socket path is limited to 107 bytes.
     private static Path privateFolder(Path path) throws IOException {
         for (int number = 0;; number++) {
             try {
@@ -70,7 +69,7 @@ record UnixListener(Path path, ServerSocketChannel channel) implements Closeable
         }
     }
 
-    /// The permissions that the bits of `mode` mean, from the highest, "the owner may read", down.
+    /// Converts `chmod` bits, of which the highest is owner-read.
     private static Set<PosixFilePermission> permissions(int mode) {
         Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
         PosixFilePermission[] all = PosixFilePermission.values();

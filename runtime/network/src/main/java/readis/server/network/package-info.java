@@ -1,7 +1,4 @@
-/// Sockets. [readis.server.network.EventLoop] waits for them and knows nothing of clients;
-/// [readis.server.network.ClientConnections] serves those of clients, each with a
-/// [readis.server.network.RequestPipeline] that turns bytes into requests and replies into bytes.
-///
-/// Other servers, such as a master or a replica, are sockets on the same loop: what serves them is an
-/// [readis.server.network.EventLoop.Handler] of its own.
+/// Connections. [readis.server.network.Transport] is the port to the network, and [readis.server.network.EventLoop] calls
+/// the handlers of its sockets. [readis.server.network.ClientConnections] serves clients, and
+/// [readis.server.network.PeerNetwork] opens links to other servers.
 package readis.server.network;

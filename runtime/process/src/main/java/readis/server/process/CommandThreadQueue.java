@@ -3,8 +3,8 @@ package readis.server.process;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// Small steps that other threads want done on the command thread. Each round of the loop does those that had come before
-/// it, for half a millisecond at most beside the last one: clients do not notice.
+/// Short tasks that other threads submit to the command thread. A round starts no further task after half a millisecond, so
+/// that clients are not delayed.
 public final class CommandThreadQueue {
 
     private static final long TURN_NANOS = 500_000;
@@ -13,24 +13,24 @@ public final class CommandThreadQueue {
     private final Runnable wakeLoop;
     private final TimeSource clock;
 
-    /// @param wakeLoop lets the command thread come round to [#run]; called on other threads
+    /// @param wakeLoop wakes the command thread; called on the submitting thread
     public CommandThreadQueue(Runnable wakeLoop, TimeSource clock) {
         this.clock = clock;
         this.wakeLoop = wakeLoop;
     }
 
-    /// Has `step` done soon. From any thread.
+    /// Submits `step`. May be called from any thread.
     public void add(Runnable step) {
         steps.add(step);
         wakeLoop.run();
     }
 
-    /// Whether there is something to do. On the command thread.
+    /// Whether tasks are queued.
     public boolean hasWork() {
         return !steps.isEmpty();
     }
 
-    /// Does what there is time for. On the command thread.
+    /// Runs the tasks submitted before this call, within the time budget. Called on the command thread.
     public void run() {
         if (steps.isEmpty()) {
             return;

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// The server's log, in Redis's levels; `loglevel` says from which level on it is written, and may change at any time.
+/// The server's log, with Redis's levels. There is one log per process.
 ///
-/// SLF4J leaves the level to the logger beneath, and that one reads it only once. So the logger beneath writes all that it
-/// gets, and the level is asked here. There is one log for the process.
+/// `loglevel` can change at run time, but slf4j-simple reads its level only once. So this class filters, and the underlying
+/// logger writes all that it gets.
 public final class Log {
 
-    /// How much something matters, chattiest first.
+    /// Severity, most verbose first.
     public enum Level {
         DEBUG, VERBOSE, NOTICE, WARNING, NOTHING;
 
@@ -28,12 +28,12 @@ public final class Log {
         this.beneath = beneath;
     }
 
-    /// The log as `writer` writes to it.
+    /// Returns the log for the class `writer`.
     public static Log of(Class<?> writer) {
         return new Log(LogWriter.named(writer));
     }
 
-    /// From now on what matters less than the level of this name is not written.
+    /// Sets the minimum level.
     public static void writeFrom(String level) {
         least = Level.valueOf(level.toUpperCase(Locale.ROOT));
     }
@@ -42,7 +42,7 @@ public final class Log {
         return level.compareTo(least) >= 0;
     }
 
-    /// Writes `text` with `values` in the place of each `{}`.
+    /// Logs `text`, replacing each `{}` with the next value.
     public void verbose(String text, Object... values) {
         if (writes(Level.VERBOSE)) {
             beneath.write(Level.VERBOSE, text, values);
@@ -56,14 +56,14 @@ public final class Log {
         }
     }
 
-    /// See [#verbose]. An exception behind the values is written with its whole story.
+    /// See [#verbose]. An exception after the values is logged with its stack trace.
     public void warning(String text, Object... values) {
         if (writes(Level.WARNING)) {
             beneath.write(Level.WARNING, text, values);
         }
     }
 
-    /// Writes `text` as something that matters so much.
+    /// Logs `text` at `level`.
     public void write(Level level, String text) {
         switch (level) {
             case WARNING -> warning("{}", text);

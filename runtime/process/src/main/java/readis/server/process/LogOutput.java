@@ -22,13 +22,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes the lines of the log as Redis does: `pid:role date level text` (Redis: `serverLogRaw`).
+/// Formats log lines as Redis does: `pid:role date level text` (Redis: `serverLogRaw`).
 ///
-/// The logger beneath sends each line as its level and its text. What comes without a level, such as the story of an
-/// exception, is written as it is. A file is opened for every line: so a tool such as logrotate may move it away.
+/// The underlying logger sends a level and a text. Lines without a level, such as a stack trace, pass unchanged. The file is
+/// reopened for every line, so that logrotate can move it.
 ///
-/// The first line is part of the server's start. So it leaves out the parts of Java that first read what they know of all
-/// languages and time zones: formats with numbers or names of months, and [java.time.ZoneId].
+/// To keep start-up fast, this avoids the APIs that load locale and time zone data: number formats, month names and
+/// [java.time.ZoneId].
 public final class LogOutput extends OutputStream {
 
     private static final Map<String, Character> LEVELS =

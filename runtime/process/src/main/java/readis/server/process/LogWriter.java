@@ -1,13 +1,12 @@
 package readis.server.process;
 
-/// The logger beneath a [Log].
+/// The logger underlying a [Log].
 interface LogWriter {
 
-    /// Writes `text` with `values` in the place of each `{}`.
+    /// Logs `text`, replacing each `{}` with the next value.
     void write(Log.Level level, String text, Object... values);
 
-    /// The logger that SLF4J has for `writer`. A program that uses the server as a library may not have SLF4J; then nothing
-    /// is written.
+    /// Returns the SLF4J logger for `writer`, or one that discards everything if an embedding program has no SLF4J.
     static LogWriter named(Class<?> writer) {
         try {
             return new Slf4jLogWriter(writer);

@@ -4,7 +4,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/// The time as commands see it: it stands still while one runs, so that no key expires in the middle of a command.
+/// The cached wall clock that commands see. It is frozen while one runs, so that no key expires in the middle of a command
+/// (law SRV-3; Redis: `cmd_time_snapshot`).
 ///
 /// Owned by the command thread.
 public final class LoopClock implements TimeSource {
@@ -27,7 +28,7 @@ public final class LoopClock implements TimeSource {
         refresh();
     }
 
-    /// Looks at the real clock again, unless the time is held.
+    /// Reads the wall clock again, unless the time is held.
     public void refresh() {
         if (!held) {
             millis = source.millis();
@@ -35,13 +36,13 @@ public final class LoopClock implements TimeSource {
         }
     }
 
-    /// Lets the time stand still whatever happens, or lets it go again.
+    /// Disables or enables [#refresh], for serving other clients during a slow script.
     public void hold(boolean wanted) {
         held = wanted;
     }
 
-    /// A command has taken `nanos` ns. The next of a batch sees the time move on without a look at the real clock, which
-    /// costs as much as a small command; when a millisecond has come together, it is time for one.
+    /// Records that a command took `nanos` nanoseconds. Reading the wall clock costs as much as a small command, so within a
+    /// batch it is read again only when a millisecond has accumulated.
     public void advance(long nanos) {
         nanosSince += nanos;
         if (nanosSince >= NANOS_A_MILLISECOND) {
@@ -49,17 +50,17 @@ public final class LoopClock implements TimeSource {
         }
     }
 
-    /// The very moment, to the microsecond: it lies behind the one that stands still.
+    /// The uncached time, with microsecond precision.
     public Instant now() {
         return source.instant();
     }
 
-    /// The moment for a command that tells the time. For all commands inside of another one it is the same.
+    /// The time that TIME reports. It is the same for all commands of one script or transaction.
     public Instant told() {
         return heldInstant.orElseGet(this::now);
     }
 
-    /// A command begins inside of which others will run. False when one is running already.
+    /// Freezes [#told] at the start of a script or transaction. Returns false if it is frozen already.
     public boolean holdInstant() {
         boolean isOutermost = heldInstant.isEmpty();
         if (isOutermost) {
@@ -68,7 +69,7 @@ public final class LoopClock implements TimeSource {
         return isOutermost;
     }
 
-    /// The command is over.
+    /// Undoes [#holdInstant].
     public void releaseInstant() {
         heldInstant = Optional.empty();
     }

@@ -6,20 +6,20 @@ import java.nio.file.Path;
 import java.util.Optional;
 import readis.persistence.FileFailure;
 
-/// The file that holds the id of the server's process for as long as it runs: `pidfile`.
+/// The `pidfile`, which holds the process ID while the server runs.
 public final class PidFile {
 
     private static final Log LOG = Log.of(PidFile.class);
 
     private final Optional<Path> file;
 
-    /// @param folder where relative paths begin
-    /// @param path where it is to be; empty for no file at all
+    /// @param folder the base of a relative path
+    /// @param path empty for no file
     public PidFile(Path folder, String path) {
         file = Optional.of(path).filter(named -> !named.isEmpty()).map(named -> folder.resolve(named).toAbsolutePath());
     }
 
-    /// Writes it. A server without it is better than none, so a failure is only logged.
+    /// Writes the file. A failure is logged and does not stop the server.
     public void write() {
         try {
             if (file.isPresent()) {
@@ -36,7 +36,7 @@ public final class PidFile {
         }
     }
 
-    /// Removes it without a word: the reason of a failure stays the last line of the log. True when it was there.
+    /// Removes the file silently, so that a fatal error stays the last log line. Returns whether it existed.
     public boolean delete() {
         try {
             return file.isPresent() && Files.deleteIfExists(file.get());

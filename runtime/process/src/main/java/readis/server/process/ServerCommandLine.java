@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How this program starts itself once more.
+/// The command line that starts another Readis process.
 public final class ServerCommandLine {
 
     private static final String JAR = "readis-server.jar";
@@ -14,8 +14,8 @@ public final class ServerCommandLine {
     private ServerCommandLine() {
     }
 
-    /// `readis server` in a JVM with the same flags as this one; its arguments may follow. Only after `-jar` does the JVM
-    /// read in the jar that Lua may be called.
+    /// Returns `readis server` with this JVM's flags. Prefers `-jar`, because only then does the JVM read the manifest entry
+    /// that enables native access for Lua.
     public static List<String> readis() {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

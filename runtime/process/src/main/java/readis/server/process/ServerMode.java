@@ -5,11 +5,11 @@ import java.util.Locale;
 
 /// What kind of server this is (Redis: `sentinel_mode`).
 public enum ServerMode {
-    /// By itself, or with replicas.
+    /// A master or replica outside a cluster.
     STANDALONE,
     /// A node of a cluster.
     CLUSTER,
-    /// It watches others, and has no data.
+    /// Monitors other servers and stores no data.
     SENTINEL;
 
     private static final List<String> SECTIONS = List.of("Server", "Clients", "Memory", "Persistence", "Stats",
@@ -21,12 +21,12 @@ public enum ServerMode {
         return this == SENTINEL ? SECTIONS_OF_SENTINEL : SECTIONS;
     }
 
-    /// Whether no server has this section by itself.
+    /// Whether `section` is not a built-in INFO section.
     public static boolean isOfModule(String section) {
         return !SECTIONS.contains(section) && !SECTIONS_OF_SENTINEL.contains(section);
     }
 
-    /// The word that INFO and HELLO have for it.
+    /// The name in INFO and HELLO.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -4,14 +4,11 @@ import java.lang.reflect.Proxy;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// SIGTERM and SIGINT, which ask the process to end: they wait here until the command thread looks (Redis:
-/// `sigShutdownHandler`). SIGHUP, which comes when a terminal closes, is ignored.
+/// Queues SIGTERM and SIGINT for the command thread (Redis: `sigShutdownHandler`). SIGHUP, sent when a terminal closes, is
+/// ignored.
 ///
-/// Java's own way, a shutdown hook, is of no use for them: once it runs nothing can stop the end any more, and a server
-/// that cannot save its data must stay. What is used instead is in every JDK, but no part of Java; the compiler warns of
-/// it whatever one says, hence the reflection.
-///
-/// Filled by the JVM's own thread, emptied by the command thread.
+/// A shutdown hook would not do: it cannot cancel the exit, and a server that cannot save its data must keep running.
+/// `sun.misc.Signal` is in every JDK, but causes a compiler warning that cannot be suppressed, hence the reflection.
 public final class Signals {
 
     private static final Log LOG = Log.of(Signals.class);
@@ -22,12 +19,12 @@ public final class Signals {
     private final Queue<Kind> received = new ConcurrentLinkedQueue<>();
     private final Runnable wake;
 
-    /// @param wake tells the command thread that a signal has come
+    /// @param wake wakes the command thread; called on the JVM's signal thread
     public Signals(Runnable wake) {
         this.wake = wake;
     }
 
-    /// Listens to the system from now on. Where a JVM keeps the signals for itself, they end it as it sees fit.
+    /// Installs the handlers. If the JVM reserves the signals, its default handling remains.
     public void listen() {
         try {
             for (Kind kind : Kind.values()) {
@@ -65,7 +62,7 @@ public final class Signals {
         return !received.isEmpty();
     }
 
-    /// The signal that came first, which is forgotten.
+    /// Removes and returns the oldest signal.
     public Kind take() {
         return received.remove();
     }

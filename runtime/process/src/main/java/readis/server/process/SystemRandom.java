@@ -9,10 +9,9 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.random.RandomGenerator;
 
-/// Numbers that nobody can guess, from the system (Redis: `getRandomBytes`).
+/// Cryptographically strong random numbers from the operating system (Redis: `getRandomBytes`).
 ///
-/// Java's [SecureRandom] gets them from the same place, but first finds out which security providers there are: a good part
-/// of a server's start.
+/// [SecureRandom] uses the same source, but first loads the security providers, which slows start-up.
 public final class SystemRandom {
 
     private static final String SOURCE = "/dev/urandom";
@@ -20,7 +19,7 @@ public final class SystemRandom {
     private SystemRandom() {
     }
 
-    /// The source, which stays open for as long as the process runs; Java's own where the system has no such file.
+    /// Opens `/dev/urandom` for the life of the process, or falls back to [SecureRandom].
     public static RandomGenerator open() {
         try {
             InputStream source = new FileInputStream(SOURCE);

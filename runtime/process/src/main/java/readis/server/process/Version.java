@@ -2,7 +2,7 @@ package readis.server.process;
 
 import readis.protocol.ReleaseVersion;
 
-/// Which Redis this server is, for clients that look, and which Readis.
+/// The version numbers that the server reports.
 public final class Version {
 
     /// The version whose behaviour Readis has.

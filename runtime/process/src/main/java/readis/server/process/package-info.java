@@ -1,3 +1,2 @@
-/// What the server needs of the process around it: its log, the clock that commands see, the thread for work that blocks,
-/// signals, and the PID file.
+/// What a server needs from its process: clocks, a background thread, randomness, the log, signals and the PID file.
 package readis.server.process;
