@@ -178,6 +178,7 @@ public class Server {
     private final List<Subsystem> subsystems = listSubsystems();
     private final CommandTable table = new CommandTable(ServerSentinel.commands(sentinel, gathered(Subsystem::commands)));
     private final Configuration configuration = new Configuration(gathered(Subsystem::directives));
+    private final TransactionGates contents = new TransactionGates(transactions, pause, replication.module().gates());
     private final CommandExecutor executor = new CommandExecutor(table, xray.watching(gates()),
             new ModuleHooks(transactions, pubSub, observability, scripting), keyspace, clock, statistics);
     private final RequestHandler requests =
@@ -229,7 +230,6 @@ public class Server {
     /// The checks before a command runs, in order: the first gate that answers determines the reply. Each line names the
     /// origins of the commands that the gate applies to.
     private List<CommandGate> gates() {
-        TransactionGates contents = new TransactionGates(transactions, pause, replication.module().gates());
         return List.of(
                 gate("words", CommandExecutor::checkWords, CLIENT),
                 gate("debug", debug::check, CLIENT),

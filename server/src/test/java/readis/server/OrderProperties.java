@@ -83,6 +83,7 @@ class OrderProperties {
     private static List<Reply> throughASocket(Pipeline pipeline) {
         try (WireClient client = server.connect()) {
             pipeline.texts().forEach(client::send);
+            client.finishSending();
             List<Reply> replies = new ArrayList<>();
             for (int i = 0; i < pipeline.requests(); i++) {
                 replies.add(client.reply());
