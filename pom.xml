@@ -82,6 +82,7 @@
     <highlightjs.version>11.11.1</highlightjs.version>
     <error-prone.version>2.42.0</error-prone.version>
     <gson.version>2.14.0</gson.version>
+    <jacoco.version>0.8.14</jacoco.version>
     <jedis.version>8.0.2</jedis.version>
     <jline.version>4.5.0</jline.version>
     <jmh.version>1.37</jmh.version>
@@ -93,6 +94,8 @@
     <luajava.version>4.0.2</luajava.version>
     <mockito.version>5.24.0</mockito.version>
     <picocli.version>4.7.7</picocli.version>
+    <pit.version>1.22.0</pit.version>
+    <pit-junit.version>1.2.3</pit-junit.version>
     <playwright.version>1.55.0</playwright.version>
     <prometheus.version>1.7.0</prometheus.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
@@ -112,6 +115,8 @@
     <warnings.are>-Werror</warnings.are>
     <!-- "java" options that a module's tests need beyond those of every module. -->
     <test.jvm.options/>
+    <!-- JaCoCo sets this under -Pcoverage. -->
+    <coverage.agent/>
     <!-- Most test JVMs exit before the optimizing compiler would pay for the core that it takes. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- Whether a missing redis-server 7.2 fails the build. Otherwise the comparisons with it are skipped. -->
@@ -338,7 +343,9 @@
           <excludedGroups>${excluded.tags}</excludedGroups>
           <trimStackTrace>true</trimStackTrace>
           <!-- English: the digits of what the programs write, as their main methods have it. -->
-          <argLine>-Duser.language=en ${test.jit} --enable-native-access=ALL-UNNAMED ${test.jvm.options}</argLine>
+          <argLine>
+            @{coverage.agent} -Duser.language=en ${test.jit} --enable-native-access=ALL-UNNAMED ${test.jvm.options}
+          </argLine>
           <systemPropertyVariables>
             <readis.seed>${seed}</readis.seed>
             <readis.profile>${test.profile}</readis.profile>
@@ -402,6 +409,104 @@
         <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
         <seed>${maven.build.timestamp}</seed>
       </properties>
+    </profile>
+    <!-- mvn -Pcoverage verify: each module's coverage by its own tests, in MODULE/target/site/jacoco. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <configuration>
+              <propertyName>coverage.agent</propertyName>
+              <append>false</append>
+              <includes>
+                <include>readis/**</include>
+              </includes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- mvn -Dpit=sentinel -pl sentinel -am verify: mutation testing of the package readis.sentinel by its module's
+         own tests, in sentinel/target/pit-reports. -->
+    <profile>
+      <id>pit</id>
+      <activation>
+        <property>
+          <name>pit</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <!-- PIT runs the tests itself. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>${pit.version}</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>${pit-junit.version}</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <targetClasses>readis.${pit}.*</targetClasses>
+              <targetTests>readis.${pit}.*</targetTests>
+              <excludedTestClasses>*Oracle*</excludedTestClasses>
+              <excludedGroups>long,ci,oracle</excludedGroups>
+              <threads>1</threads>
+              <failWhenNoMutations>false</failWhenNoMutations>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <!-- A timeout counts as a kill, so it must not fire merely because the machine is busy. -->
+              <timeoutConstant>15000</timeoutConstant>
+              <outputFormats>CSV,HTML</outputFormats>
+              <jvmArgs>
+                <arg>-Dreadis.seed=${seed}</arg>
+                <arg>-Djqwik.database=</arg>
+                <arg>-Djqwik.shrinking.default=OFF</arg>
+                <arg>-Duser.language=en</arg>
+                <arg>-Xmx1g</arg>
+                <arg>-XX:+UseSerialGC</arg>
+                <arg>-XX:TieredStopAtLevel=1</arg>
+              </jvmArgs>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Error Prone, for new code: bash .ci/lint. A finding is an error, as every warning. -->
     <profile>
