@@ -9,7 +9,7 @@
   </parent>
   <artifactId>sentinel</artifactId>
   <name>08 Sentinel</name>
-  <description>Who replaces a master that is gone?</description>
+  <description>How is a failed master replaced automatically?</description>
 
   <dependencies>
     <dependency>

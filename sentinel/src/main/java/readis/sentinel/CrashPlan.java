@@ -3,16 +3,14 @@ package readis.sentinel;
 import java.util.EnumSet;
 import java.util.Set;
 import readis.sentinel.SentinelAction.Level;
-import readis.sentinel.SentinelAction.Log;
-import readis.sentinel.SentinelFailover.CrashPoint;
 
-/// Lets a sentinel crash in the middle of a failover, to see what the others make of it (SENTINEL SIMULATE-FAILURE).
-///
-/// Owned by the command thread.
+/// Fault injection: crashes the sentinel at chosen points of a failover (SENTINEL SIMULATE-FAILURE).
 final class CrashPlan {
 
+    enum Point { AFTER_ELECTION, AFTER_PROMOTION }
+
     private final SentinelState state;
-    private final Set<CrashPoint> points = EnumSet.noneOf(CrashPoint.class);
+    private final Set<Point> points = EnumSet.noneOf(Point.class);
 
     CrashPlan(SentinelState state) {
         this.state = state;
@@ -22,21 +20,21 @@ final class CrashPlan {
         points.clear();
     }
 
-    void add(CrashPoint point) {
+    void add(Point point) {
         points.add(point);
-        state.act(new Log(Level.WARNING, "Failure simulation: this Sentinel will crash "
-                + (point == CrashPoint.AFTER_ELECTION ? "after being successfully elected as failover leader"
-                        : "after promoting the selected replica to master")));
+        state.log(Level.WARNING, "Failure simulation: this Sentinel will crash "
+                + (point == Point.AFTER_ELECTION ? "after being successfully elected as failover leader"
+                        : "after promoting the selected replica to master"));
     }
 
-    /// As INFO shows it: a bit for each point.
+    /// The value of `sentinel_simulate_failure_flags` in INFO.
     int bits() {
-        return points.stream().mapToInt(CrashPoint::bit).sum();
+        return points.stream().mapToInt(point -> point == Point.AFTER_ELECTION ? 1 : 2).sum();
     }
 
-    void reach(CrashPoint point) {
+    void reach(Point point) {
         if (points.contains(point)) {
-            state.act(new Log(Level.WARNING, "Sentinel CRASH because of SENTINEL simulate-failure"));
+            state.log(Level.WARNING, "Sentinel CRASH because of SENTINEL simulate-failure");
             state.act(new SentinelAction.Crash());
         }
     }

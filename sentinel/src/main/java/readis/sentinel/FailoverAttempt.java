@@ -1,44 +1,45 @@
 package readis.sentinel;
 
-import java.util.Locale;
-import java.util.Optional;
+import readis.sentinel.FailoverState.Idle;
 
-/// How far a sentinel has come with giving a master a successor.
-///
-/// Owned by the command thread. Times are Unix ms.
+/// The current [FailoverState] of one master, with its timers.
 final class FailoverAttempt {
 
-    /// In their order; after the last one the successor is the master.
-    enum State {
-        NONE, WAIT_START, SELECT_SLAVE, SEND_SLAVEOF_NOONE, WAIT_PROMOTION, RECONF_SLAVES, UPDATE_CONFIG;
-
-        String shown() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
-
-    State state = State.NONE;
-    long changedAt;
-    /// The number of the election that allows it.
-    long epoch;
-    /// When it began, or when another sentinel was given a vote; 0 when the next one may begin at once.
-    long startedAt;
+    /// The `failover-timeout` option.
     long timeout;
-    Optional<MonitoredReplica> promoted = Optional.empty();
-    /// The start for which the log has told how long the next one has to wait.
-    long toldDelayOf;
+    /// When this sentinel last started a failover or voted for another, plus jitter; 0 if it may start one at once.
+    long startedAt;
+    /// The [#startedAt] for which the retry delay has already been logged.
+    long delayLoggedFor;
+    /// Whether SENTINEL FAILOVER started this attempt, which then needs no votes.
+    boolean isForced;
+    private FailoverState state = new Idle();
+    private long enteredAt;
 
     FailoverAttempt(long timeout) {
         this.timeout = timeout;
     }
 
-    void enter(State next, long now) {
-        state = next;
-        changedAt = now;
+    FailoverState state() {
+        return state;
     }
 
-    /// Whether its present state has taken too long.
-    boolean isLate(long now) {
-        return now - changedAt > timeout;
+    boolean isInProgress() {
+        return !(state instanceof Idle);
+    }
+
+    /// @throws IllegalStateException if `next` cannot follow the current state
+    void enter(FailoverState next, long now) {
+        if (!next.canFollow(state)) {
+            throw new IllegalStateException("illegal failover transition from " + state + " to " + next);
+        }
+        state = next;
+        enteredAt = now;
+        isForced &= isInProgress();
+    }
+
+    /// Whether the current state has lasted longer than `failover-timeout`.
+    boolean hasTimedOut(long now) {
+        return now - enteredAt > timeout;
     }
 }

@@ -5,138 +5,112 @@ import java.util.Optional;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.sentinel.SentinelAction.Level;
-import readis.sentinel.Timings.Name;
 
-/// Tells other sentinels of this one, and learns from them who they are and which master counts.
+/// Sends and receives [hello messages][HelloMessage], through which sentinels discover each other and the current master.
 ///
-/// The configuration of the latest election wins: so after a partition all agree without a word more.
-///
-/// Owned by the command thread.
+/// The address with the higher configuration epoch wins (law SEN-6), so sentinels converge once a partition heals.
 final class HelloExchange {
 
     private final SentinelState state;
-    private final MasterWatch watch;
+    private final Membership membership;
     private final InstanceConnector connector;
 
-    HelloExchange(SentinelState state, MasterWatch watch, InstanceConnector connector) {
+    HelloExchange(SentinelState state, Membership membership, InstanceConnector connector) {
         this.state = state;
-        this.watch = watch;
+        this.membership = membership;
         this.connector = connector;
     }
 
-    /// Tells by way of this server, or to this sentinel, who this one is and where the master is.
+    /// Publishes a hello on a monitored server, or sends it directly to a peer (Redis: `sentinelSendHello`).
     void send(Instance instance) {
-        Optional<RemoteConnection> commands = instance.link.commands;
-        String ip = state.settings.announcedIp.isEmpty() ? commands.map(RemoteConnection::localAddress).orElse("")
-                : state.settings.announcedIp;
-        if (ip.isEmpty()) {
+        SentinelSettings settings = state.settings;
+        String localAddress = instance.link.commands.orElseThrow().localAddress();
+        if (localAddress.isEmpty()) {
             return;
         }
+        String ip = settings.announcedIp.isEmpty() ? localAddress : settings.announcedIp;
+        int port = settings.announcedPort == 0 ? state.environment.port() : settings.announcedPort;
         MonitoredMaster master = instance.master();
         ServerAddress current = master.currentAddress();
-        int port = state.settings.announcedPort == 0 ? state.environment.port() : state.settings.announcedPort;
-        HelloMessage hello = new HelloMessage(ip, port, state.settings.id, state.settings.epoch, master.name,
-                state.shown(current), current.port(), master.configEpoch);
-        commands.orElseThrow().send(
-                InstanceConnector.request(instance, "PUBLISH", InstanceConnector.HELLO_CHANNEL, hello.toString()),
-                reply -> {
-                    if (!(reply instanceof Reply.Error)) {
-                        instance.lastHello = state.now();
-                    }
-                });
+        HelloMessage hello = new HelloMessage(ip, port, state.durable.id(), state.durable.currentEpoch(), master.name,
+                state.announced(current), current.port(), master.durable.configEpoch());
+        instance.link.send(instance.request("PUBLISH", HelloMessage.CHANNEL, hello.toString()), reply -> {
+            if (!(reply instanceof Reply.Error)) {
+                instance.lastHelloSent = state.now();
+            }
+        });
     }
 
-    /// Tells all who belong to this master as soon as possible.
-    void hurry(MonitoredMaster master) {
-        long earlier = state.timings.get(Name.PUBLISH_PERIOD) + 1;
-        master.lastHello -= earlier;
-        master.others().forEach(instance -> instance.lastHello -= earlier);
-    }
-
-    /// Takes in what another sentinel tells.
+    /// Ignores malformed hellos, this sentinel's own, and those about unknown masters (Redis:
+    /// `sentinelProcessHelloMessage`).
     void receive(Bytes message) {
-        HelloMessage.parse(message.toString()).ifPresent(hello ->
-                Optional.ofNullable(state.masters.get(hello.masterName())).ifPresent(master -> receive(master, hello)));
+        HelloMessage.parse(message.toString()).filter(hello -> !hello.id().equals(state.durable.id()))
+                .ifPresent(hello -> state.durable.master(hello.masterName()).ifPresent(master -> receive(master, hello)));
     }
 
     private void receive(MonitoredMaster master, HelloMessage hello) {
-        Optional<KnownSentinel> sentinel = known(master, hello).or(() -> meet(master, hello));
-        if (hello.epoch() > state.settings.epoch) {
-            state.settings.epoch = hello.epoch();
-            state.save();
-            state.tell(Level.WARNING, "+new-epoch", Optional.of(master), String.valueOf(state.settings.epoch));
-        }
-        sentinel.filter(_ -> master.configEpoch < hello.masterEpoch()).ifPresent(teller -> adopt(master, hello, teller));
-        sentinel.ifPresent(teller -> teller.lastHeard = state.now());
-    }
-
-    private Optional<KnownSentinel> known(MonitoredMaster master, HelloMessage hello) {
-        return Optional.ofNullable(master.sentinels.get(hello.id()))
-                .filter(sentinel -> sentinel.address.port() == hello.port() && state.isHostOf(sentinel.address, hello.ip()));
-    }
-
-    /// A sentinel that is new, or that has another address than before.
-    private Optional<KnownSentinel> meet(MonitoredMaster master, HelloMessage hello) {
-        try {
-            ServerAddress address = state.address(hello.ip(), hello.port(), true);
-            boolean hasMoved = watch.removeSentinel(master, hello.id());
-            if (hasMoved) {
-                state.tell(Level.NOTICE, "+sentinel-address-switch", master,
-                        " ip %s port %d for %s".formatted(hello.ip(), hello.port(), hello.id()));
-            } else {
-                forgetAt(master, address);
+        Optional<KnownSentinel> sender = state.resolve(hello.ip(), hello.port())
+                .map(address -> findOrAdd(master, hello.id(), address));
+        state.observeEpoch(master, hello.currentEpoch());
+        sender.ifPresent(peer -> {
+            peer.lastHelloReceived = state.now();
+            if (hello.configEpoch() > master.durable.configEpoch()) {
+                state.resolve(hello.masterHost(), hello.masterPort())
+                        .ifPresent(address -> adopt(master, address, hello.configEpoch(), peer));
             }
-            KnownSentinel sentinel = watch.addSentinel(master, hello.id(), address);
-            if (hasMoved) {
-                moveEverywhere(sentinel);
-            } else {
-                state.tell(Level.NOTICE, "+sentinel", sentinel);
-            }
-            state.save();
-            return Optional.of(sentinel);
-        } catch (IllegalArgumentException impossible) {
-            return Optional.empty();
-        }
-    }
-
-    /// Where the new sentinel is, no other one can be any more.
-    private void forgetAt(MonitoredMaster master, ServerAddress address) {
-        List<KnownSentinel> there = master.sentinels.values().stream()
-                .filter(sentinel -> sentinel.address.isSame(address)).toList();
-        for (KnownSentinel sentinel : there) {
-            state.tell(Level.NOTICE, "+sentinel-invalid-addr", sentinel);
-            state.masters.values().forEach(other -> watch.removeSentinel(other, sentinel.name));
-        }
-    }
-
-    private void moveEverywhere(KnownSentinel moved) {
-        List<KnownSentinel> same = state.masters.values().stream()
-                .flatMap(master -> Optional.ofNullable(master.sentinels.get(moved.name)).stream()).toList();
-        same.forEach(sentinel -> {
-            sentinel.address = moved.address;
-            connector.disconnect(sentinel.link);
         });
-        if (same.size() > 1) {
-            state.tell(Level.NOTICE, "+sentinel-address-update", moved,
-                    " %d additional matching instances".formatted(same.size() - 1));
+    }
+
+    private KnownSentinel findOrAdd(MonitoredMaster master, String id, ServerAddress address) {
+        Optional<KnownSentinel> known = master.durable.sentinel(id);
+        if (known.isEmpty()) {
+            peersAt(master, address).forEach(obsolete -> {
+                state.event(Level.NOTICE, "+sentinel-invalid-addr", obsolete);
+                membership.entriesOf(obsolete.name).forEach(membership::remove);
+            });
+            KnownSentinel added = membership.addSentinel(master, id, address);
+            state.event(Level.NOTICE, "+sentinel", added);
+            return added;
+        }
+        if (!known.get().address.isSame(address)) {
+            move(known.get(), address);
+        }
+        return known.get();
+    }
+
+    private static List<KnownSentinel> peersAt(MonitoredMaster master, ServerAddress address) {
+        return master.sentinels().stream().filter(peer -> peer.address.isSame(address)).toList();
+    }
+
+    /// Updates a peer's address under every master that it monitors.
+    private void move(KnownSentinel peer, ServerAddress address) {
+        state.event(Level.NOTICE, "+sentinel-address-switch", peer.master(),
+                " ip " + address.host() + " port " + address.port() + " for " + peer.name);
+        List<KnownSentinel> entries = membership.entriesOf(peer.name);
+        entries.forEach(entry -> peersAt(entry.master(), address).forEach(this::invalidateAddress));
+        entries.forEach(entry -> state.durable.setAddress(entry, address));
+        connector.disconnect(peer.link);
+        if (entries.size() > 1) {
+            state.event(Level.NOTICE, "+sentinel-address-update", peer,
+                    " " + (entries.size() - 1) + " additional matching instances");
         }
     }
 
-    /// The other sentinel knows of a later election: its master counts.
-    private void adopt(MonitoredMaster master, HelloMessage hello, KnownSentinel teller) {
-        master.configEpoch = hello.masterEpoch();
-        if (hello.masterPort() == master.address.port() && state.isHostOf(master.address, hello.masterHost())) {
-            return;
-        }
-        ServerAddress before = master.address;
-        state.tell(Level.WARNING, "+config-update-from", teller);
-        state.tell(Level.WARNING, "+switch-master", Optional.of(master), "%s %s %d %s %d".formatted(master.name,
-                state.shown(before), before.port(), hello.masterHost(), hello.masterPort()));
-        try {
-            watch.switchTo(master, state.address(hello.masterHost(), hello.masterPort(), false));
-            state.scripts.tellClients(master, "observer", before, master.address);
-        } catch (IllegalArgumentException unknown) {
-            state.act(new SentinelAction.Log(Level.WARNING, unknown.getMessage()));
+    /// Two entries with one address would count one voter twice. The displaced peer stays a member, with port 0 until its
+    /// next hello.
+    private void invalidateAddress(KnownSentinel displaced) {
+        state.durable.setAddress(displaced, new ServerAddress(displaced.address.host(), displaced.address.ip(), 0));
+        connector.disconnect(displaced.link);
+    }
+
+    /// Adopts a newer configuration. It supersedes this sentinel's own failover, even if the address is unchanged.
+    private void adopt(MonitoredMaster master, ServerAddress address, long configEpoch, KnownSentinel sender) {
+        state.durable.setConfigEpoch(master, configEpoch);
+        ServerAddress previous = master.address;
+        if (!previous.isSame(address) || master.failover.isInProgress()) {
+            state.event(Level.WARNING, "+config-update-from", sender);
+            membership.switchTo(master, address);
+            state.scripts.reconfigureClients(master, "observer", previous, address);
         }
     }
 }

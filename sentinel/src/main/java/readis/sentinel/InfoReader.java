@@ -1,34 +1,34 @@
 package readis.sentinel;
 
 import java.util.Optional;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
-import readis.sentinel.FailoverAttempt.State;
+import readis.sentinel.FailoverState.AwaitingPromotion;
 import readis.sentinel.Instance.Role;
+import readis.sentinel.MonitoredReplica.Reconfiguration;
 import readis.sentinel.SentinelAction.Level;
 import readis.sentinel.Timings.Name;
 
-/// Learns from the INFO of masters and replicas: who replicates from whom, and whether that is as it should be. What is not
-/// gets mended (Redis: `sentinelRefreshInstanceInfo`).
-///
-/// Owned by the command thread.
+/// Handles INFO replies: discovers replicas, follows the progress of a failover, and corrects servers whose role or master
+/// contradicts the current configuration (Redis: `sentinelRefreshInstanceInfo`).
 final class InfoReader {
 
     private final SentinelState state;
-    private final MasterWatch watch;
-    private final ReplicaOrders orders;
+    private final Membership membership;
+    private final RoleChanges roles;
     private final SentinelFailover failover;
 
-    InfoReader(SentinelState state, MasterWatch watch, ReplicaOrders orders, SentinelFailover failover) {
+    InfoReader(SentinelState state, Membership membership, RoleChanges roles, SentinelFailover failover) {
         this.state = state;
-        this.watch = watch;
-        this.orders = orders;
+        this.membership = membership;
+        this.roles = roles;
         this.failover = failover;
     }
 
     void read(Instance instance, Reply reply) {
         switch (reply) {
-            case Reply.Bulk(var text) -> read(instance, text.toString());
-            case Reply.Verbatim(var _, var text) -> read(instance, text.toString());
+            case Reply.Bulk(Bytes text) -> read(instance, text.toString());
+            case Reply.Verbatim(_, Bytes text) -> read(instance, text.toString());
             default -> { }
         }
     }
@@ -37,48 +37,37 @@ final class InfoReader {
         InfoReport report = InfoReport.of(text);
         instance.info = Optional.of(text);
         instance.infoAt = state.now();
-        report.id().ifPresent(id -> noteProcess(instance, id));
+        report.id().ifPresent(id -> updateRunId(instance, id));
         if (instance instanceof MonitoredMaster master) {
-            report.replicas().forEach(address -> meet(master, address.getKey(), address.getValue()));
+            report.replicas().forEach(address -> state.resolve(address.getKey(), address.getValue())
+                    .ifPresent(resolved -> membership.discoverReplica(master, resolved)));
         }
         if (instance instanceof MonitoredReplica replica) {
-            noteLink(replica, report);
+            updateReplication(replica, report);
         }
-        report.role().ifPresent(role -> noteRole(instance, role));
+        report.role().ifPresent(role -> updateRole(instance, role));
         if (!state.isTilted() && instance instanceof MonitoredReplica replica && report.role().isPresent()) {
-            compare(replica);
+            reconcile(replica);
         }
     }
 
-    private void noteProcess(Instance instance, String id) {
+    private void updateRunId(Instance instance, String id) {
         if (instance.id.isPresent() && !instance.id.get().equals(id)) {
-            state.tell(Level.NOTICE, "+reboot", instance);
+            state.event(Level.NOTICE, "+reboot", instance);
             if (instance instanceof MonitoredMaster master && master.rebootDownAfter != 0) {
-                master.flags.add(InstanceFlag.MASTER_REBOOT);
+                master.isRebooting = true;
                 master.rebootSince = state.now();
             }
         }
         instance.id = Optional.of(id);
     }
 
-    private void meet(MonitoredMaster master, String host, int port) {
-        try {
-            ServerAddress address = state.address(host, port, false);
-            if (watch.replica(master, address).isEmpty()) {
-                state.tell(Level.NOTICE, "+slave", watch.addReplica(master, address));
-                state.save();
-            }
-        } catch (IllegalArgumentException unknown) {
-            // a replica that nobody could reach
-        }
-    }
-
-    private void noteLink(MonitoredReplica replica, InfoReport report) {
+    private void updateReplication(MonitoredReplica replica, InfoReport report) {
         replica.linkDownTime = 1000 * report.number("master_link_down_since_seconds", 0);
         if (report.role().equals(Optional.of(Role.REPLICA))) {
             Optional<String> host = report.field("master_host").or(() -> replica.masterHost);
             int port = (int) report.number("master_port", replica.masterPort);
-            if (port != replica.masterPort || !host.equals(replica.masterHost)) {
+            if (port != replica.masterPort || !host.orElse("").equalsIgnoreCase(replica.masterHost.orElse(""))) {
                 replica.masterSince = state.now();
             }
             replica.masterHost = host;
@@ -90,7 +79,7 @@ final class InfoReader {
         }
     }
 
-    private void noteRole(Instance instance, Role role) {
+    private void updateRole(Instance instance, Role role) {
         if (role != instance.reportedRole) {
             instance.reportedRole = role;
             instance.roleSince = state.now();
@@ -98,62 +87,57 @@ final class InfoReader {
                 replica.masterSince = state.now();
             }
             boolean isExpected = (role == Role.MASTER) == instance instanceof MonitoredMaster;
-            state.tell(Level.VERBOSE, isExpected ? "+role-change" : "-role-change", instance,
+            state.event(Level.VERBOSE, isExpected ? "+role-change" : "-role-change", instance,
                     " new reported role is " + role);
         }
     }
 
-    /// Whether the replica is what this sentinel thinks. Others may know better: so nothing is mended before some time has
-    /// passed.
-    private void compare(MonitoredReplica replica) {
+    /// A mismatch may come from a failover that this sentinel has not learned of yet, so it waits before correcting one.
+    private void reconcile(MonitoredReplica replica) {
         MonitoredMaster master = replica.master();
         if (replica.reportedRole == Role.MASTER) {
-            if (replica.has(InstanceFlag.PROMOTED) && master.failover.state == State.WAIT_PROMOTION) {
-                failover.promoted(master, replica);
-            } else if (!replica.has(InstanceFlag.PROMOTED)
-                    && isWrongFor(replica, 4 * state.timings.get(Name.PUBLISH_PERIOD), replica.roleSince)) {
-                mend(replica, "+convert-to-slave");
+            if (replica.isSelected() && master.failover.state() instanceof AwaitingPromotion promotion) {
+                failover.confirmPromotion(master, promotion);
+            } else if (!replica.isSelected()
+                    && isStableFor(replica, 4 * state.timings.get(Name.PUBLISH_PERIOD), replica.roleSince)) {
+                repoint(replica, "+convert-to-slave");
             }
             return;
         }
-        if (!follows(replica, master.address) && isWrongFor(replica, master.failover.timeout, replica.masterSince)) {
-            mend(replica, "+fix-slave-config");
+        if (!follows(replica, master.address) && isStableFor(replica, master.failover.timeout, replica.masterSince)) {
+            repoint(replica, "+fix-slave-config");
         }
-        master.failover.promoted.ifPresent(successor -> noteProgress(replica, successor));
+        master.failover.state().selected().ifPresent(promoted -> updateProgress(replica, promoted));
     }
 
-    private boolean isWrongFor(MonitoredReplica replica, long milliseconds, long since) {
-        return isSane(replica.master()) && replica.wasUpFor(milliseconds, state.now())
-                && state.now() - since > milliseconds;
+    private boolean isStableFor(MonitoredReplica replica, long milliseconds, long since) {
+        return isSane(replica.master()) && state.now() - Math.max(since, replica.downSince) > milliseconds;
     }
 
     private boolean isSane(MonitoredMaster master) {
-        return master.reportedRole == Role.MASTER && !master.has(InstanceFlag.S_DOWN) && !master.has(InstanceFlag.O_DOWN)
+        return master.reportedRole == Role.MASTER && !master.isSubjectivelyDown
                 && state.now() - master.infoAt < 2 * state.timings.get(Name.INFO_PERIOD);
     }
 
-    private void mend(MonitoredReplica replica, String event) {
-        if (orders.follow(replica, replica.master().address)) {
-            state.tell(Level.NOTICE, event, replica);
-        }
+    private void repoint(MonitoredReplica replica, String event) {
+        roles.replicate(replica, replica.master().address);
+        state.event(Level.NOTICE, event, replica);
     }
 
     private boolean follows(MonitoredReplica replica, ServerAddress master) {
-        return replica.masterPort == master.port()
-                && replica.masterHost.filter(host -> state.isHostOf(master, host)).isPresent();
+        return replica.masterHost.flatMap(host -> state.resolve(host, replica.masterPort))
+                .filter(master::isSame).isPresent();
     }
 
-    /// How far a replica has come that was told to follow the new master of a failover.
-    private void noteProgress(MonitoredReplica replica, MonitoredReplica successor) {
-        if (replica.has(InstanceFlag.RECONF_SENT) && follows(replica, successor.address)) {
-            replica.flags.remove(InstanceFlag.RECONF_SENT);
-            replica.flags.add(InstanceFlag.RECONF_INPROG);
-            state.tell(Level.NOTICE, "+slave-reconf-inprog", replica);
+    /// Tracks a replica that was pointed at the promoted one.
+    private void updateProgress(MonitoredReplica replica, MonitoredReplica promoted) {
+        if (replica.reconfiguration == Reconfiguration.SENT && follows(replica, promoted.address)) {
+            replica.reconfiguration = Reconfiguration.IN_PROGRESS;
+            state.event(Level.NOTICE, "+slave-reconf-inprog", replica);
         }
-        if (replica.has(InstanceFlag.RECONF_INPROG) && replica.isLinkUp) {
-            replica.flags.remove(InstanceFlag.RECONF_INPROG);
-            replica.flags.add(InstanceFlag.RECONF_DONE);
-            state.tell(Level.NOTICE, "+slave-reconf-done", replica);
+        if (replica.reconfiguration == Reconfiguration.IN_PROGRESS && replica.isLinkUp) {
+            replica.reconfiguration = Reconfiguration.DONE;
+            state.event(Level.NOTICE, "+slave-reconf-done", replica);
         }
     }
 }

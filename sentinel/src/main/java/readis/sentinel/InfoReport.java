@@ -9,10 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import readis.sentinel.Instance.Role;
 
-/// What a server tells of itself in INFO, as far as a sentinel needs it.
+/// A parsed INFO reply. Malformed lines are ignored.
 ///
-/// @param replicas of a master: host and port of each
-/// @param fields all lines by their names
+/// @param replicas the host and port of each replica that the server lists
+/// @param fields all other `name:value` lines
 record InfoReport(List<Map.Entry<String, Integer>> replicas, Map<String, String> fields) {
 
     /// `slave0:ip=127.0.0.1,port=6380,...`; before Redis 2.8 `slave0:127.0.0.1,6380,...`
@@ -34,7 +34,7 @@ record InfoReport(List<Map.Entry<String, Integer>> replicas, Map<String, String>
         }
     }
 
-    /// The id of the process.
+    /// The run ID, which changes whenever the server restarts.
     Optional<String> id() {
         return field("run_id").filter(digits -> digits.length() >= ID_DIGITS).map(digits -> digits.substring(0, ID_DIGITS));
     }
@@ -51,8 +51,8 @@ record InfoReport(List<Map.Entry<String, Integer>> replicas, Map<String, String>
         return Optional.ofNullable(fields.get(name));
     }
 
-    /// The number in a line; `absent` when there is no such line, or no number in it.
+    /// A numeric field, or `absent` if the reply lacks it.
     long number(String name, long absent) {
-        return field(name).filter(text -> text.matches("-?[0-9]{1,18}")).map(Long::valueOf).orElse(absent);
+        return field(name).map(LenientNumbers::toLong).orElse(absent);
     }
 }

@@ -1,15 +1,14 @@
 package readis.sentinel;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
+import readis.protocol.Request;
+import readis.protocol.SurrogateEscape;
 
-/// A server that a sentinel watches (Redis: `sentinelRedisInstance`).
-///
-/// Owned by the command thread. Times are Unix ms.
+/// A monitored master, replica or peer sentinel (Redis: `sentinelRedisInstance`).
 abstract sealed class Instance permits MonitoredMaster, MonitoredReplica, KnownSentinel {
 
-    /// What a server says that it is.
+    /// The role that a server reports in INFO.
     enum Role {
         MASTER("master"), REPLICA("slave");
 
@@ -26,45 +25,42 @@ abstract sealed class Instance permits MonitoredMaster, MonitoredReplica, KnownS
     }
 
     final String name;
-    final Set<InstanceFlag> flags = EnumSet.noneOf(InstanceFlag.class);
+    final InstanceLink link;
+    /// Changed only through [DurableState#setAddress].
     ServerAddress address;
-    InstanceLink link;
-    /// The id of the process, or of the sentinel; empty before it is known.
+    /// A server's run ID or a sentinel's ID; empty until it is known.
     Optional<String> id = Optional.empty();
-    /// After how many ms of silence it counts as down.
-    long downAfter;
-    /// Since when it is down for this sentinel; 0 when it never was.
+    boolean isSubjectivelyDown;
+    boolean wasSentScriptKill;
+    /// When it last became subjectively down; 0 if never.
     long downSince;
-    /// When it was last told about this sentinel and its master.
-    long lastHello;
-    /// The last INFO, and when that came; 0 for never.
+    /// When it last accepted a hello from this sentinel.
+    long lastHelloSent;
+    /// The latest INFO reply and its arrival time; 0 if none has arrived.
     Optional<String> info = Optional.empty();
     long infoAt;
     Role reportedRole;
     long roleSince;
 
-    Instance(String name, ServerAddress address, Role role, long downAfter, long now) {
+    Instance(String name, ServerAddress address, Role role, InstanceLink link, long now) {
         this.name = name;
         this.address = address;
         this.reportedRole = role;
-        this.downAfter = downAfter;
-        link = new InstanceLink(now);
-        lastHello = now;
+        this.link = link;
+        link.references++;
+        lastHelloSent = now;
         roleSince = now;
     }
 
-    /// The master with which it belongs together: itself, if it is one.
+    /// The master under which it is monitored; a master returns itself.
     abstract MonitoredMaster master();
 
-    /// The word that events and flags have for its kind.
+    /// `master`, `slave` or `sentinel`, as used in events and flags.
     abstract String type();
 
-    boolean has(InstanceFlag flag) {
-        return flags.contains(flag);
-    }
-
-    /// Whether it was not down in the last `milliseconds`.
-    boolean wasUpFor(long milliseconds, long now) {
-        return downSince == 0 || now - downSince > milliseconds;
+    /// Builds a request to this instance, applying its master's `rename-command` options.
+    Request request(String command, String... arguments) {
+        String renamed = master().renamedCommands.getOrDefault(command, command);
+        return Request.of(Stream.concat(Stream.of(renamed), Stream.of(arguments)).map(SurrogateEscape::encode).toList());
     }
 }

@@ -1,66 +1,55 @@
 package readis.sentinel;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.sentinel.SentinelAction.Level;
 import readis.sentinel.Timings.Name;
 
-/// Keeps the connections to all servers that are watched, and makes them anew when they are lost.
-///
-/// Owned by the command thread.
+/// Opens, authenticates, pings and reopens the connections to monitored instances.
 final class InstanceConnector {
-
-    static final String HELLO_CHANNEL = "__sentinel__:hello";
-    private static final int SHOWN_DIGITS = 8;
 
     private record Connected(InstanceLink link, RemoteConnection connection) {
     }
 
     private final SentinelState state;
     private final Map<Long, Connected> connections = new HashMap<>();
-    private Consumer<Bytes> hellos = _ -> { };
     private long lastNumber;
 
     InstanceConnector(SentinelState state) {
         this.state = state;
     }
 
-    /// From now on `listener` gets what other sentinels tell by way of the servers.
-    void deliverHellosTo(Consumer<Bytes> listener) {
-        hellos = listener;
-    }
-
-    /// Connects to the server where a connection is missing, but not more often than once a second.
-    void reconnect(Instance instance) {
+    /// Opens missing connections, at most once per ping period (Redis: `sentinelReconnectInstance`).
+    ///
+    /// @param hellos receives the messages on the instance's hello channel
+    void reconnect(Instance instance, Consumer<Bytes> hellos) {
         InstanceLink link = instance.link;
         if (!link.isDisconnected || instance.address.port() == 0
                 || state.now() - link.lastReconnection < state.timings.get(Name.PING_PERIOD)) {
             return;
         }
         link.lastReconnection = state.now();
+        resolveAgain(instance);
+        if (!instance.address.isResolved()) {
+            return;
+        }
         if (link.commands.isEmpty()) {
-            resolveAnew(instance);
-            RemoteConnection commands = connect(instance, _ -> { });
-            link.commands = Optional.of(commands);
-            introduce(instance, commands, "cmd");
+            link.commands = Optional.of(connect(instance, "cmd", _ -> { }));
             ping(instance);
         }
-        boolean needsMessages = !(instance instanceof KnownSentinel);
-        if (needsMessages && link.messages.isEmpty()) {
-            RemoteConnection messages = connect(instance, message -> hear(link, message));
-            link.messages = Optional.of(messages);
-            introduce(instance, messages, "pubsub");
-            messages.send(request(instance, "SUBSCRIBE", HELLO_CHANNEL), reply -> subscribed(link, messages, reply));
+        if (!(instance instanceof KnownSentinel) && link.pubsub.isEmpty()) {
+            RemoteConnection pubsub = connect(instance, "pubsub", message -> handleMessage(link, message, hellos));
+            link.pubsub = Optional.of(pubsub);
+            pubsub.send(instance.request("SUBSCRIBE", HelloMessage.CHANNEL), reply -> subscribed(link, pubsub, reply));
         }
         link.isDisconnected = false;
     }
 
-    /// A server that lets nobody listen, for want of a password perhaps, is asked again over a new connection.
+    /// A rejected subscription (a missing password, for example) is retried on a new connection.
     private void subscribed(InstanceLink link, RemoteConnection messages, Reply reply) {
         if (reply instanceof Reply.Error) {
             close(link, messages);
@@ -69,109 +58,97 @@ final class InstanceConnector {
         }
     }
 
-    /// A server that has been started elsewhere may have kept its name.
-    private void resolveAnew(Instance instance) {
-        if (state.settings.resolvesNames) {
-            try {
-                instance.address = state.address(instance.address.host(), instance.address.port(), false);
-            } catch (IllegalArgumentException unknown) {
-                state.act(new SentinelAction.Log(Level.DEBUG, unknown.getMessage()));
-            }
+    /// A restarted server may have the same name and a new IP address. A failed lookup keeps the last known one.
+    private void resolveAgain(Instance instance) {
+        if (state.settings.resolvesNames && instance.link.commands.isEmpty()) {
+            state.resolve(instance.address.host(), instance.address.port()).filter(ServerAddress::isResolved)
+                    .ifPresent(address -> state.durable.setAddress(instance, address));
         }
     }
 
-    private RemoteConnection connect(Instance instance, Consumer<Reply> messages) {
+    /// Connects, authenticates, and names the connection for the server's CLIENT LIST.
+    private RemoteConnection connect(Instance instance, String kind, Consumer<Reply> messages) {
         RemoteConnection connection =
                 new RemoteConnection(++lastNumber, instance.address, state.now(), state::act, messages);
         connections.put(connection.id(), new Connected(instance.link, connection));
+        if (!(instance instanceof KnownSentinel)) {
+            authenticate(instance, connection, instance.master().user, instance.master().password);
+        } else if (state.settings.password.isEmpty()) {
+            authenticate(instance, connection, "", state.environment.password());
+        } else {
+            authenticate(instance, connection, state.settings.user, state.settings.password);
+        }
+        connection.send(instance.request("CLIENT", "SETNAME", "sentinel-%.8s-%s".formatted(state.durable.id(), kind)),
+                _ -> { });
         return connection;
     }
 
-    /// Says who it is, as the server wants it, and so that CLIENT LIST there shows it.
-    private void introduce(Instance instance, RemoteConnection connection, String kind) {
-        boolean isSentinel = instance instanceof KnownSentinel;
-        String user = isSentinel ? state.settings.user : instance.master().user;
-        String password = isSentinel ? sentinelPassword() : instance.master().password;
+    private static void authenticate(Instance instance, RemoteConnection connection, String user, String password) {
         if (!password.isEmpty()) {
-            connection.send(user.isEmpty() ? request(instance, "AUTH", password) : request(instance, "AUTH", user, password),
+            connection.send(user.isEmpty() ? instance.request("AUTH", password) : instance.request("AUTH", user, password),
                     _ -> { });
         }
-        String digits = state.settings.id.substring(0, Math.min(SHOWN_DIGITS, state.settings.id.length()));
-        connection.send(request(instance, "CLIENT", "SETNAME", "sentinel-" + digits + "-" + kind), _ -> { });
     }
 
-    private String sentinelPassword() {
-        return state.settings.password.isEmpty() ? state.environment.password() : state.settings.password;
-    }
-
-    /// A request in the names that the servers of this master have for commands.
-    static Request request(Instance instance, String command, String... arguments) {
-        String[] words = new String[arguments.length + 1];
-        words[0] = instance.master().renamed(command);
-        System.arraycopy(arguments, 0, words, 1, arguments.length);
-        return Request.of(words);
-    }
-
-    /// Asks whether the server works.
     void ping(Instance instance) {
         InstanceLink link = instance.link;
-        link.commands.orElseThrow().send(request(instance, "PING"), reply -> answered(instance, link, reply));
+        link.send(instance.request("PING"), reply -> handlePingReply(instance, link, reply));
         link.lastPing = state.now();
         if (link.pingedSince == 0) {
             link.pingedSince = state.now();
         }
     }
 
-    /// A server that loads its data, or misses its master, works. One that is busy with a script does not, and the script is
-    /// ended when that has gone on for too long.
-    private void answered(Instance instance, InstanceLink link, Reply reply) {
+    /// LOADING and MASTERDOWN show a working server. BUSY does not: once that makes it SDOWN, its script is killed.
+    private void handlePingReply(Instance instance, InstanceLink link, Reply reply) {
         String text = switch (reply) {
-            case Reply.Simple(var word) -> word.toString();
-            case Reply.Error(var error) -> error.toString();
+            case Reply.Simple(Bytes word) -> word.toString();
+            case Reply.Error(Bytes error) -> error.toString();
             default -> "";
         };
         if (text.startsWith("PONG") || text.startsWith("LOADING") || text.startsWith("MASTERDOWN")) {
             link.lastAvailable = state.now();
             link.pingedSince = 0;
-            if (text.startsWith("PONG")) {
-                instance.flags.remove(InstanceFlag.MASTER_REBOOT);
+            if (text.startsWith("PONG") && instance instanceof MonitoredMaster master) {
+                master.isRebooting = false;
             }
-        } else if (text.startsWith("BUSY") && instance.has(InstanceFlag.S_DOWN)
-                && instance.flags.add(InstanceFlag.SCRIPT_KILL_SENT)) {
-            link.commands.ifPresent(commands -> commands.send(request(instance, "SCRIPT", "KILL"), _ -> { }));
+        } else if (text.startsWith("BUSY") && instance.isSubjectivelyDown && !instance.wasSentScriptKill) {
+            instance.wasSentScriptKill = true;
+            link.send(instance.request("SCRIPT", "KILL"), _ -> { });
         }
         link.lastPong = state.now();
     }
 
-    private void hear(InstanceLink link, Reply message) {
+    private void handleMessage(InstanceLink link, Reply message, Consumer<Bytes> hellos) {
         link.lastMessage = state.now();
-        if (message instanceof Reply.Array(var items) && items.size() == 3
-                && items.getFirst().equals(Reply.bulk("message")) && items.getLast() instanceof Reply.Bulk(Bytes hello)
-                && !hello.toString().contains(state.settings.id)) {
+        if (message instanceof Reply.Array(List<Reply> items) && items.size() == 3
+                && items.getFirst().equals(Reply.bulk("message")) && items.getLast() instanceof Reply.Bulk(Bytes hello)) {
             hellos.accept(hello);
         }
     }
 
-    /// Lets `sentinel` use a link that leads to the same one.
-    void share(InstanceLink link, KnownSentinel sentinel) {
-        disconnect(sentinel.link);
-        sentinel.link = link;
-        link.users++;
+    /// Closes connections that have gone quiet. TCP may take minutes to report that the other end has vanished.
+    void closeStale(Instance instance) {
+        InstanceLink link = instance.link;
+        long now = state.now();
+        if (link.pingedSince != 0 && now - Math.max(link.pingedSince, link.lastPong) > instance.master().downAfter / 2) {
+            link.commands.filter(this::isOld).ifPresent(connection -> close(link, connection));
+        }
+        if (now - link.lastMessage > 3 * state.timings.get(Name.PUBLISH_PERIOD)) {
+            link.pubsub.filter(this::isOld).ifPresent(connection -> close(link, connection));
+        }
     }
 
-    /// This instance needs its link no more.
-    void release(Instance instance) {
-        if (--instance.link.users == 0) {
-            disconnect(instance.link);
-        }
+    private boolean isOld(RemoteConnection connection) {
+        return state.now() - connection.since() > state.timings.get(Name.MIN_LINK_RECONNECT_PERIOD);
     }
 
     void disconnect(InstanceLink link) {
         link.commands.ifPresent(connection -> close(link, connection));
-        link.messages.ifPresent(connection -> close(link, connection));
+        link.pubsub.ifPresent(connection -> close(link, connection));
     }
 
-    void close(InstanceLink link, RemoteConnection connection) {
+    private void close(InstanceLink link, RemoteConnection connection) {
         connections.remove(connection.id());
         link.lost(connection);
         state.act(new SentinelAction.Close(connection.id()));
@@ -184,7 +161,7 @@ final class InstanceConnector {
 
     void on(SentinelEvent.Received event) {
         Optional.ofNullable(connections.get(event.connection())).ifPresent(found -> {
-            if (!found.connection().take(event.bytes())) {
+            if (!found.connection().receive(event.bytes())) {
                 close(found.link(), found.connection());
             }
         });

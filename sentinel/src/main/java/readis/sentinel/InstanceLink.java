@@ -1,39 +1,39 @@
 package readis.sentinel;
 
 import java.util.Optional;
+import java.util.function.Consumer;
+import readis.protocol.Reply;
+import readis.protocol.Request;
 
-/// The way to one server: a connection for commands and, unless the server is a sentinel, one for messages
-/// (Redis: `instanceLink`).
+/// The connections to one instance: one for commands and, unless it is a sentinel, one for Pub/Sub (Redis: `instanceLink`).
 ///
-/// Several masters may be watched by the same sentinels. Then all that is known of such a sentinel shares one link, so that
-/// five sentinels with a hundred masters need no five hundred connections.
-///
-/// Owned by the command thread. Times are Unix ms.
+/// A peer has one [KnownSentinel] entry per master, and these share a link. Five peers that monitor 100 masters need five
+/// connections instead of 500.
 final class InstanceLink {
 
     Optional<RemoteConnection> commands = Optional.empty();
-    Optional<RemoteConnection> messages = Optional.empty();
-    /// Of how many instances this is the link.
-    int users = 1;
-    /// When the server last gave a reply that shows that it works.
+    Optional<RemoteConnection> pubsub = Optional.empty();
+    /// The number of instances that share this link.
+    int references;
+    /// When the last valid PING reply arrived.
     long lastAvailable;
-    /// Since when a PING waits for such a reply; 0 when none does.
+    /// When the oldest PING without a valid reply was sent; 0 if there is none.
     long pingedSince;
     long lastPing;
-    /// When a PING was last answered, whatever the answer was.
+    /// When the last PING reply of any kind arrived.
     long lastPong;
     long lastReconnection;
     long lastMessage;
 
-    /// Whether a connection is missing that is needed.
+    /// Whether a required connection is missing.
     boolean isDisconnected = true;
 
-    /// A server that cannot even be reached is as silent as one that does not answer: so the time counts from now on.
     InstanceLink(long now) {
         restart(now);
     }
 
-    /// Nothing is known of the server any more.
+    /// Starts the timers as if a PING had just been sent, so that an instance that never accepts a connection times out
+    /// too.
     void restart(long now) {
         pingedSince = now;
         lastPing = 0;
@@ -41,16 +41,29 @@ final class InstanceLink {
         lastPong = now;
     }
 
+    /// How long the instance has owed a valid reply; 0 if it owes none.
+    long unresponsiveFor(long now) {
+        if (pingedSince != 0) {
+            return now - pingedSince;
+        }
+        return isDisconnected ? now - lastAvailable : 0;
+    }
+
+    /// Sends on the command connection, which must be open.
+    void send(Request request, Consumer<Reply> onReply) {
+        commands.orElseThrow().send(request, onReply);
+    }
+
     int pending() {
         return commands.map(RemoteConnection::pending).orElse(0);
     }
 
-    /// This connection is gone.
     void lost(RemoteConnection connection) {
+        connection.markClosed();
         if (commands.equals(Optional.of(connection))) {
             commands = Optional.empty();
         } else {
-            messages = Optional.empty();
+            pubsub = Optional.empty();
         }
         isDisconnected = true;
     }

@@ -1,13 +1,14 @@
 package readis.sentinel;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import readis.protocol.Reply;
-import readis.sentinel.Instance.Role;
+import readis.sentinel.MonitoredReplica.Reconfiguration;
 
-/// What a client is told of a server that is watched: names with their values, all as text (Redis:
+/// The map of fields that SENTINEL MASTER, REPLICAS and SENTINELS return per instance (Redis:
 /// `addReplySentinelRedisInstance`).
 final class InstanceReply {
 
@@ -35,7 +36,7 @@ final class InstanceReply {
         fields.add(Reply.entry(name, Reply.bulk(String.valueOf(value))));
     }
 
-    /// How many ms have passed since then; 0 when it never was.
+    /// Adds the milliseconds since `time`, or 0 if `time` is unset.
     private void addAge(String name, long time) {
         add(name, time == 0 ? 0 : state.now() - time);
     }
@@ -43,46 +44,61 @@ final class InstanceReply {
     private void describe() {
         InstanceLink link = instance.link;
         add("name", instance.name);
-        add("ip", state.shown(instance.address));
+        add("ip", state.announced(instance.address));
         add("port", instance.address.port());
         add("runid", instance.id.orElse(""));
         add("flags", flags());
         add("link-pending-commands", link.pending());
-        add("link-refcount", link.users);
-        if (instance.has(InstanceFlag.FAILOVER_IN_PROGRESS)) {
-            add("failover-state", instance.master().failover.state.shown());
+        add("link-refcount", link.references);
+        if (instance instanceof MonitoredMaster master && master.failover.isInProgress()) {
+            add("failover-state", master.failover.state().redisName());
         }
         addAge("last-ping-sent", link.pingedSince);
         addAge("last-ok-ping-reply", link.lastAvailable);
         addAge("last-ping-reply", link.lastPong);
-        if (instance.has(InstanceFlag.S_DOWN)) {
+        if (instance.isSubjectivelyDown) {
             addAge("s-down-time", instance.downSince);
         }
-        if (instance.has(InstanceFlag.O_DOWN)) {
-            addAge("o-down-time", instance.master().objectivelyDownSince);
+        if (instance instanceof MonitoredMaster master && master.isObjectivelyDown) {
+            addAge("o-down-time", master.objectivelyDownSince);
         }
-        add("down-after-milliseconds", instance.downAfter);
+        add("down-after-milliseconds", instance.master().downAfter);
         if (!(instance instanceof KnownSentinel)) {
             addAge("info-refresh", instance.infoAt);
-            add("role-reported", instance.reportedRole == Role.MASTER ? "master" : "slave");
+            add("role-reported", instance.reportedRole);
             addAge("role-reported-time", instance.roleSince);
         }
     }
 
     private String flags() {
-        Stream<String> down = Stream.of(InstanceFlag.S_DOWN, InstanceFlag.O_DOWN).filter(instance::has)
-                .map(InstanceFlag::shown);
-        Stream<String> kind = instance.link.isDisconnected ? Stream.of(instance.type(), "disconnected")
-                : Stream.of(instance.type());
-        Stream<String> others = instance.flags.stream()
-                .filter(flag -> flag.compareTo(InstanceFlag.O_DOWN) > 0).map(InstanceFlag::shown);
-        return Stream.of(down, kind, others).flatMap(part -> part).collect(Collectors.joining(","));
+        MonitoredMaster master = instance.master();
+        Map<String, Boolean> flags = new LinkedHashMap<>();
+        flags.put("s_down", instance.isSubjectivelyDown);
+        flags.put("o_down", instance == master && master.isObjectivelyDown);
+        flags.put(instance.type(), true);
+        flags.put("disconnected", instance.link.isDisconnected);
+        switch (instance) {
+            case KnownSentinel peer -> flags.put("master_down", peer.reportsMasterDown);
+            case MonitoredMaster _ -> {
+                flags.put("failover_in_progress", master.failover.isInProgress());
+                flags.put("force_failover", master.failover.isForced);
+            }
+            case MonitoredReplica replica -> {
+                flags.put("promoted", replica.isSelected());
+                flags.put("reconf_sent", replica.reconfiguration == Reconfiguration.SENT);
+                flags.put("reconf_inprog", replica.reconfiguration == Reconfiguration.IN_PROGRESS);
+                flags.put("reconf_done", replica.reconfiguration == Reconfiguration.DONE);
+            }
+        }
+        flags.put("script_kill_sent", instance.wasSentScriptKill);
+        flags.put("master_reboot", instance == master && master.isRebooting);
+        return flags.keySet().stream().filter(flags::get).collect(Collectors.joining(","));
     }
 
     private void describe(MonitoredMaster master) {
-        add("config-epoch", master.configEpoch);
-        add("num-slaves", master.replicas.size());
-        add("num-other-sentinels", master.sentinels.size());
+        add("config-epoch", master.durable.configEpoch());
+        add("num-slaves", master.replicas().size());
+        add("num-other-sentinels", master.sentinels().size());
         add("quorum", master.quorum);
         add("failover-timeout", master.failover.timeout);
         add("parallel-syncs", master.parallelSyncs);
@@ -105,8 +121,8 @@ final class InstanceReply {
     }
 
     private void describe(KnownSentinel sentinel) {
-        addAge("last-hello-message", sentinel.lastHeard);
-        add("voted-leader", sentinel.vote.orElse("?"));
-        add("voted-leader-epoch", sentinel.voteEpoch);
+        addAge("last-hello-message", sentinel.lastHelloReceived);
+        add("voted-leader", sentinel.vote.hasCandidate() ? sentinel.vote.candidate() : "?");
+        add("voted-leader-epoch", sentinel.vote.epoch());
     }
 }

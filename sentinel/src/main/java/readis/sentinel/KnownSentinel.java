@@ -2,27 +2,22 @@ package readis.sentinel;
 
 import java.util.Optional;
 
-/// Another sentinel that watches the same master.
-///
-/// Owned by the command thread. Times are Unix ms.
+/// A peer: another sentinel that monitors the same master. Its ID is also its name.
 final class KnownSentinel extends Instance {
 
     private final MonitoredMaster master;
-    /// When it last told about itself.
-    long lastHeard;
-    /// When it last said whether the master is down.
-    long lastAnswer;
-    /// For whom it has voted in which election; empty when that is not known.
-    Optional<String> vote = Optional.empty();
-    long voteEpoch;
+    long lastHelloReceived;
+    /// When it last replied to `is-master-down-by-addr`. The next two fields come from those replies.
+    long lastDownReply;
+    boolean reportsMasterDown;
+    Vote vote = Vote.NONE;
 
-    /// @param id which is its name, too
-    KnownSentinel(String id, ServerAddress address, MonitoredMaster master, long now) {
-        super(id, address, Role.MASTER, master.downAfter, now);
+    KnownSentinel(String id, ServerAddress address, MonitoredMaster master, InstanceLink link, long now) {
+        super(id, address, Role.MASTER, link, now);
         this.master = master;
         this.id = Optional.of(id);
-        lastHeard = now;
-        lastAnswer = now;
+        lastHelloReceived = now;
+        lastDownReply = now;
     }
 
     @Override

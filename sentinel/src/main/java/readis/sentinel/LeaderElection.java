@@ -1,17 +1,15 @@
 package readis.sentinel;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
-import readis.sentinel.SentinelAction.Level;
+import java.util.stream.Stream;
 
-/// Decides which sentinel may give a master a successor: one in each epoch at most (law SEN-1).
+/// Elects the sentinel that may fail over a master: at most one per epoch (law SEN-1).
 ///
-/// Each sentinel has one vote an epoch, which it gives to the first that asks, and keeps on its disk before it answers. To
-/// win takes the votes of a majority of all sentinels that were ever known, and as many as the quorum. So two cannot win,
-/// whatever the network does. It is the election of Raft.
+/// A sentinel has one vote per master and epoch. It grants the vote to the first candidate that asks and saves it before
+/// replying. A candidate needs a majority of all known sentinels, reachable or not, and at least the quorum. Any two
+/// majorities share a voter, so two candidates cannot both win. This is Raft's election without the log comparison.
 ///
-/// Owned by the command thread.
+/// Differs from Redis in: all votes that elect a leader come from one epoch. Redis adds the candidate's own vote in the
+/// epoch in which it started to its peers' votes in the current epoch.
 final class LeaderElection {
 
     private final SentinelState state;
@@ -20,43 +18,38 @@ final class LeaderElection {
         this.state = state;
     }
 
-    /// Votes for `candidate` if this sentinel still has its vote. Afterwards [MonitoredMaster#leader] and
-    /// [MonitoredMaster#leaderEpoch] say for whom it has voted last.
+    /// Handles a peer's vote request. Returns this sentinel's latest vote, whether or not the request was granted.
+    Vote requestVote(MonitoredMaster master, long epoch, String candidate) {
+        vote(master, epoch, candidate);
+        state.durable.commit();
+        return master.durable.vote();
+    }
+
+    /// Votes for `candidate` unless the epoch is stale or its vote is already cast (Redis: `sentinelVoteLeader`).
     void vote(MonitoredMaster master, long epoch, String candidate) {
-        SentinelSettings settings = state.settings;
-        if (epoch > settings.epoch) {
-            settings.epoch = epoch;
-            state.save();
-            state.tell(Level.WARNING, "+new-epoch", Optional.of(master), String.valueOf(epoch));
-        }
-        if (master.leaderEpoch < epoch && settings.epoch <= epoch) {
-            master.leader = Optional.of(candidate);
-            master.leaderEpoch = settings.epoch;
-            state.save();
-            state.tell(Level.WARNING, "+vote-for-leader", Optional.of(master), candidate + " " + master.leaderEpoch);
-            if (!candidate.equalsIgnoreCase(settings.id)) {
-                master.failover.startedAt = state.now() + state.desync();
+        state.observeEpoch(master, epoch);
+        boolean isCurrent = epoch == state.durable.currentEpoch();
+        boolean hasVoted = master.durable.vote().epoch() >= epoch;
+        if (isCurrent && !hasVoted) {
+            state.durable.setVote(master, new Vote(candidate, epoch));
+            state.masterEvent("+vote-for-leader", master, candidate + " " + epoch);
+            if (!candidate.equals(state.durable.id())) {
+                // Give the candidate time to finish before competing with it.
+                master.failover.startedAt = state.now() + state.jitter();
             }
         }
     }
 
-    /// Whether this sentinel has won the election of `epoch`. It votes itself, if it has not yet: for whoever has most
-    /// votes.
+    /// Whether this sentinel has enough votes in `epoch`, its own included (Redis: `sentinelGetLeader`).
     boolean isWon(MonitoredMaster master, long epoch) {
-        Map<String, Integer> votes = new HashMap<>();
-        for (KnownSentinel sentinel : master.sentinels.values()) {
-            sentinel.vote.filter(_ -> sentinel.voteEpoch == state.settings.epoch)
-                    .ifPresent(candidate -> votes.merge(candidate, 1, Integer::sum));
-        }
-        vote(master, epoch, first(votes).orElse(state.settings.id));
-        master.leader.filter(_ -> master.leaderEpoch == epoch)
-                .ifPresent(candidate -> votes.merge(candidate, 1, Integer::sum));
-        int majority = (master.sentinels.size() + 1) / 2 + 1;
-        return first(votes).filter(state.settings.id::equalsIgnoreCase)
-                .filter(winner -> votes.get(winner) >= Math.max(majority, master.quorum)).isPresent();
+        Vote forMe = new Vote(state.durable.id(), epoch);
+        long votes = Stream.concat(Stream.of(master.durable.vote()), master.sentinels().stream().map(peer -> peer.vote))
+                .filter(forMe::equals).count();
+        return votes >= majority(master) && votes >= master.quorum;
     }
 
-    private static Optional<String> first(Map<String, Integer> votes) {
-        return votes.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
+    static int majority(MonitoredMaster master) {
+        int voters = master.sentinels().size() + 1;
+        return voters / 2 + 1;
     }
 }

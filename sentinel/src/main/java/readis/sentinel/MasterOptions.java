@@ -5,15 +5,16 @@ import readis.protocol.Bytes;
 import readis.protocol.Integers;
 import readis.protocol.Reply;
 import readis.protocol.Request;
+import readis.protocol.SurrogateEscape;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandException;
 import readis.protocol.command.Session;
 import readis.sentinel.SentinelAction.Level;
 
-/// SENTINEL SET: changes how a master is watched (Redis: `sentinelSetCommand`).
+/// SENTINEL SET: changes the options of one master (Redis: `sentinelSetCommand`).
 final class MasterOptions {
 
-    private static final String HIDDEN = "******";
+    private static final String REDACTED = "******";
 
     private final SentinelNode node;
     private final SentinelState state;
@@ -28,7 +29,7 @@ final class MasterOptions {
                 "master-name <data=option value>...").arity(-5).runs(this::set);
     }
 
-    /// What stands before a mistake has been changed, as with Redis.
+    /// Not atomic, as in Redis: the options before an invalid one stay changed.
     private Reply set(Session session, Request request) {
         MonitoredMaster master = SentinelCommands.master(state, request);
         int next = 3;
@@ -38,14 +39,14 @@ final class MasterOptions {
             }
         } catch (CommandException refused) {
             if (next > 3) {
-                state.save();
+                state.durable.save();
             }
             throw refused;
         }
         return SentinelCommands.saved(state);
     }
 
-    /// Changes what stands at `index`; gives how many words that took.
+    /// Applies the option at `index` and returns the number of words consumed.
     private int change(MonitoredMaster master, Request request, int index) {
         String option = request.word(index).toString();
         String name = option.toLowerCase(Locale.ROOT);
@@ -54,9 +55,9 @@ final class MasterOptions {
             throw unknown(option);
         }
         Bytes value = request.word(index + 1);
-        String text = value.toString();
+        String text = SurrogateEscape.decode(value);
         switch (name) {
-            case "down-after-milliseconds" -> master.setDownAfter(number(value, 1, option));
+            case "down-after-milliseconds" -> master.downAfter = number(value, 1, option);
             case "failover-timeout" -> master.failover.timeout = number(value, 1, option);
             case "parallel-syncs" -> master.parallelSyncs = (int) Math.min(Integer.MAX_VALUE, number(value, 1, option));
             case "quorum" -> master.quorum = (int) Math.min(Integer.MAX_VALUE, number(value, 1, option));
@@ -64,14 +65,14 @@ final class MasterOptions {
             case "notification-script" -> master.notificationScript = script(text, "Notification script seems ");
             case "client-reconfig-script" ->
                     master.reconfigurationScript = script(text, "Client reconfiguration script seems ");
-            case "auth-pass" -> authenticateAnew(master, () -> master.password = text);
-            case "auth-user" -> authenticateAnew(master, () -> master.user = text);
+            case "auth-pass" -> reauthenticate(master, () -> master.password = text);
+            case "auth-user" -> reauthenticate(master, () -> master.user = text);
             case "rename-command" -> rename(master, text, request.word(index + 2).toString(), option);
             default -> throw unknown(option);
         }
-        String told = name.equals("auth-pass") ? HIDDEN : text;
-        state.tell(Level.WARNING, "+set", master,
-                " " + option + " " + told + (words == 3 ? " " + request.word(index + 2) : ""));
+        String logged = name.equals("auth-pass") ? REDACTED : text;
+        state.event(Level.WARNING, "+set", master,
+                " " + option + " " + logged + (words == 3 ? " " + request.word(index + 2) : ""));
         return words;
     }
 
@@ -88,30 +89,30 @@ final class MasterOptions {
                 .orElseThrow(() -> invalid(word.toString(), option));
     }
 
-    private String script(String file, String complaint) {
+    private String script(String file, String error) {
         if (state.settings.deniesScripts) {
             throw SentinelCommands.error("ERR Reconfiguration of scripts path is denied for security reasons. Check the "
                     + "deny-scripts-reconfig configuration directive in your Sentinel configuration");
         }
         if (!file.isEmpty() && !state.environment.isExecutable(file)) {
-            throw SentinelCommands.error("ERR " + complaint + "non existing or non executable");
+            throw SentinelCommands.error("ERR " + error + "non existing or non executable");
         }
         return file;
     }
 
-    private void authenticateAnew(MonitoredMaster master, Runnable change) {
+    private void reauthenticate(MonitoredMaster master, Runnable change) {
         change.run();
         node.connector().disconnect(master.link);
-        master.replicas.values().forEach(replica -> node.connector().disconnect(replica.link));
+        master.replicas().forEach(replica -> node.connector().disconnect(replica.link));
     }
 
     private static void rename(MonitoredMaster master, String command, String other, String option) {
         if (command.isEmpty() || other.isEmpty()) {
             throw invalid(command.isEmpty() ? command : other, option);
         }
-        master.renamedCommands.remove(command.toLowerCase(Locale.ROOT));
+        master.renamedCommands.remove(command);
         if (!command.equalsIgnoreCase(other)) {
-            master.renamedCommands.put(command.toLowerCase(Locale.ROOT), other);
+            master.renamedCommands.put(command, other);
         }
     }
 }

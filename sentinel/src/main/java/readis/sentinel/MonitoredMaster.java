@@ -1,43 +1,41 @@
 package readis.sentinel;
 
-import java.util.LinkedHashMap;
-import java.util.Locale;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.TreeMap;
+import readis.sentinel.FailoverState.Idle;
+import readis.sentinel.FailoverState.ReconfiguringReplicas;
 
-/// A master that a sentinel watches, with its replicas and all other sentinels that watch it.
-///
-/// Owned by the command thread. Times are Unix ms.
+/// A monitored master with its options, its replicas and the other sentinels that monitor it.
 final class MonitoredMaster extends Instance {
 
-    /// By address.
-    final Map<String, MonitoredReplica> replicas = new LinkedHashMap<>();
-    /// By id.
-    final Map<String, KnownSentinel> sentinels = new LinkedHashMap<>();
+    final DurableState.OfMaster durable = new DurableState.OfMaster();
     final FailoverAttempt failover;
-    /// How many sentinels have to see it down, so that it is.
+    /// How long the master, a replica or a peer may be unresponsive before it is subjectively down.
+    long downAfter;
+    /// How many sentinels must report it down before it is objectively down.
     int quorum;
     /// How many replicas may synchronize with a new master at the same time.
     int parallelSyncs = 1;
-    /// The number of the election whose result this address is.
-    long configEpoch;
-    /// For whom this sentinel has voted, and in which election.
-    Optional<String> leader = Optional.empty();
-    long leaderEpoch;
+    boolean isObjectivelyDown;
     long objectivelyDownSince;
     /// How long it may need to load its data after a restart; 0 for no limit of its own.
     long rebootDownAfter;
+    boolean isRebooting;
     long rebootSince;
     String user = "";
     String password = "";
-    /// Other names that the servers have given to commands.
-    final Map<String, String> renamedCommands = new LinkedHashMap<>();
+    /// The `rename-command` options: from a command's usual name to its name on these servers.
+    final Map<String, String> renamedCommands = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     String notificationScript = "";
     String reconfigurationScript = "";
 
     MonitoredMaster(String name, ServerAddress address, int quorum, Timings timings, long now) {
-        super(name, address, Role.MASTER, timings.get(Timings.Name.DEFAULT_DOWN_AFTER), now);
+        super(name, address, Role.MASTER, new InstanceLink(now), now);
+        downAfter = timings.get(Timings.Name.DEFAULT_DOWN_AFTER);
         this.quorum = quorum;
         failover = new FailoverAttempt(timings.get(Timings.Name.DEFAULT_FAILOVER_TIMEOUT));
     }
@@ -52,30 +50,38 @@ final class MonitoredMaster extends Instance {
         return "master";
     }
 
-    /// The replicas and the other sentinels.
-    Stream<Instance> others() {
-        return Stream.concat(replicas.values().stream(), sentinels.values().stream());
+    Collection<MonitoredReplica> replicas() {
+        return durable.replicas();
     }
 
-    /// Where clients find the master: already the new one as soon as that has agreed.
+    Collection<KnownSentinel> sentinels() {
+        return durable.sentinels();
+    }
+
+    /// A snapshot of this master, its replicas and its sentinels.
+    List<Instance> instances() {
+        List<Instance> all = new ArrayList<>(List.of(this));
+        all.addAll(replicas());
+        all.addAll(sentinels());
+        return all;
+    }
+
+    /// The address given to clients and peers: that of the promoted replica as soon as its promotion is confirmed.
     ServerAddress currentAddress() {
-        return failover.state.compareTo(FailoverAttempt.State.RECONF_SLAVES) < 0 ? address
-                : failover.promoted.map(replica -> replica.address).orElse(address);
+        return failover.state() instanceof ReconfiguringReplicas(MonitoredReplica promoted) ? promoted.address : address;
     }
 
-    /// The name that `command` has on these servers.
-    String renamed(String command) {
-        return renamedCommands.getOrDefault(command.toLowerCase(Locale.ROOT), command);
-    }
-
-    void setDownAfter(long milliseconds) {
-        downAfter = milliseconds;
-        others().forEach(instance -> instance.downAfter = milliseconds);
-    }
-
-    @Override
-    boolean wasUpFor(long milliseconds, long now) {
-        return super.wasUpFor(milliseconds, now)
-                && (objectivelyDownSince == 0 || now - objectivelyDownSince > milliseconds);
+    /// Ends any failover and discards what was observed about the server (Redis: `sentinelResetMaster`).
+    void forgetObservations(long now) {
+        failover.enter(new Idle(), now);
+        failover.startedAt = 0;
+        isSubjectivelyDown = false;
+        isObjectivelyDown = false;
+        wasSentScriptKill = false;
+        isRebooting = false;
+        id = Optional.empty();
+        link.restart(now);
+        reportedRole = Role.MASTER;
+        roleSince = now;
     }
 }

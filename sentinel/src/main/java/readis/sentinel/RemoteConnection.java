@@ -9,10 +9,7 @@ import readis.protocol.Reply;
 import readis.protocol.ReplyDecoder;
 import readis.protocol.Request;
 
-/// A connection from a sentinel to another server. Replies come in the order of the requests; what comes beyond them are
-/// messages.
-///
-/// Owned by the command thread.
+/// An outgoing, pipelined connection. Replies arrive in request order; any further input is a Pub/Sub message.
 final class RemoteConnection {
 
     private final long id;
@@ -22,10 +19,11 @@ final class RemoteConnection {
     private final ReplyDecoder decoder = new ReplyDecoder();
     private final Deque<Consumer<Reply>> waiting = new ArrayDeque<>();
     private String localAddress = "";
+    private boolean isClosed;
 
-    /// Begins to connect.
+    /// Starts connecting.
     ///
-    /// @param messages gets what is no reply to a request
+    /// @param messages receives input that is not a reply to a request
     RemoteConnection(long id, ServerAddress address, long now, Consumer<SentinelAction> actions, Consumer<Reply> messages) {
         this.id = id;
         this.since = now;
@@ -38,12 +36,12 @@ final class RemoteConnection {
         return id;
     }
 
-    /// When it was begun, in Unix ms.
+    /// When connecting started.
     long since() {
         return since;
     }
 
-    /// How this sentinel is seen from there; empty as long as the connection does not stand.
+    /// The socket's local IP address; empty until the connection is established.
     String localAddress() {
         return localAddress;
     }
@@ -52,19 +50,24 @@ final class RemoteConnection {
         localAddress = address;
     }
 
+    /// A reply's handler may close the connection; the input after that reply is then discarded.
+    void markClosed() {
+        isClosed = true;
+    }
+
     /// How many requests have no reply yet.
     int pending() {
         return waiting.size();
     }
 
-    void send(Request request, Consumer<Reply> whenAnswered) {
-        waiting.add(whenAnswered);
+    void send(Request request, Consumer<Reply> onReply) {
+        waiting.add(onReply);
         actions.accept(new SentinelAction.Send(id, request));
     }
 
-    /// Takes what the server has sent. False when that makes no sense.
-    boolean take(ByteBuffer bytes) {
-        while (bytes.hasRemaining()) {
+    /// Decodes input and runs the handlers. Returns false on a protocol error.
+    boolean receive(ByteBuffer bytes) {
+        while (!isClosed && bytes.hasRemaining()) {
             switch (decoder.decode(bytes)) {
                 case Decoded.Complete<Reply>(Reply reply) -> (waiting.isEmpty() ? messages : waiting.remove()).accept(reply);
                 case Decoded.Incomplete<Reply> _ -> {

@@ -8,27 +8,25 @@ import java.util.OptionalLong;
 import readis.sentinel.SentinelAction.Level;
 import readis.sentinel.Timings.Name;
 
-/// The scripts of the operator: they are told of events, and may tell clients of a new master.
+/// Schedules the operator's notification and client reconfiguration scripts.
 ///
-/// A script that ends with status 1, or by a signal, is run again later, each time after twice as long. One that takes more
-/// than a minute is killed.
-///
-/// Owned by the command thread.
+/// A script that exits with status 1 or by a signal is retried with exponential backoff. One that runs for more than a
+/// minute is killed.
 final class ScriptQueue {
 
-    private static final int MOST_WAITING = 256;
-    private static final int MOST_RUNNING = 16;
-    private static final int MOST_ATTEMPTS = 10;
+    private static final int MAX_WAITING = 256;
+    private static final int MAX_RUNNING = 16;
+    private static final int MAX_ATTEMPTS = 10;
     private static final int TRY_AGAIN = 1;
-    private static final int NOT_STARTED = 99;
+    private static final int NOT_EXECUTABLE = 2;
 
-    /// A script that is to be run.
+    /// A queued or running script.
     static final class Job {
 
         final long number;
         final List<String> command;
         int attempts;
-        /// When it was started; or, while it does not run, before when it must not be.
+        /// Its start time while it runs; otherwise the earliest time at which it may start.
         long time;
         boolean isRunning;
         long process;
@@ -56,41 +54,37 @@ final class ScriptQueue {
         return (int) jobs.stream().filter(job -> job.isRunning).count();
     }
 
-    /// Lets a script run soon. When too many wait the oldest is forgotten.
+    /// Queues a script. A full queue drops its oldest waiting job.
     void schedule(List<String> command) {
         jobs.add(new Job(++lastNumber, command));
-        if (jobs.size() > MOST_WAITING) {
+        if (jobs.size() > MAX_WAITING) {
             jobs.stream().filter(job -> !job.isRunning).findFirst().ifPresent(jobs::remove);
         }
     }
 
-    /// Lets the operator's script tell clients that the master has moved.
+    /// Queues the master's `client-reconfig-script`, if it has one.
     ///
-    /// @param role `leader` if this sentinel has done it, otherwise `observer`
-    void tellClients(MonitoredMaster master, String role, ServerAddress from, ServerAddress to) {
+    /// @param role `leader` if this sentinel performed the failover, otherwise `observer`
+    void reconfigureClients(MonitoredMaster master, String role, ServerAddress from, ServerAddress to) {
         if (!master.reconfigurationScript.isEmpty()) {
-            schedule(List.of(master.reconfigurationScript, master.name, role, "start", state.shown(from),
-                    String.valueOf(from.port()), state.shown(to), String.valueOf(to.port())));
+            schedule(List.of(master.reconfigurationScript, master.name, role, "start", state.announced(from),
+                    String.valueOf(from.port()), state.announced(to), String.valueOf(to.port())));
         }
     }
 
-    /// Starts those whose time has come, and kills those whose time is over.
+    /// Starts jobs that are due and kills those that have timed out.
     void tick() {
         for (Job job : jobs()) {
-            if (!job.isRunning && job.time <= state.now() && running() < MOST_RUNNING) {
+            if (!job.isRunning && job.time <= state.now() && running() < MAX_RUNNING) {
                 job.isRunning = true;
                 job.time = state.now();
                 job.attempts++;
                 state.act(new SentinelAction.RunScript(job.number, job.command));
             } else if (job.isRunning && state.now() - job.time > state.timings.get(Name.SCRIPT_MAX_RUNTIME)) {
-                tell(Level.WARNING, "-script-timeout", job.command.getFirst() + " " + job.process);
+                state.event(Level.WARNING, "-script-timeout", job.command.getFirst() + " " + job.process);
                 state.act(new SentinelAction.KillScript(job.number));
             }
         }
-    }
-
-    private void tell(Level level, String type, String message) {
-        state.tell(level, type, Optional.empty(), message);
     }
 
     private Optional<Job> job(long number) {
@@ -101,23 +95,22 @@ final class ScriptQueue {
         job(number).ifPresent(job -> {
             if (process.isPresent()) {
                 job.process = process.getAsLong();
-                tell(Level.DEBUG, "+script-child", String.valueOf(job.process));
+                state.event(Level.DEBUG, "+script-child", String.valueOf(job.process));
             } else {
-                tell(Level.WARNING, "-script-error", job.command.getFirst() + " " + NOT_STARTED + " 0");
-                retryLater(job);
+                ended(number, NOT_EXECUTABLE, 0);
             }
         });
     }
 
     void ended(long number, int status, int signal) {
         job(number).ifPresent(job -> {
-            tell(Level.DEBUG, "-script-child", "%d %d %d".formatted(job.process, status, signal));
-            if ((signal != 0 || status == TRY_AGAIN) && job.attempts < MOST_ATTEMPTS) {
+            state.event(Level.DEBUG, "-script-child", "%d %d %d".formatted(job.process, status, signal));
+            if ((signal != 0 || status == TRY_AGAIN) && job.attempts < MAX_ATTEMPTS) {
                 retryLater(job);
                 return;
             }
             if (signal != 0 || status != 0) {
-                tell(Level.WARNING, "-script-error", "%s %d %d".formatted(job.command.getFirst(), signal, status));
+                state.event(Level.WARNING, "-script-error", "%s %d %d".formatted(job.command.getFirst(), signal, status));
             }
             jobs.remove(job);
         });

@@ -20,42 +20,45 @@ import readis.protocol.command.InfoPage;
 import readis.protocol.command.Session;
 import readis.protocol.command.Subsystem;
 
-/// What makes a server a sentinel: SENTINEL, and its own ROLE and PUBLISH (Redis: `sentinel.c`).
+/// The module's entry point: a [SentinelNode] with its commands, configuration and INFO section (Redis: `sentinel.c`).
 ///
 /// Owned by the command thread.
 public final class Sentinel implements Subsystem {
 
     private static final String SECTION = "Sentinel";
-    private static final String PREFIX = "sentinel ";
 
     private final SentinelNode node;
     private final SentinelState state;
     private final SentinelStatements statements;
     private final Consumer<SentinelAction> port;
 
-    /// @param port does what the sentinel wants
+    /// @param port performs the sentinel's actions
     public Sentinel(SentinelEnvironment environment, InstantSource clock, RandomGenerator random,
             Consumer<SentinelAction> port) {
         node = new SentinelNode(environment, clock, random);
         state = node.state();
-        statements = new SentinelStatements(state, node.watch());
+        statements = new SentinelStatements(state, node.membership());
         this.port = port;
     }
 
-    /// Lets the sentinel learn of `event`, and does what it wants.
+    SentinelNode node() {
+        return node;
+    }
+
+    /// Handles `event` and performs the resulting actions.
     public void happen(SentinelEvent event) {
         node.on(event).forEach(port);
     }
 
-    /// Applies statements of its file, in the order in which they depend on each other.
+    /// Applies one statement of the configuration file. The caller sorts statements by [#rank].
     ///
-    /// @param words those behind `sentinel`
-    /// @throws IllegalArgumentException with the reason when it cannot be
+    /// @param words the words after `sentinel`
+    /// @throws IllegalArgumentException if the statement is invalid
     public void configure(List<String> words) {
         statements.apply(words);
     }
 
-    /// Before or after which others a statement has to be applied; see [SentinelStatements#rank].
+    /// Statements of a lower rank must be applied first: global settings, then `monitor`, then the masters' options.
     public int rank(String name) {
         return statements.rank(name);
     }
@@ -65,7 +68,7 @@ public final class Sentinel implements Subsystem {
         happen(new SentinelEvent.Ticked());
     }
 
-    /// Does what commands have led to, before their replies are sent.
+    /// Performs the actions that commands have queued, before their replies are sent.
     @Override
     public void beforeSleep() {
         state.takeActions().forEach(port);
@@ -85,42 +88,39 @@ public final class Sentinel implements Subsystem {
     }
 
     private Reply role(Session session, Request request) {
-        List<Reply> names = state.masters.keySet().stream().<Reply>map(Reply::bulk).toList();
+        List<Reply> names = state.durable.masters().stream().<Reply>map(master -> Reply.bulk(master.name)).toList();
         return Reply.array(Reply.bulk("sentinel"), new Reply.Array(names));
     }
 
-    /// Only other sentinels have something to tell.
+    /// Peers send hellos directly too, so that configurations spread even when no monitored server is reachable.
     private Reply publish(Session session, Request request) {
-        if (!request.word(1).equals(Bytes.of(InstanceConnector.HELLO_CHANNEL))) {
+        if (!request.word(1).equals(Bytes.of(HelloMessage.CHANNEL))) {
             throw SentinelCommands.error("ERR Only HELLO messages are accepted by Sentinel instances.");
         }
         node.receiveHello(request.word(2));
         return Reply.integer(1);
     }
 
-    /// The statements of its file, for those who write it anew. They are read by [#configure].
+    /// Used only to rewrite the file; [#configure] reads it.
     @Override
     public List<Directive<?>> directives() {
-        return SentinelStatements.names().stream().<Directive<?>>map(name -> Directive.text(PREFIX + name, "").onlyInFiles()
-                .writtenAs(_ -> statements.written(name).stream().map(value ->
-                        new Directive.Line(PREFIX + name + " " + value, SentinelStatements.isNeeded(name))).toList()))
-                .toList();
+        return statements.directives();
     }
 
     @Override
     public void report(InfoPage page) {
-        page.add(SECTION, "sentinel_masters", state.masters.size());
+        page.add(SECTION, "sentinel_masters", state.durable.masters().size());
         page.add(SECTION, "sentinel_tilt", state.isTilted() ? 1 : 0);
         page.add(SECTION, "sentinel_tilt_since_seconds", state.isTilted() ? (state.now() - state.tiltedSince) / 1000 : -1);
         page.add(SECTION, "sentinel_running_scripts", state.scripts.running());
         page.add(SECTION, "sentinel_scripts_queue_length", state.scripts.jobs().size());
         page.add(SECTION, "sentinel_simulate_failure_flags", node.crashes().bits());
         int number = 0;
-        for (MonitoredMaster master : state.masters.values()) {
-            String status = master.has(InstanceFlag.O_DOWN) ? "odown" : master.has(InstanceFlag.S_DOWN) ? "sdown" : "ok";
+        for (MonitoredMaster master : state.durable.masters()) {
+            String status = master.isObjectivelyDown ? "odown" : master.isSubjectivelyDown ? "sdown" : "ok";
             page.add(SECTION, "master" + number++, "name=%s,status=%s,address=%s:%d,slaves=%d,sentinels=%d".formatted(
-                    master.name, status, state.shown(master.address), master.address.port(), master.replicas.size(),
-                    master.sentinels.size() + 1));
+                    SentinelState.singleLine(master.name), status, SentinelState.singleLine(state.announced(master.address)),
+                    master.address.port(), master.replicas().size(), master.sentinels().size() + 1));
         }
     }
 }

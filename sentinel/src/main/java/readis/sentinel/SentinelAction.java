@@ -3,19 +3,19 @@ package readis.sentinel;
 import java.util.List;
 import readis.protocol.Request;
 
-/// What a [SentinelNode] wants to be done.
+/// An output of a [SentinelNode]. The caller performs actions in order.
 public sealed interface SentinelAction {
 
-    /// How important something is that has happened, as the server's log has it.
+    /// The server's log levels.
     enum Level { DEBUG, VERBOSE, NOTICE, WARNING }
 
-    /// Connect to a server; [SentinelEvent.Connected] or [SentinelEvent.Closed] says what came of it.
+    /// Open a connection; [SentinelEvent.Connected] or [SentinelEvent.Closed] reports the outcome.
     ///
-    /// @param connection by which it is named from now on
+    /// @param connection identifies it in later events and actions
     record Connect(long connection, String ip, int port) implements SentinelAction {
     }
 
-    /// Send a request. One that comes before the connection stands waits for it.
+    /// Send a request, buffering it until the connection is established.
     record Send(long connection, Request request) implements SentinelAction {
     }
 
@@ -27,14 +27,14 @@ public sealed interface SentinelAction {
     record Log(Level level, String text) implements SentinelAction {
     }
 
-    /// Send a message to the subscribers of this very sentinel.
+    /// Publish a message to this sentinel's own subscribers.
     record Publish(String channel, String message) implements SentinelAction {
     }
 
     /// Start a script; [SentinelEvent.ScriptStarted] and later [SentinelEvent.ScriptEnded] follow.
     ///
-    /// @param job by which it is named
-    /// @param command its file, and its arguments
+    /// @param job identifies it in those events
+    /// @param command the executable and its arguments
     record RunScript(long job, List<String> command) implements SentinelAction {
     }
 

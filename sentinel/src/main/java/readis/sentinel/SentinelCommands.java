@@ -15,9 +15,8 @@ import readis.protocol.command.CommandException;
 import readis.protocol.command.Errors;
 import readis.protocol.command.Session;
 import readis.sentinel.SentinelAction.Level;
-import readis.sentinel.SentinelAction.Log;
 
-/// SENTINEL: what clients, operators and other sentinels ask (Redis: `sentinelCommand`).
+/// The SENTINEL command, used by clients, operators and peers (Redis: `sentinelCommand`).
 final class SentinelCommands {
 
     private static final String GROUP = "sentinel";
@@ -49,7 +48,7 @@ final class SentinelCommands {
         return List.of(
                 subcommand("masters", "2.8.4", "Returns a list of monitored Redis masters.",
                         "O(N) where N is the number of masters", "")
-                        .runs((_, _) -> list(state.masters.values().stream())),
+                        .runs((_, _) -> list(state.durable.masters().stream())),
                 subcommand("master", "2.8.4", "Returns the state of a master Redis instance.", "O(1)", "master-name")
                         .runs((_, request) -> InstanceReply.of(state, master(request))),
                 subcommand("replicas", "5.0.0", replicas, ofReplicas, "master-name").runs(this::replicas),
@@ -57,9 +56,9 @@ final class SentinelCommands {
                         .deprecated("5.0.0", "`SENTINEL REPLICAS`").runs(this::replicas),
                 subcommand("sentinels", "2.8.4", "Returns a list of Sentinel instances.",
                         "O(N) where N is the number of Sentinels", "master-name")
-                        .runs((_, request) -> list(master(request).sentinels.values().stream())),
+                        .runs((_, request) -> list(master(request).sentinels().stream())),
                 subcommand("myid", "6.2.0", "Returns the Redis Sentinel instance ID.", "O(1)", "")
-                        .runs((_, _) -> Reply.bulk(state.settings.id)),
+                        .runs((_, _) -> Reply.bulk(state.durable.id())),
                 subcommand("get-master-addr-by-name", "2.8.4", "Returns the port and address of a master Redis instance.",
                         "O(1)", "master-name").runs(this::address),
                 subcommand("is-master-down-by-addr", "2.8.4", "Determines whether a master Redis instance is down.", "O(1)",
@@ -85,17 +84,17 @@ final class SentinelCommands {
         return new CommandException(Reply.error(text));
     }
 
-    /// Writes the file, and says whether that has worked.
+    /// Saves the file and returns OK, or throws if the save fails.
     static Reply saved(SentinelState state) {
-        if (!state.save()) {
+        if (!state.durable.save()) {
             throw error("ERR Failed to save config file. Check server logs.");
         }
         return Reply.OK;
     }
 
-    /// The master whose name stands behind the subcommand.
+    /// The master named by the subcommand's first argument.
     static MonitoredMaster master(SentinelState state, Request request) {
-        return Optional.ofNullable(state.masters.get(request.word(2).toString()))
+        return state.durable.master(request.word(2).toString())
                 .orElseThrow(() -> error("ERR No such master with that name"));
     }
 
@@ -108,43 +107,39 @@ final class SentinelCommands {
     }
 
     private Reply replicas(Session session, Request request) {
-        return list(master(request).replicas.values().stream().filter(replica -> replica.isAnnounced));
+        return list(master(request).replicas().stream().filter(replica -> replica.isAnnounced));
     }
 
     private Reply address(Session session, Request request) {
-        MonitoredMaster master = state.masters.get(request.word(2).toString());
-        if (master == null) {
-            return Reply.NULL_ARRAY;
-        }
-        ServerAddress address = master.currentAddress();
-        return Reply.array(Reply.bulk(state.shown(address)), Reply.bulk(String.valueOf(address.port())));
+        return state.durable.master(request.word(2).toString()).map(MonitoredMaster::currentAddress)
+                .<Reply>map(address -> Reply.array(Reply.bulk(state.announced(address)),
+                        Reply.bulk(String.valueOf(address.port())))).orElse(Reply.NULL_ARRAY);
     }
 
-    static long integer(Bytes word, Reply.Error refusal) {
+    private static long integer(Bytes word, Reply.Error refusal) {
         return Integers.parse(word).orElseThrow(() -> new CommandException(refusal));
     }
 
-    /// Another sentinel asks whether this one sees a master down, and may ask for its vote.
+    /// Reports whether a master is subjectively down and, if the request names a candidate, handles it as a vote request.
     private Reply isDown(Session session, Request request) {
-        int port = (int) integer(request.word(3), Errors.NOT_AN_INTEGER);
+        int port = Math.clamp(integer(request.word(3), Errors.NOT_AN_INTEGER), -1, Integer.MAX_VALUE);
         long epoch = integer(request.word(4), Errors.NOT_AN_INTEGER);
         String candidate = request.word(5).toString();
-        Optional<MonitoredMaster> known = state.masters.values().stream()
-                .filter(master -> master.address.port() == port
-                        && state.isHostOf(master.address, request.word(2).toString())).findFirst();
-        known.filter(_ -> !candidate.equals("*")).ifPresent(master -> node.election().vote(master, epoch, candidate));
-        Optional<MonitoredMaster> voted = known.filter(_ -> !candidate.equals("*"));
-        boolean isDown = !state.isTilted() && known.filter(master -> master.has(InstanceFlag.S_DOWN)).isPresent();
-        return Reply.array(Reply.integer(isDown ? 1 : 0),
-                Reply.bulk(voted.flatMap(master -> master.leader).orElse("*")),
-                Reply.integer(voted.map(master -> master.leaderEpoch).orElse(0L)));
+        Optional<MonitoredMaster> known = state.resolve(request.word(2).toString(), port).flatMap(address ->
+                state.durable.masters().stream().filter(master -> master.address.isSame(address)).findFirst());
+        // If a peer's address leads back to this sentinel, granting its own request would count one vote twice.
+        boolean isVoteRequest = !candidate.equals(Vote.NO_CANDIDATE) && !candidate.equals(state.durable.id());
+        Vote vote = known.filter(_ -> isVoteRequest).map(master -> node.election().requestVote(master, epoch, candidate))
+                .orElse(Vote.NONE);
+        boolean isDown = !state.isTilted() && known.filter(master -> master.isSubjectivelyDown).isPresent();
+        return Reply.array(Reply.integer(isDown ? 1 : 0), Reply.bulk(vote.candidate()), Reply.integer(vote.epoch()));
     }
 
     private Reply checkQuorum(Session session, Request request) {
         MonitoredMaster master = master(request);
-        long usable = 1 + master.sentinels.values().stream().filter(sentinel -> !sentinel.has(InstanceFlag.S_DOWN)).count();
+        long usable = 1 + master.sentinels().stream().filter(sentinel -> !sentinel.isSubjectivelyDown).count();
         boolean hasQuorum = usable >= master.quorum;
-        boolean hasMajority = usable >= (master.sentinels.size() + 1) / 2 + 1;
+        boolean hasMajority = usable >= LeaderElection.majority(master);
         if (hasQuorum && hasMajority) {
             return Reply.simple("OK " + usable + " usable Sentinels. Quorum and failover authorization can be reached");
         }
@@ -165,45 +160,43 @@ final class SentinelCommands {
             throw error("ERR Invalid IP address or hostname specified");
         }
         try {
-            MonitoredMaster master = node.watch().add(request.word(2).toString(), host,
-                    Math.clamp(port, -1, Integer.MAX_VALUE), (int) Math.min(quorum, Integer.MAX_VALUE));
-            state.tell(Level.WARNING, "+monitor", master, " quorum " + master.quorum);
-        } catch (IllegalArgumentException impossible) {
-            throw error("ERR " + impossible.getMessage());
+            ServerAddress address = state.requireAddress(host, Math.clamp(port, -1, Integer.MAX_VALUE));
+            MonitoredMaster master = node.membership().addMaster(request.word(2).toString(), address,
+                    (int) Math.min(quorum, Integer.MAX_VALUE));
+            state.event(Level.WARNING, "+monitor", master, " quorum " + master.quorum);
+        } catch (IllegalArgumentException invalid) {
+            throw error("ERR " + invalid.getMessage());
         }
         return saved(state);
     }
 
     private Reply remove(Session session, Request request) {
         MonitoredMaster master = master(request);
-        state.tell(Level.WARNING, "-monitor", master);
-        node.watch().remove(master);
+        state.event(Level.WARNING, "-monitor", master);
+        master.instances().forEach(node.membership()::remove);
         return saved(state);
     }
 
     private Reply reset(Session session, Request request) {
         Glob pattern = Glob.of(request.word(2));
-        List<MonitoredMaster> chosen = state.masters.values().stream()
+        List<MonitoredMaster> chosen = state.durable.masters().stream()
                 .filter(master -> pattern.matches(Bytes.of(master.name))).toList();
-        chosen.forEach(master -> {
-            node.watch().reset(master, true);
-            state.tell(Level.WARNING, "+reset-master", master);
-        });
+        chosen.forEach(node.membership()::reset);
         return Reply.integer(chosen.size());
     }
 
-    /// Without a word with the other sentinels.
+    /// A forced failover needs neither a quorum nor votes.
     private Reply failOver(Session session, Request request) {
         MonitoredMaster master = master(request);
-        if (master.has(InstanceFlag.FAILOVER_IN_PROGRESS)) {
+        if (master.failover.isInProgress()) {
             throw error("INPROG Failover already in progress");
         }
-        if (node.choice().of(master).isEmpty()) {
+        if (new ReplicaSelection(state).of(master).isEmpty()) {
             throw error("NOGOODSLAVE No suitable replica to promote");
         }
-        state.act(new Log(Level.NOTICE, "Executing user requested FAILOVER of '" + master.name + "'"));
-        node.failover().begin(master);
-        master.flags.add(InstanceFlag.FORCE_FAILOVER);
+        state.log(Level.NOTICE, "Executing user requested FAILOVER of '" + master.name + "'");
+        node.failover().start(master);
+        master.failover.isForced = true;
         return Reply.OK;
     }
 }

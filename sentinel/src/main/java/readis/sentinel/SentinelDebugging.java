@@ -2,18 +2,19 @@ package readis.sentinel;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import readis.protocol.Bytes;
 import readis.protocol.Integers;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.Session;
-import readis.sentinel.SentinelFailover.CrashPoint;
 
-/// The subcommands of SENTINEL by which one looks into a sentinel, or makes it fail.
+/// The SENTINEL subcommands for inspection and fault injection.
 final class SentinelDebugging {
 
     private final SentinelNode node;
@@ -63,10 +64,11 @@ final class SentinelDebugging {
 
     private Reply infoCache(Session session, Request request) {
         List<Reply> all = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
         for (int i = 2; i < request.size(); i++) {
-            Optional.ofNullable(state.masters.get(request.word(i).toString())).ifPresent(master -> {
+            state.durable.master(request.word(i).toString()).filter(master -> seen.add(master.name)).ifPresent(master -> {
                 List<Reply> infos = new ArrayList<>(List.of(cached(master)));
-                master.replicas.values().forEach(replica -> infos.add(cached(replica)));
+                master.replicas().forEach(replica -> infos.add(cached(replica)));
                 all.add(Reply.bulk(master.name));
                 all.add(new Reply.Array(infos));
             });
@@ -93,8 +95,8 @@ final class SentinelDebugging {
         node.crashes().clear();
         for (int i = 2; i < request.size(); i++) {
             switch (request.word(i).toString().toLowerCase(Locale.ROOT)) {
-                case "crash-after-election" -> node.crashes().add(CrashPoint.AFTER_ELECTION);
-                case "crash-after-promotion" -> node.crashes().add(CrashPoint.AFTER_PROMOTION);
+                case "crash-after-election" -> node.crashes().add(CrashPlan.Point.AFTER_ELECTION);
+                case "crash-after-promotion" -> node.crashes().add(CrashPlan.Point.AFTER_PROMOTION);
                 case "help" -> {
                     return Reply.array(Reply.bulk("crash-after-election"), Reply.bulk("crash-after-promotion"));
                 }

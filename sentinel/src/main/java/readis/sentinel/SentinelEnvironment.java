@@ -2,28 +2,28 @@ package readis.sentinel;
 
 import java.util.Optional;
 
-/// What a sentinel needs of the process and the machine around it.
+/// The synchronous services that a sentinel needs from its server.
 public interface SentinelEnvironment {
 
-    /// The IP address of `host`.
+    /// Returns the IP address of `host`, or empty if it does not resolve.
     ///
-    /// @param mayBeName whether a name is looked up; otherwise only an IP address is found, which is its own
+    /// @param mayBeName whether host names are looked up; otherwise only IP literals resolve
     Optional<String> resolve(String host, boolean mayBeName);
 
-    /// Writes the file of this sentinel, safely. False when that has failed.
+    /// Atomically rewrites and syncs the configuration file. Returns false on failure.
     boolean save();
 
     /// The port on which it listens.
     int port();
 
-    /// The password that its own clients need; empty for none. Other sentinels are expected to have the same one.
+    /// The `requirepass` setting, or empty. It is also sent to peers unless `sentinel-pass` is set.
     String password();
 
-    /// How much the server writes into its log: a word such as `notice`.
+    /// The `loglevel` setting, such as `notice`.
     String logLevel();
 
     void setLogLevel(String word);
 
-    /// Whether there is a file of this name that can be executed.
+    /// Whether `file` exists and is executable.
     boolean isExecutable(String file);
 }

@@ -3,41 +3,41 @@ package readis.sentinel;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 
-/// What can happen to a [SentinelNode].
+/// An input of a [SentinelNode].
 public sealed interface SentinelEvent {
 
-    /// The node begins to work: its file has been read.
+    /// The configuration file has been loaded.
     record Started() implements SentinelEvent {
     }
 
-    /// A tenth of a second has passed, or less.
+    /// The timer fired; it does so at least ten times per second.
     record Ticked() implements SentinelEvent {
     }
 
-    /// A connection stands that was [wanted][SentinelAction.Connect].
+    /// A [requested][SentinelAction.Connect] connection is established.
     ///
-    /// @param localAddress the IP address by which this sentinel is seen there
+    /// @param localAddress the socket's local IP address
     record Connected(long connection, String localAddress) implements SentinelEvent {
     }
 
-    /// Bytes have come over a connection.
+    /// Bytes arrived on a connection.
     record Received(long connection, ByteBuffer bytes) implements SentinelEvent {
     }
 
-    /// A connection has ended, or never came to be.
+    /// A connection was closed or could not be established.
     record Closed(long connection) implements SentinelEvent {
     }
 
-    /// A script has begun, or cannot.
+    /// A script was launched.
     ///
-    /// @param process the id of its process; empty when it could not be started
+    /// @param process its process ID; empty if the launch failed
     record ScriptStarted(long job, OptionalLong process) implements SentinelEvent {
     }
 
-    /// A script has ended.
+    /// A script exited.
     ///
     /// @param status its exit status
-    /// @param signal that has ended it; 0 if none has
+    /// @param signal the signal that terminated it, or 0
     record ScriptEnded(long job, int status, int signal) implements SentinelEvent {
     }
 }

@@ -1,35 +1,29 @@
 package readis.sentinel;
 
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import readis.protocol.Bytes;
-import readis.sentinel.FailoverAttempt.State;
 import readis.sentinel.SentinelAction.Level;
-import readis.sentinel.SentinelAction.Log;
 import readis.sentinel.Timings.Name;
 
-/// One sentinel: a state machine that gets events and says what is to be done.
+/// One sentinel as a state machine: events in, actions out.
 ///
-/// It opens no socket and reads no clock. So a test runs several of them in one thread, with the servers that they watch,
-/// over a network that loses, delays and cuts.
+/// It does no I/O and its clock is injected, so a test can run several sentinels in one thread on a simulated network.
 ///
-/// Nearly everything happens at a tick. For each server a sentinel first looks ([InstanceMonitor]) and then acts, unless its
-/// clock has jumped: then for half a minute nothing that it has seen can be trusted, and it only looks (Redis: TILT).
+/// On each tick it polls every instance, checks for failures and advances failovers. After a clock jump it enters TILT
+/// mode, in which it keeps polling but takes no action for 30 seconds (law SEN-8).
 ///
 /// Owned by the command thread.
 public final class SentinelNode {
 
     private final SentinelState state;
     private final InstanceConnector connector;
-    private final MasterWatch watch;
+    private final Membership membership;
     private final HelloExchange hellos;
     private final DownDetector detector;
     private final LeaderElection election;
-    private final SuccessorChoice choice;
     private final CrashPlan crashes;
     private final SentinelFailover failover;
     private final InstanceMonitor monitor;
@@ -38,24 +32,22 @@ public final class SentinelNode {
     SentinelNode(SentinelEnvironment environment, InstantSource clock, RandomGenerator random) {
         state = new SentinelState(environment, clock, random);
         connector = new InstanceConnector(state);
-        watch = new MasterWatch(state, connector);
-        hellos = new HelloExchange(state, watch, connector);
-        detector = new DownDetector(state, connector);
+        membership = new Membership(state, connector);
+        hellos = new HelloExchange(state, membership, connector);
+        detector = new DownDetector(state);
         election = new LeaderElection(state);
-        choice = new SuccessorChoice(state);
         crashes = new CrashPlan(state);
-        ReplicaOrders orders = new ReplicaOrders(state);
-        failover = new SentinelFailover(state, watch, orders, hellos, election, choice, crashes);
-        monitor = new InstanceMonitor(state, connector, new InfoReader(state, watch, orders, failover), hellos);
-        connector.deliverHellosTo(hellos::receive);
+        RoleChanges roles = new RoleChanges(state);
+        failover = new SentinelFailover(state, membership, roles, election, detector, crashes);
+        monitor = new InstanceMonitor(state, connector, new InfoReader(state, membership, roles, failover), hellos);
     }
 
     SentinelState state() {
         return state;
     }
 
-    MasterWatch watch() {
-        return watch;
+    Membership membership() {
+        return membership;
     }
 
     InstanceConnector connector() {
@@ -66,10 +58,6 @@ public final class SentinelNode {
         return election;
     }
 
-    SuccessorChoice choice() {
-        return choice;
-    }
-
     CrashPlan crashes() {
         return crashes;
     }
@@ -78,12 +66,12 @@ public final class SentinelNode {
         return failover;
     }
 
-    /// Another sentinel tells of itself directly.
+    /// Handles a hello that a peer sent directly.
     void receiveHello(Bytes message) {
         hellos.receive(message);
     }
 
-    /// Learns of `event`; gives what is to be done, in this order.
+    /// Handles `event` and returns the actions to perform, in order.
     public List<SentinelAction> on(SentinelEvent event) {
         switch (event) {
             case SentinelEvent.Started() -> start();
@@ -91,73 +79,69 @@ public final class SentinelNode {
             case SentinelEvent.Connected connected -> connector.on(connected);
             case SentinelEvent.Received received -> connector.on(received);
             case SentinelEvent.Closed closed -> connector.on(closed);
-            case SentinelEvent.ScriptStarted(long job, var process) -> state.scripts.started(job, process);
+            case SentinelEvent.ScriptStarted(long job, OptionalLong process) -> state.scripts.started(job, process);
             case SentinelEvent.ScriptEnded(long job, int status, int signal) -> state.scripts.ended(job, status, signal);
         }
         return state.takeActions();
     }
 
-    /// Gets an id that it keeps for ever, unless its file had one. No server has been silent so far.
     private void start() {
-        lastTick = state.now();
-        state.masters.values().stream().flatMap(master -> Stream.concat(Stream.of(master), master.others()))
-                .forEach(instance -> instance.link.restart(state.now()));
-        if (state.settings.id.isEmpty()) {
-            state.settings.id = state.newId();
-            state.save();
+        state.durable.markLoaded();
+        if (state.durable.id().isEmpty()) {
+            state.durable.setId(state.newId());
         }
-        state.act(new Log(Level.NOTICE, "Sentinel ID is " + state.settings.id));
-        state.masters.values().forEach(master -> state.tell(Level.WARNING, "+monitor", master, " quorum " + master.quorum));
+        state.log(Level.NOTICE, "Sentinel ID is " + state.durable.id());
+        for (MonitoredMaster master : state.durable.masters()) {
+            state.event(Level.WARNING, "+monitor", master, " quorum " + master.quorum);
+        }
     }
 
     private void tick() {
-        checkClock();
-        for (MonitoredMaster master : List.copyOf(state.masters.values())) {
-            handle(master);
-            new ArrayList<>(master.replicas.values()).forEach(this::handle);
-            new ArrayList<>(master.sentinels.values()).forEach(this::handle);
-            if (master.failover.state == State.UPDATE_CONFIG) {
-                failover.finish(master);
-            }
+        if (lastTick == 0) {
+            startTimers();
         }
+        checkTilt();
+        state.durable.masters().forEach(this::handle);
         state.scripts.tick();
     }
 
-    /// A tenth of a second should have passed since the last tick. Where it was much more, or less than nothing, this
-    /// machine was asleep or its clock was set, and every server seems to have been silent.
-    private void checkClock() {
-        long passed = state.now() - lastTick;
-        if (passed < 0 || passed > state.timings.get(Name.TILT_TRIGGER)) {
+    /// Timers run from the first tick, so that a slow start counts neither as a stall nor as unresponsive servers.
+    private void startTimers() {
+        lastTick = state.now();
+        state.durable.masters().forEach(master -> master.instances().forEach(instance -> instance.link.restart(lastTick)));
+    }
+
+    /// A long or negative gap between ticks means that the process stalled or the clock was set, which invalidates all
+    /// running timeouts (Redis: `sentinelCheckTiltCondition`).
+    private void checkTilt() {
+        long elapsed = state.now() - lastTick;
+        if (elapsed < 0 || elapsed > state.timings.get(Name.TILT_TRIGGER)) {
             state.tiltedSince = state.now();
-            state.tell(Level.WARNING, "+tilt", Optional.empty(), "#tilt mode entered");
+            state.event(Level.WARNING, "+tilt", "#tilt mode entered");
+        } else if (state.isTilted() && state.now() - state.tiltedSince >= state.timings.get(Name.TILT_PERIOD)) {
+            state.tiltedSince = 0;
+            state.event(Level.WARNING, "-tilt", "#tilt mode exited");
         }
         lastTick = state.now();
     }
 
-    private void handle(Instance instance) {
-        monitor.watch(instance);
-        if (state.isTilted()) {
-            if (state.now() - state.tiltedSince < state.timings.get(Name.TILT_PERIOD)) {
-                return;
-            }
-            state.tiltedSince = 0;
-            state.tell(Level.WARNING, "-tilt", Optional.empty(), "#tilt mode exited");
+    /// The master comes first, so that its replicas are polled in the same tick in which it becomes ODOWN.
+    private void handle(MonitoredMaster master) {
+        observe(master);
+        if (!state.isTilted()) {
+            detector.checkObjectivelyDown(master);
+            failover.advance(master);
+            detector.askPeers(master);
         }
-        detector.checkAlone(instance);
-        if (instance instanceof MonitoredMaster master) {
-            detector.checkTogether(master);
-            goOn(master);
-        }
+        master.replicas().forEach(this::observe);
+        master.sentinels().forEach(this::observe);
     }
 
-    /// Who wants votes asks for them before anything else: to give its own takes a write to the disk, and meanwhile the
-    /// others might want votes, too.
-    private void goOn(MonitoredMaster master) {
-        if (failover.beginIfNeeded(master)) {
-            detector.askOthers(master, true);
-        } else {
-            failover.goOn(master);
-            detector.askOthers(master, false);
+    private void observe(Instance instance) {
+        monitor.poll(instance);
+        if (!state.isTilted()) {
+            connector.closeStale(instance);
+            detector.checkSubjectivelyDown(instance);
         }
     }
 }

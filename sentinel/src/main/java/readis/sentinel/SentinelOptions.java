@@ -14,17 +14,17 @@ import readis.protocol.Bytes;
 import readis.protocol.Glob;
 import readis.protocol.Reply;
 import readis.protocol.Request;
+import readis.protocol.SurrogateEscape;
 import readis.protocol.command.Command;
 import readis.protocol.command.Session;
 
-/// SENTINEL CONFIG: the settings of the sentinel itself, while it runs. SENTINEL SET, which is about one master, is the
-/// business of [MasterOptions].
+/// SENTINEL CONFIG: reads and changes the [SentinelSettings]. [MasterOptions] handles the options of one master.
 final class SentinelOptions {
 
     private static final Set<String> WORDS = Set.of("yes", "no");
     private static final Set<String> LEVELS = Set.of("debug", "verbose", "notice", "warning", "nothing");
 
-    /// @param accepts whether a value can be
+    /// @param accepts validates a new value
     private record Option(Supplier<String> value, Predicate<String> accepts, Consumer<String> effect) {
     }
 
@@ -43,8 +43,8 @@ final class SentinelOptions {
         add("announce-ip", () -> settings.announcedIp, _ -> true, word -> settings.announcedIp = word);
         add("announce-port", () -> String.valueOf(settings.announcedPort), SentinelOptions::isPort,
                 word -> settings.announcedPort = Integer.parseInt(word));
-        add("sentinel-user", () -> settings.user, _ -> true, word -> authenticateAnew(() -> settings.user = word));
-        add("sentinel-pass", () -> settings.password, _ -> true, word -> authenticateAnew(() -> settings.password = word));
+        add("sentinel-user", () -> settings.user, _ -> true, word -> reauthenticate(() -> settings.user = word));
+        add("sentinel-pass", () -> settings.password, _ -> true, word -> reauthenticate(() -> settings.password = word));
         add("loglevel", state.environment::logLevel, word -> LEVELS.contains(word.toLowerCase(Locale.ROOT)),
                 word -> state.environment.setLogLevel(word.toLowerCase(Locale.ROOT)));
     }
@@ -62,12 +62,12 @@ final class SentinelOptions {
     }
 
     private static boolean isPort(String word) {
-        return word.matches("[0-9]{1,5}") && Integer.parseInt(word) <= 65_535;
+        return word.matches("[0-9]{1,5}") && ServerAddress.isPort(Integer.parseInt(word));
     }
 
-    private void authenticateAnew(Runnable change) {
+    private void reauthenticate(Runnable change) {
         change.run();
-        state.masters.values().stream().flatMap(master -> master.sentinels.values().stream())
+        state.durable.masters().stream().flatMap(master -> master.sentinels().stream())
                 .forEach(sentinel -> node.connector().disconnect(sentinel.link));
     }
 
@@ -99,14 +99,14 @@ final class SentinelOptions {
             Glob pattern = Glob.ignoringCase(request.word(i));
             options.forEach((name, option) -> {
                 if (pattern.matches(Bytes.of(name))) {
-                    found.putIfAbsent(name, Reply.entry(name, Reply.bulk(option.value().get())));
+                    found.putIfAbsent(name, Reply.entry(name, Reply.bulk(SurrogateEscape.encode(option.value().get()))));
                 }
             });
         }
         return new Reply.Map(List.copyOf(found.values()));
     }
 
-    /// All or none.
+    /// Atomic: validates all values before it applies any.
     private Reply set(Request request) {
         Set<String> seen = new HashSet<>();
         List<Runnable> changes = new ArrayList<>();
@@ -122,7 +122,7 @@ final class SentinelOptions {
             if (i + 1 == request.size()) {
                 throw SentinelCommands.error("ERR Missing argument '" + name + "' value");
             }
-            String value = request.word(i + 1).toString();
+            String value = SurrogateEscape.decode(request.word(i + 1));
             if (!option.accepts().test(value)) {
                 throw SentinelCommands.error("ERR Invalid value '" + value + "' to SENTINEL CONFIG SET '" + name + "'");
             }

@@ -1,23 +1,17 @@
 package readis.sentinel;
 
-/// What a sentinel knows of itself, whichever masters it watches. All of it is in its file.
-///
-/// Owned by the command thread.
+/// The operator's settings that apply to all monitored masters.
 final class SentinelSettings {
 
-    /// 40 digits that name this sentinel for ever; empty before the first start.
-    String id = "";
-    /// The number of the last election that it has heard of.
-    long epoch;
-    /// What it tells others about where it is; empty and 0 for what it sees itself.
+    /// The address announced in hellos. Empty and 0 mean the socket's local address and the listening port.
     String announcedIp = "";
     int announcedPort;
-    /// By what it authenticates with other sentinels; empty when they need nothing.
+    /// The credentials for connections to peers; empty if unset.
     String user = "";
     String password = "";
-    /// Whether masters may be named by host names, and whether clients are told these.
+    /// Whether host names are accepted, and whether they are announced instead of IP addresses.
     boolean resolvesNames;
     boolean announcesNames;
-    /// Whether SENTINEL SET may not change what is executed.
+    /// Whether SENTINEL SET refuses to change script paths.
     boolean deniesScripts = true;
 }

@@ -2,34 +2,29 @@ package readis.sentinel;
 
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import readis.protocol.RandomId;
 import readis.sentinel.SentinelAction.Level;
-import readis.sentinel.SentinelAction.Log;
 
-/// What one sentinel knows, and its ways out: all parts of a [SentinelNode] share it (Redis: `sentinelState`).
-///
-/// Owned by the command thread.
+/// What all parts of a [SentinelNode] share: its state, its clock and its queue of pending actions (Redis: `sentinelState`).
 final class SentinelState {
 
-    private static final int LONGEST_DESYNC = 1000;
-    private static final int LARGEST_PORT = 65_535;
+    private static final int MAX_JITTER = 1000;
+    private static final Pattern CONTROL_CHARACTER = Pattern.compile("\\p{Cntrl}");
 
+    final DurableState durable = new DurableState(this::writeFile);
     final SentinelSettings settings = new SentinelSettings();
     final Timings timings = new Timings();
-    /// By the names that the operator has given them.
-    final Map<String, MonitoredMaster> masters = new LinkedHashMap<>();
     final ScriptQueue scripts = new ScriptQueue(this);
     final SentinelEnvironment environment;
+    /// When TILT mode began; 0 outside it.
+    long tiltedSince;
     private final InstantSource clock;
     private final RandomGenerator random;
-    private List<SentinelAction> actions = new ArrayList<>();
-    /// When it stopped to trust its clock; 0 when it does.
-    long tiltedSince;
+    private final List<SentinelAction> actions = new ArrayList<>();
 
     SentinelState(SentinelEnvironment environment, InstantSource clock, RandomGenerator random) {
         this.environment = environment;
@@ -37,7 +32,6 @@ final class SentinelState {
         this.random = random;
     }
 
-    /// In Unix ms.
     long now() {
         return clock.millis();
     }
@@ -46,9 +40,9 @@ final class SentinelState {
         return tiltedSince != 0;
     }
 
-    /// A little time, so that not all sentinels do the same at the same moment.
-    long desync() {
-        return random.nextInt(LONGEST_DESYNC);
+    /// A random delay that keeps sentinels from retrying at the same moment and splitting the vote again.
+    long jitter() {
+        return random.nextInt(MAX_JITTER);
     }
 
     String newId() {
@@ -59,90 +53,102 @@ final class SentinelState {
         actions.add(action);
     }
 
-    /// What is to be done, in this order.
+    /// Saves pending changes, then releases the actions that may depend on them.
     List<SentinelAction> takeActions() {
-        List<SentinelAction> all = actions;
-        actions = new ArrayList<>();
-        return all;
+        durable.commit();
+        List<SentinelAction> taken = List.copyOf(actions);
+        actions.clear();
+        return taken;
     }
 
-    /// Makes what this sentinel knows safe on its disk before anything else happens: a vote that is forgotten could be given
-    /// twice.
-    boolean save() {
+    private boolean writeFile() {
         boolean isSaved = environment.save();
-        act(isSaved ? new Log(Level.NOTICE, "Sentinel new configuration saved on disk")
-                : new Log(Level.WARNING, "WARNING: Sentinel was not able to save the new configuration on disk!!!"));
+        if (isSaved) {
+            log(Level.NOTICE, "Sentinel new configuration saved on disk");
+        } else {
+            log(Level.WARNING, "WARNING: Sentinel was not able to save the new configuration on disk!!!");
+        }
         return isSaved;
     }
 
-    /// Where `host` is. A name that cannot be resolved now may be resolvable later, if that is allowed.
-    ///
-    /// @throws IllegalArgumentException when there can be no such server
-    ServerAddress address(String host, int port, boolean mayBeUnresolved) {
-        if (port < 0 || port > LARGEST_PORT) {
-            throw new IllegalArgumentException("Invalid port number.");
+    /// Adopts and publishes `epoch` if it is higher than the current epoch.
+    void observeEpoch(MonitoredMaster master, long epoch) {
+        if (durable.raiseEpoch(epoch)) {
+            masterEvent("+new-epoch", master, String.valueOf(epoch));
         }
-        Optional<String> ip = environment.resolve(host, settings.resolvesNames);
-        if (ip.isEmpty()) {
-            act(new Log(Level.WARNING, "Failed to resolve hostname '" + host + "'"));
-            if (!settings.resolvesNames || !mayBeUnresolved) {
-                throw new IllegalArgumentException("Can't resolve instance hostname.");
-            }
+    }
+
+    /// Returns empty for an invalid address. With `resolve-hostnames yes` an unknown name is valid, since it may resolve
+    /// later (Redis: `createSentinelAddr`).
+    Optional<ServerAddress> resolve(String host, int port) {
+        if (!ServerAddress.isPort(port)) {
+            return Optional.empty();
         }
-        return new ServerAddress(host, ip.orElse(""), port);
+        ServerAddress address = new ServerAddress(host, environment.resolve(host, settings.resolvesNames).orElse(""), port);
+        if (!address.isResolved()) {
+            log(Level.WARNING, "Failed to resolve hostname '" + host + "'");
+        }
+        return address.isResolved() || settings.resolvesNames ? Optional.of(address) : Optional.empty();
     }
 
-    /// Whether `host`, as another server has spelled it, is the host of `address`.
-    boolean isHostOf(ServerAddress address, String host) {
-        return environment.resolve(host, settings.resolvesNames).map(ip -> ip.equalsIgnoreCase(address.ip()))
-                .orElseGet(() -> host.equalsIgnoreCase(settings.resolvesNames ? address.host() : address.ip()));
-    }
-
-    /// The host as clients and other sentinels are told.
-    String shown(ServerAddress address) {
-        return settings.announcesNames ? address.host() : address.ip();
-    }
-
-    /// The name of a replica: its address.
-    String nameOf(ServerAddress address) {
-        String host = shown(address);
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.port();
-    }
-
-    /// Tells the log, the subscribers and, if it is a warning, the master's script that something has happened.
+    /// Resolves an address given by the operator.
     ///
-    /// @param type such as `+sdown`; also the channel on which it is published
-    /// @param about the server it is about
-    /// @param text what there is to say of it, after its [description][#describe]
-    void tell(Level level, String type, Instance about, String text) {
-        tell(level, type, Optional.of(about.master()), describe(about) + text);
+    /// @throws IllegalArgumentException if it is invalid
+    ServerAddress requireAddress(String host, int port) {
+        return resolve(host, port).orElseThrow(() -> new IllegalArgumentException(
+                ServerAddress.isPort(port) ? "Can't resolve instance hostname." : "Invalid port number."));
     }
 
-    void tell(Level level, String type, Instance about) {
-        tell(level, type, about, "");
+    /// The host as it appears in replies, messages and the file.
+    String announced(ServerAddress address) {
+        return settings.announcesNames || !address.isResolved() ? address.host() : address.ip();
     }
 
-    /// The same about no server, or with a text of its own.
-    ///
-    /// @param master whose script is called
-    void tell(Level level, String type, Optional<MonitoredMaster> master, String message) {
-        act(new Log(level, type + " " + message));
+    String hostAndPort(ServerAddress address) {
+        return announced(address) + " " + address.port();
+    }
+
+    void log(Level level, String text) {
+        act(new SentinelAction.Log(level, singleLine(text)));
+    }
+
+    /// Names come from clients and peers, and must not add lines to the log or to INFO.
+    static String singleLine(String text) {
+        return CONTROL_CHARACTER.matcher(text).replaceAll(" ");
+    }
+
+    /// Logs an event and publishes it on the channel named `type`, such as `+sdown` (Redis: `sentinelEvent`).
+    void event(Level level, String type, String message) {
+        log(level, type + " " + message);
         if (level != Level.DEBUG) {
             act(new SentinelAction.Publish(type, message));
         }
+    }
+
+    void event(Level level, String type, Instance about) {
+        event(level, type, about, "");
+    }
+
+    /// An event whose message is `TYPE NAME IP PORT [@ MASTER-NAME IP PORT]` followed by `suffix`.
+    void event(Level level, String type, Instance about, String suffix) {
+        String ofMaster = about instanceof MonitoredMaster ? "" : " @ " + describe(about.master());
+        String message = about.type() + " " + describe(about) + ofMaster + suffix;
         if (level == Level.WARNING) {
-            master.map(known -> known.notificationScript).filter(script -> !script.isEmpty())
-                    .ifPresent(script -> scripts.schedule(List.of(script, type, message)));
+            masterEvent(type, about.master(), message);
+        } else {
+            event(level, type, message);
         }
     }
 
-    /// `master mymaster 127.0.0.1 6379`; others name their master behind an `@`.
-    private String describe(Instance instance) {
-        String text = instance.type() + " " + described(instance);
-        return instance instanceof MonitoredMaster ? text : text + " @ " + described(instance.master());
+    /// A warning that also goes to the master's notification script.
+    void masterEvent(String type, MonitoredMaster master, String message) {
+        event(Level.WARNING, type, message);
+        if (!master.notificationScript.isEmpty()) {
+            scripts.schedule(List.of(master.notificationScript, type, message));
+        }
     }
 
-    private String described(Instance instance) {
-        return instance.name + " " + shown(instance.address) + " " + instance.address.port();
+    private String describe(Instance instance) {
+        return instance.name + " " + hostAndPort(instance.address);
     }
 }

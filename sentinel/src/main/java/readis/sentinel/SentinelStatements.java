@@ -1,265 +1,252 @@
 package readis.sentinel;
 
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import readis.protocol.RandomId;
+import readis.protocol.SurrogateEscape;
+import readis.protocol.command.Directive;
+import readis.protocol.command.Spelling;
+import readis.sentinel.Timings.Name;
 
-/// The statements by which a sentinel's file tells it what to watch, and by which the sentinel keeps there what it has
-/// learnt (Redis: `sentinelHandleConfiguration`):
+/// Reads and writes the `sentinel` lines of the configuration file (Redis: `sentinelHandleConfiguration`,
+/// `rewriteConfigSentinelOption`). Each row of the table defines both directions.
 ///
-///     sentinel monitor mymaster 127.0.0.1 6379 2         what the operator writes
+///     sentinel monitor mymaster 127.0.0.1 6379 2         written by the operator
 ///     sentinel down-after-milliseconds mymaster 5000
-///     sentinel current-epoch 7                           what the sentinel adds
+///     sentinel current-epoch 7                           added by the sentinel
 ///     sentinel known-replica mymaster 127.0.0.1 6380
 ///
-/// Owned by the command thread.
+/// Differs from Redis in: values are quoted where necessary, so that any name or password survives a restart.
 final class SentinelStatements {
 
-    private static final String UNKNOWN = "Unrecognized sentinel configuration statement.";
+    private static final String PREFIX = "sentinel ";
+    private static final int BEFORE_MONITOR = -1;
+    private static final int MONITOR = 0;
+    private static final int AFTER_MONITOR = 1;
 
-    /// What a statement does, and how many words follow its name.
-    private record Statement(int words, Consumer<List<String>> effect) {
+    /// @param arity the number of words after the statement's name
+    private record Statement(int rank, int arity, Consumer<List<String>> read, Supplier<List<Directive.Line>> write) {
     }
 
     private final SentinelState state;
-    private final MasterWatch watch;
-    private final Map<String, Statement> ofMasters;
-    private final Map<String, Statement> global;
+    private final DurableState durable;
+    private final Membership membership;
+    private final Map<String, Statement> statements = new LinkedHashMap<>();
 
-    SentinelStatements(SentinelState state, MasterWatch watch) {
+    SentinelStatements(SentinelState state, Membership membership) {
         this.state = state;
-        this.watch = watch;
-        ofMasters = statementsOfMasters();
-        global = globalStatements();
+        this.membership = membership;
+        durable = state.durable;
+        defineSettings(state.settings);
+        perMaster("monitor", MONITOR, 4, this::monitor,
+                master -> List.of(hostAndPort(master.currentAddress()) + " " + master.quorum));
+        defineMasterOptions();
+        defineLearnedState();
     }
 
-    private Map<String, Statement> statementsOfMasters() {
-        return Map.ofEntries(
-                Map.entry("monitor", new Statement(4, this::monitor)),
-                ofMaster("down-after-milliseconds", (master, word) -> master.setDownAfter(positive(word))),
-                ofMaster("failover-timeout", (master, word) -> master.failover.timeout = positive(word)),
-                ofMaster("parallel-syncs", (master, word) -> master.parallelSyncs = (int) HelloMessage.number(word)),
-                ofMaster("notification-script", (master, file) -> master.notificationScript = executable(file,
-                        "Notification script seems non existing or non executable.")),
-                ofMaster("client-reconfig-script", (master, file) -> master.reconfigurationScript = executable(file,
-                        "Client reconfiguration script seems non existing or non executable.")),
-                ofMaster("auth-pass", (master, word) -> master.password = word),
-                ofMaster("auth-user", (master, word) -> master.user = word),
-                ofMaster("config-epoch", this::setConfigEpoch),
-                ofMaster("leader-epoch", (master, word) -> master.leaderEpoch = HelloMessage.number(word)),
-                ofMaster("master-reboot-down-after-period", (master, word) -> master.rebootDownAfter = notNegative(word)),
-                Map.entry("known-slave", new Statement(3, this::addReplica)),
-                Map.entry("known-replica", new Statement(3, this::addReplica)),
-                Map.entry("known-sentinel", new Statement(4, this::addSentinel)),
-                Map.entry("rename-command", new Statement(3, this::rename)));
+    private void defineSettings(SentinelSettings settings) {
+        flag("deny-scripts-reconfig", "options", yes -> settings.deniesScripts = yes, () -> settings.deniesScripts);
+        flag("resolve-hostnames", "option", yes -> settings.resolvesNames = yes, () -> settings.resolvesNames);
+        flag("announce-hostnames", "option", yes -> settings.announcesNames = yes, () -> settings.announcesNames);
+        global("announce-ip", word -> settings.announcedIp = word, () -> settings.announcedIp);
+        global("announce-port", word -> settings.announcedPort = LenientNumbers.toInt(word),
+                () -> unless(0, settings.announcedPort));
+        global("sentinel-user", word -> settings.user = word, () -> settings.user);
+        global("sentinel-pass", word -> settings.password = word, () -> settings.password);
     }
 
-    private Map<String, Statement> globalStatements() {
-        SentinelSettings settings = state.settings;
-        return Map.ofEntries(
-                global("current-epoch", word -> settings.epoch = Math.max(settings.epoch, HelloMessage.number(word))),
-                global("myid", this::setId),
-                global("announce-ip", word -> settings.announcedIp = word),
-                global("announce-port", word -> settings.announcedPort = (int) HelloMessage.number(word)),
-                global("sentinel-user", word -> settings.user = word),
-                global("sentinel-pass", word -> settings.password = word),
-                global("deny-scripts-reconfig", word -> settings.deniesScripts = yesOrNo(word,
-                        "Please specify yes or no for the deny-scripts-reconfig options.")),
-                global("resolve-hostnames", word -> settings.resolvesNames = yesOrNo(word,
-                        "Please specify yes or no for the resolve-hostnames option.")),
-                global("announce-hostnames", word -> settings.announcesNames = yesOrNo(word,
-                        "Please specify yes or no for the announce-hostnames option.")));
+    private void defineMasterOptions() {
+        option("down-after-milliseconds", (master, word) -> master.downAfter = positive(word),
+                master -> unless(state.timings.get(Name.DEFAULT_DOWN_AFTER), master.downAfter));
+        option("failover-timeout", (master, word) -> master.failover.timeout = positive(word),
+                master -> unless(state.timings.get(Name.DEFAULT_FAILOVER_TIMEOUT), master.failover.timeout));
+        option("parallel-syncs", (master, word) -> master.parallelSyncs = LenientNumbers.toInt(word),
+                master -> unless(1, master.parallelSyncs));
+        option("notification-script", (master, file) -> master.notificationScript = executable(file, "Notification"),
+                master -> master.notificationScript);
+        option("client-reconfig-script",
+                (master, file) -> master.reconfigurationScript = executable(file, "Client reconfiguration"),
+                master -> master.reconfigurationScript);
+        option("auth-pass", (master, word) -> master.password = word, master -> master.password);
+        option("auth-user", (master, word) -> master.user = word, master -> master.user);
+        option("master-reboot-down-after-period", (master, word) -> master.rebootDownAfter = notNegative(word),
+                master -> unless(0, master.rebootDownAfter));
+        perMaster("rename-command", AFTER_MONITOR, 3, this::rename, master -> master.renamedCommands.entrySet().stream()
+                .map(names -> quote(names.getKey()) + " " + quote(names.getValue())).toList());
     }
 
-    private static Map.Entry<String, Statement> global(String name, Consumer<String> effect) {
-        return Map.entry(name, new Statement(1, words -> effect.accept(words.getFirst())));
+    private void defineLearnedState() {
+        global("myid", this::setId, durable::id);
+        option("config-epoch", (master, word) -> durable.setConfigEpoch(master, LenientNumbers.toLong(word)),
+                master -> String.valueOf(master.durable.configEpoch()));
+        option("leader-epoch",
+                (master, word) -> durable.setVote(master, new Vote(Vote.NO_CANDIDATE, LenientNumbers.toLong(word))),
+                master -> String.valueOf(master.durable.vote().epoch()));
+        perMaster("known-replica", AFTER_MONITOR, 3, this::addReplica, this::replicas);
+        // The older spelling is read, and a rewrite replaces it with the newer one.
+        perMaster("known-slave", AFTER_MONITOR, 3, this::addReplica, _ -> List.of());
+        perMaster("known-sentinel", AFTER_MONITOR, 4, this::addSentinel, master -> master.sentinels().stream()
+                .map(peer -> hostAndPort(peer.address) + " " + quote(peer.name)).toList());
+        global("current-epoch", word -> durable.raiseEpoch(LenientNumbers.toLong(word)),
+                () -> String.valueOf(durable.currentEpoch()));
     }
 
-    private Map.Entry<String, Statement> ofMaster(String name, BiConsumer<MonitoredMaster, String> effect) {
-        return Map.entry(name, new Statement(2, words -> effect.accept(master(words), words.get(1))));
+    /// A yes-or-no setting. Its default is written only where the file already has a line for it.
+    private void flag(String name, String noun, Consumer<Boolean> read, BooleanSupplier value) {
+        boolean initial = value.getAsBoolean();
+        statements.put(name, new Statement(BEFORE_MONITOR, 1, words -> {
+            require(words.getFirst().matches("(?i)yes|no"), "Please specify yes or no for the " + name + " " + noun + ".");
+            read.accept(words.getFirst().equalsIgnoreCase("yes"));
+        }, () -> List.of(line(name, value.getAsBoolean() ? "yes" : "no", value.getAsBoolean() != initial))));
     }
 
-    /// Whether a statement has to be applied before the masters (-1), with them (0) or after them (1): people write them in
-    /// any order.
+    /// One value of the whole sentinel; not written when empty.
+    private void global(String name, Consumer<String> read, Supplier<String> value) {
+        statements.put(name, new Statement(BEFORE_MONITOR, 1, words -> read.accept(words.getFirst()),
+                () -> value.get().isEmpty() ? List.of() : List.of(line(name, quote(value.get()), true))));
+    }
+
+    /// One value per master; not written when empty.
+    private void option(String name, BiConsumer<MonitoredMaster, String> read, Function<MonitoredMaster, String> value) {
+        perMaster(name, AFTER_MONITOR, 2, words -> read.accept(master(words), words.get(1)),
+                value.andThen(text -> text.isEmpty() ? List.of() : List.of(quote(text))));
+    }
+
+    /// Any number of lines per master, each starting with the master's name.
+    private void perMaster(String name, int rank, int arity, Consumer<List<String>> read,
+            Function<MonitoredMaster, List<String>> values) {
+        statements.put(name, new Statement(rank, arity, read, () -> {
+            List<Directive.Line> lines = new ArrayList<>();
+            for (MonitoredMaster master : durable.masters()) {
+                for (String value : values.apply(master)) {
+                    lines.add(line(name, quote(master.name) + " " + value, true));
+                }
+            }
+            return lines;
+        }));
+    }
+
+    /// Statements may appear in any order, and are applied by ascending rank.
     int rank(String name) {
-        String option = name.toLowerCase(Locale.ROOT);
-        return option.equals("monitor") ? 0 : global.containsKey(option) ? -1 : 1;
+        return named(name).map(Statement::rank).orElse(AFTER_MONITOR);
     }
 
-    /// Does what a statement says.
-    ///
-    /// @param words those behind `sentinel`
-    /// @throws IllegalArgumentException with the reason when it cannot be
+    /// @param words the words after `sentinel`
+    /// @throws IllegalArgumentException if the statement is invalid
     void apply(List<String> words) {
-        String name = words.getFirst().toLowerCase(Locale.ROOT);
-        Statement statement = ofMasters.getOrDefault(name, global.get(name));
-        boolean isOldForm = name.equals("known-sentinel") && words.size() == 4;
-        if (statement == null || words.size() != statement.words() + 1 && !isOldForm) {
-            throw new IllegalArgumentException(UNKNOWN);
+        List<String> arguments = words.subList(1, words.size());
+        if (words.getFirst().equalsIgnoreCase("known-sentinel") && arguments.size() == 3) {
+            return; // an obsolete form without an ID, which Redis ignores too
         }
-        statement.effect().accept(words.subList(1, words.size()));
+        named(words.getFirst()).filter(statement -> statement.arity() == arguments.size())
+                .orElseThrow(() -> new IllegalArgumentException("Unrecognized sentinel configuration statement."))
+                .read().accept(arguments);
+    }
+
+    /// One directive per statement, through which a rewrite obtains the current lines.
+    List<Directive<?>> directives() {
+        return statements.entrySet().stream().<Directive<?>>map(entry -> Directive.text(PREFIX + entry.getKey(), "")
+                .onlyInFiles().writtenAs(_ -> entry.getValue().write().get())).toList();
+    }
+
+    private Optional<Statement> named(String name) {
+        return Optional.ofNullable(statements.get(name.toLowerCase(Locale.ROOT)));
     }
 
     private MonitoredMaster master(List<String> words) {
-        MonitoredMaster master = state.masters.get(words.getFirst());
-        if (master == null) {
-            throw new IllegalArgumentException("No such master with specified name.");
-        }
-        return master;
+        return durable.master(words.getFirst())
+                .orElseThrow(() -> new IllegalArgumentException("No such master with specified name."));
+    }
+
+    private ServerAddress address(List<String> words) {
+        return state.requireAddress(words.get(1), LenientNumbers.toInt(words.get(2)));
     }
 
     private void monitor(List<String> words) {
-        int quorum = (int) HelloMessage.number(words.get(3));
-        if (quorum <= 0) {
-            throw new IllegalArgumentException("Quorum must be 1 or greater.");
-        }
-        watch.add(words.get(0), words.get(1), (int) HelloMessage.number(words.get(2)), quorum);
+        int quorum = LenientNumbers.toInt(words.get(3));
+        require(quorum > 0, "Quorum must be 1 or greater.");
+        membership.addMaster(words.getFirst(), address(words), quorum);
     }
 
     private void addReplica(List<String> words) {
-        watch.addReplica(master(words), state.address(words.get(1), (int) HelloMessage.number(words.get(2)), true));
+        membership.addReplica(master(words), address(words));
     }
 
-    /// Before Redis 2.8.4 sentinels had no id: such a line is of no use.
+    /// An entry for this sentinel itself would count it twice.
     private void addSentinel(List<String> words) {
-        if (words.size() == 4) {
-            watch.addSentinel(master(words), words.get(3),
-                    state.address(words.get(1), (int) HelloMessage.number(words.get(2)), true));
+        if (!words.get(3).equals(durable.id())) {
+            membership.addSentinel(master(words), words.get(3), address(words));
         }
     }
 
     private void rename(List<String> words) {
-        if (master(words).renamedCommands.putIfAbsent(words.get(1).toLowerCase(Locale.ROOT), words.get(2)) != null) {
-            throw new IllegalArgumentException("Same command renamed multiple times with rename-command.");
-        }
-    }
-
-    private void setConfigEpoch(MonitoredMaster master, String word) {
-        master.configEpoch = HelloMessage.number(word);
-        state.settings.epoch = Math.max(state.settings.epoch, master.configEpoch);
+        require(master(words).renamedCommands.putIfAbsent(words.get(1), words.get(2)) == null,
+                "Same command renamed multiple times with rename-command.");
     }
 
     private void setId(String word) {
-        if (word.length() != RandomId.LENGTH) {
-            throw new IllegalArgumentException("Malformed Sentinel id in myid option.");
-        }
-        state.settings.id = word;
+        require(word.length() == RandomId.LENGTH, "Malformed Sentinel id in myid option.");
+        durable.setId(word);
     }
 
     private static long positive(String word) {
-        long number = HelloMessage.number(word);
-        if (number <= 0) {
-            throw new IllegalArgumentException("negative or zero time parameter.");
-        }
-        return number;
+        require(LenientNumbers.toLong(word) > 0, "negative or zero time parameter.");
+        return LenientNumbers.toLong(word);
     }
 
     private static long notNegative(String word) {
-        long number = HelloMessage.number(word);
-        if (number < 0) {
-            throw new IllegalArgumentException("negative time parameter.");
-        }
-        return number;
+        require(LenientNumbers.toLong(word) >= 0, "negative time parameter.");
+        return LenientNumbers.toLong(word);
     }
 
-    private String executable(String file, String complaint) {
-        if (!state.environment.isExecutable(file)) {
-            throw new IllegalArgumentException(complaint);
-        }
+    private String executable(String file, String kind) {
+        require(state.environment.isExecutable(file), kind + " script seems non existing or non executable.");
         return file;
     }
 
-    private static boolean yesOrNo(String word, String complaint) {
-        if (!word.equalsIgnoreCase("yes") && !word.equalsIgnoreCase("no")) {
-            throw new IllegalArgumentException(complaint);
+    private static void require(boolean condition, String error) {
+        if (!condition) {
+            throw new IllegalArgumentException(error);
         }
-        return word.equalsIgnoreCase("yes");
     }
 
-    /// The names of all statements, in the order in which new ones are written.
-    static List<String> names() {
-        return List.of("myid", "deny-scripts-reconfig", "resolve-hostnames", "announce-hostnames", "monitor",
-                "down-after-milliseconds", "failover-timeout", "parallel-syncs", "notification-script",
-                "client-reconfig-script", "auth-pass", "auth-user", "master-reboot-down-after-period", "config-epoch",
-                "leader-epoch", "known-replica", "known-sentinel", "rename-command", "current-epoch", "announce-ip",
-                "announce-port", "sentinel-user", "sentinel-pass");
+    /// Once a replica has been promoted, the old master takes its place in the list.
+    private List<String> replicas(MonitoredMaster master) {
+        return master.replicas().stream()
+                .map(replica -> replica.address.isSame(master.currentAddress()) ? master.address : replica.address)
+                .map(this::hostAndPort).toList();
     }
 
-    /// All statements of this name that say what this sentinel knows now, without their name.
-    List<String> written(String name) {
-        SentinelSettings settings = state.settings;
-        return switch (name) {
-            case "myid" -> List.of(settings.id);
-            case "deny-scripts-reconfig" -> List.of(yesOrNo(settings.deniesScripts));
-            case "resolve-hostnames" -> List.of(yesOrNo(settings.resolvesNames));
-            case "announce-hostnames" -> List.of(yesOrNo(settings.announcesNames));
-            case "current-epoch" -> List.of(String.valueOf(settings.epoch));
-            case "announce-ip" -> unlessEmpty(settings.announcedIp);
-            case "announce-port" -> unlessEmpty(settings.announcedPort == 0 ? "" : String.valueOf(settings.announcedPort));
-            case "sentinel-user" -> unlessEmpty(settings.user);
-            case "sentinel-pass" -> unlessEmpty(settings.password);
-            default -> state.masters.values().stream().flatMap(master -> ofMaster(name, master)
-                    .filter(value -> !value.isEmpty()).map(value -> master.name + " " + value)).toList();
-        };
+    /// Without `resolve-hostnames` the next start would reject a name, so the IP address is written if there is one.
+    private String hostAndPort(ServerAddress address) {
+        boolean needsIp = !state.settings.resolvesNames && address.isResolved();
+        return quote(needsIp ? address.ip() : state.announced(address)) + " " + address.port();
     }
 
-    private static List<String> unlessEmpty(String value) {
-        return value.isEmpty() ? List.of() : List.of(value);
+    private static Directive.Line line(String name, String arguments, boolean isNeeded) {
+        return new Directive.Line(PREFIX + name + " " + arguments, isNeeded);
     }
 
-    private static String yesOrNo(boolean value) {
-        return value ? "yes" : "no";
+    private static String unless(long byDefault, long value) {
+        return value == byDefault ? "" : String.valueOf(value);
     }
 
-    private static String unless(long usual, long value) {
-        return value == usual ? "" : String.valueOf(value);
-    }
-
-    private Stream<String> ofMaster(String name, MonitoredMaster master) {
-        return switch (name) {
-            case "monitor" -> Stream.of(place(master.currentAddress()) + " " + master.quorum);
-            case "down-after-milliseconds" ->
-                    Stream.of(unless(state.timings.get(Timings.Name.DEFAULT_DOWN_AFTER), master.downAfter));
-            case "failover-timeout" ->
-                    Stream.of(unless(state.timings.get(Timings.Name.DEFAULT_FAILOVER_TIMEOUT), master.failover.timeout));
-            case "parallel-syncs" -> Stream.of(unless(1, master.parallelSyncs));
-            case "notification-script" -> Stream.of(master.notificationScript);
-            case "client-reconfig-script" -> Stream.of(master.reconfigurationScript);
-            case "auth-pass" -> Stream.of(master.password);
-            case "auth-user" -> Stream.of(master.user);
-            case "master-reboot-down-after-period" -> Stream.of(unless(0, master.rebootDownAfter));
-            case "config-epoch" -> Stream.of(String.valueOf(master.configEpoch));
-            case "leader-epoch" -> Stream.of(String.valueOf(master.leaderEpoch));
-            case "known-replica" -> replicas(master);
-            case "known-sentinel" -> master.sentinels.values().stream()
-                    .map(sentinel -> place(sentinel.address) + " " + sentinel.name);
-            case "rename-command" -> master.renamedCommands.entrySet().stream()
-                    .map(names -> names.getKey() + " " + names.getValue());
-            default -> throw new IllegalArgumentException(name);
-        };
-    }
-
-    private String place(ServerAddress address) {
-        return state.shown(address) + " " + address.port();
-    }
-
-    /// When a replica has been promoted already, the old master stands in its place.
-    private Stream<String> replicas(MonitoredMaster master) {
-        ServerAddress current = master.currentAddress();
-        List<String> places = new ArrayList<>();
-        master.replicas.values().forEach(replica ->
-                places.add(place(replica.address.isSame(current) ? master.address : replica.address)));
-        return places.stream();
-    }
-
-    /// Whether a statement of this name is written although nobody has asked for it.
-    static boolean isNeeded(String name) {
-        return !Arrays.asList("deny-scripts-reconfig", "resolve-hostnames", "announce-hostnames").contains(name);
+    private static String quote(String word) {
+        for (int i = 0; i < word.length(); i++) {
+            char letter = word.charAt(i);
+            if (letter <= ' ' || letter > '~' || letter == '"' || letter == '\'') {
+                return Spelling.escaped(SurrogateEscape.encode(word));
+            }
+        }
+        return word.isEmpty() ? "\"\"" : word;
     }
 }

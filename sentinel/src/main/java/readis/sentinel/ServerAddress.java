@@ -1,13 +1,23 @@
 package readis.sentinel;
 
-/// Where a server is.
+/// The address of an instance (Redis: `sentinelAddr`).
 ///
-/// @param host as it was named: an IP address, or a name when names are resolved
-/// @param ip the IP address of that host; empty as long as nobody knows it
+/// @param host the IP address or host name as it was given
+/// @param ip the resolved IP address; empty until the name resolves
 record ServerAddress(String host, String ip, int port) {
+
+    private static final int MAX_PORT = 65_535;
+
+    static boolean isPort(int number) {
+        return number >= 0 && number <= MAX_PORT;
+    }
+
+    boolean isResolved() {
+        return !ip.isEmpty();
+    }
 
     /// Whether both are the same server, by address or by name.
     boolean isSame(ServerAddress other) {
-        return port == other.port && (!ip.isEmpty() && ip.equals(other.ip) || host.equalsIgnoreCase(other.host));
+        return port == other.port && (isResolved() && ip.equals(other.ip) || host.equalsIgnoreCase(other.host));
     }
 }

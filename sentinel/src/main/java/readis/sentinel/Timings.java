@@ -6,9 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// How often a sentinel does what it does, and how long it waits for others, in ms. SENTINEL DEBUG changes these, for tests.
-///
-/// Owned by the command thread.
+/// The periods and timeouts of a sentinel, in milliseconds. SENTINEL DEBUG changes them for tests.
 final class Timings {
 
     /// In the order in which SENTINEL DEBUG shows them.

@@ -3,170 +3,92 @@ package readis.sentinel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
-import net.jqwik.api.Arbitraries;
+import java.util.Set;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Request;
 
-/// Three sentinels on bad days.
+/// Whole deployments under crashes, partitions and clock jumps.
 class SentinelProperties {
 
-    private static SentinelStory.Run run(SentinelStory story, SentinelStory.Bug bug) {
-        SentinelStory.Run run = new SentinelStory.Run(story.seed(), bug);
-        story.steps().forEach(run::take);
-        return run;
+    private static final int TRIES = 40;
+
+    @Provide
+    Arbitrary<Scenario> scenarios() {
+        return Scenario.scenarios();
     }
 
-    @Property(tries = 100)
+    private static Deployment run(Scenario scenario) {
+        Deployment deployment = scenario.run();
+        Statistics.label("failover").collect(deployment.hasSeen("+promoted-slave"))
+                .coverage(coverage -> coverage.check(true).percentage(share -> share >= 30));
+        return deployment;
+    }
+
+    @Property(tries = TRIES)
     @Law("SEN-1")
-    void oneSentinelLeadsAnEpochAndHasAMajority(@ForAll("stories") SentinelStory story) {
-        assertThat(run(story, SentinelStory.Bug.NONE).faults()).isEmpty();
+    void eachEpochHasOneVotePerSentinelAndOneLeader(@ForAll("scenarios") Scenario scenario) {
+        Deployment deployment = run(scenario);
+        assertThat(deployment.ballots).map(ballot -> ballot.voter() + " votes in " + ballot.epoch()).doesNotHaveDuplicates();
+        assertThat(deployment.elections).map(Deployment.Election::epoch).doesNotHaveDuplicates();
+        assertThat(deployment.elections)
+                .allMatch(election -> 2 * election.votes() > scenario.sentinels() && election.votes() >= scenario.quorum());
     }
 
-    @Example
-    @Rejects("SEN-1")
-    void rejectsADiskThatForgetsVotes() {
-        SentinelStory.Bug forgetful = new SentinelStory.Bug() {
-            @Override
-            public List<String> read(List<String> file) {
-                return file.stream().filter(line -> !line.contains("epoch")).toList();
-            }
-        };
-        Mutants.assertRejected(SentinelStory.stories(), story -> assertThat(run(story, forgetful).faults()).isEmpty());
-    }
-
-    @Property(tries = 100)
+    @Property(tries = TRIES)
     @Law("SEN-2")
-    void inTheEndAllAgreeOnOneMaster(@ForAll("stories") SentinelStory story) {
-        agree(story, SentinelStory.Bug.NONE);
-    }
-
-    @Example
-    @Rejects("SEN-2")
-    void rejectsSentinelsThatDoNotSayHowNewTheirMasterIs() {
-        SentinelStory.Bug taciturn = new SentinelStory.Bug() {
-            @Override
-            public Request send(Request request) {
-                return !request.name().equalsIgnoreCase("publish") ? request : Request.of("PUBLISH",
-                        request.word(1).toString(), request.word(2).toString().replaceFirst("[0-9]+$", "0"));
-            }
-        };
-        Mutants.assertRejected(Arbitraries.longs().map(SentinelProperties::withARestartAfterAFailover),
-                story -> agree(story, taciturn));
-    }
-
-    private static SentinelStory withARestartAfterAFailover(long seed) {
-        SentinelStory.Step restart = new SentinelStory.Step.Toggle("x");
-        return new SentinelStory(seed, List.of(restart, new SentinelStory.Step.Toggle("a"),
-                new SentinelStory.Step.Pass(20_000), restart));
-    }
-
-    private static void agree(SentinelStory story, SentinelStory.Bug bug) {
-        SentinelStory.Run run = run(story, bug);
-        run.calmDown();
-        List<String> masters = SentinelStory.SERVERS.stream().filter(host -> run.redis(host).master().isEmpty()).toList();
-        assertThat(masters).hasSize(1);
-        assertThat(SentinelStory.SERVERS).filteredOn(host -> !masters.contains(host))
-                .allMatch(host -> run.redis(host).master().equals(Optional.of(masters.getFirst())));
-        assertThat(SentinelStory.SENTINELS).allMatch(host -> run.masterFor(host).equals(masters.getFirst()));
-    }
-
-    /// Two of three sentinels are gone: the third one sees that the master is down, and can do nothing.
-    @Example
-    @Law("SEN-3")
-    void oneOfThreeSentinelsCannotActAlone() {
-        SentinelStory.Run run = new SentinelStory.Run(1, SentinelStory.Bug.NONE);
-        run.take(new SentinelStory.Step.Toggle("x"));
-        run.take(new SentinelStory.Step.Toggle("y"));
-        run.take(new SentinelStory.Step.Toggle("a"));
-        run.network().pass(120_000);
-        assertThat(run.successors()).isEmpty();
-        assertThat(run.masterFor("z")).isEqualTo("a");
-    }
-
-    /// Two sentinels are gone, and the third one has forgotten them.
-    @Example
-    @Rejects("SEN-3")
-    void rejectsADiskThatForgetsTheOtherSentinels() {
-        SentinelStory.Bug lonely = new SentinelStory.Bug() {
-            @Override
-            public List<String> read(List<String> file) {
-                return file.stream().filter(line -> !line.startsWith("known-sentinel"))
-                        .map(line -> line.startsWith("monitor") ? line.replaceFirst("[0-9]+$", "1") : line).toList();
-            }
-        };
-        List<SentinelStory.Step> steps = List.of(new SentinelStory.Step.Toggle("x"), new SentinelStory.Step.Toggle("y"),
-                new SentinelStory.Step.Toggle("z"), new SentinelStory.Step.Toggle("a"), new SentinelStory.Step.Toggle("x"),
-                new SentinelStory.Step.Pass(60_000));
-        Mutants.assertRejected(Arbitraries.longs().map(seed -> new SentinelStory(seed, steps)),
-                story -> assertThat(run(story, lonely).faults()).isEmpty());
-    }
-
-    /// `b` may lack the last writes, and either may be preferred.
-    @Property(tries = 30)
-    @Law("SEN-4")
-    void theBestReplicaTakesOver(@ForAll long seed, @ForAll @IntRange(min = 1, max = 2) int priority,
-            @ForAll boolean isLate) {
-        assertThat(successor(seed, priority, isLate, SentinelStory.Bug.NONE))
-                .isEqualTo(priority == 1 || !isLate && isFirst(seed) ? "b" : "c");
-    }
-
-    @Example
-    @Rejects("SEN-4")
-    void rejectsReplicasThatDoNotTellTheirPriority() {
-        SentinelStory.Bug modest = new SentinelStory.Bug() {
-            @Override
-            public String tell(String info) {
-                return info.replaceFirst("slave_priority:[0-9]+", "slave_priority:100");
-            }
-        };
-        Mutants.assertRejected(Arbitraries.longs(), seed -> assertThat(successor(seed, 1, true, modest)).isEqualTo("b"));
-    }
-
-    private static boolean isFirst(long seed) {
-        return successor(seed, 2, false, SentinelStory.Bug.NONE).equals("b");
-    }
-
-    private static String successor(long seed, int priority, boolean isLate, SentinelStory.Bug bug) {
-        SentinelStory.Run run = new SentinelStory.Run(seed, bug);
-        run.prefer("b", priority);
-        run.prefer("c", 2);
-        run.network().pass(15_000);
-        if (isLate) {
-            run.take(new SentinelStory.Step.Isolate("b"));
-            run.redis("a").write();
-            run.network().pass(1000);
+    void afterTheFaultsEndAllAgreeOnOneMaster(@ForAll("scenarios") Scenario scenario) {
+        Deployment deployment = run(scenario);
+        deployment.repair();
+        for (int seconds = 0; !hasConverged(deployment); seconds += 5) {
+            assertThat(seconds).as(() -> String.join("\n", deployment.trace)).isLessThan(300);
+            deployment.network.pass(5000);
         }
-        run.take(new SentinelStory.Step.Toggle("a"));
-        run.take(new SentinelStory.Step.Heal());
-        run.network().pass(60_000);
-        assertThat(run.successors()).hasSize(1);
-        return run.successors().getFirst();
+    }
+
+    private static boolean hasConverged(Deployment deployment) {
+        List<String> masters = deployment.masters();
+        return masters.size() == 1 && deployment.reportedMasters("a").equals(masters)
+                && deployment.replicasOf(masters.getFirst()).size() == 2;
+    }
+
+    @Property(tries = TRIES)
+    @Law("SEN-5")
+    void theFileIsSavedBeforeAnyChangeIsPublished(@ForAll("scenarios") Scenario scenario) {
+        assertThat(run(scenario).unsavedEvents).isEmpty();
+    }
+
+    @Property(tries = 3)
+    void aScenarioIsDeterministic(@ForAll("scenarios") Scenario scenario) {
+        assertThat(scenario.run().trace).isEqualTo(scenario.run().trace);
+    }
+
+    /// A split vote can delay any failover until the retry, so this is a statement about most runs.
+    @Property(tries = 20)
+    void mastersThatDieTogetherAreReplacedWithoutARetry(@ForAll long seed) {
+        Deployment deployment = new Deployment(seed, 3, 2, List.of(List.of("a", "b"), List.of("c", "d"), List.of("e", "f")));
+        deployment.take(new Scenario.KillMaster());
+        deployment.network.pass(10_000);
+        Statistics.label("replaced").collect(deployment.masters().size())
+                .coverage(coverage -> coverage.check(3).percentage(share -> share >= 60));
     }
 
     @Example
     void usage() {
-        SentinelStory.Run run = new SentinelStory.Run(1, SentinelStory.Bug.NONE);
-        assertThat(run.masterFor("x")).isEqualTo("a");
-        run.take(new SentinelStory.Step.Toggle("a"));
-        run.network().pass(20_000);
-        String successor = run.masterFor("x");
-        assertThat(successor).isIn("b", "c");
-        run.take(new SentinelStory.Step.Toggle("a"));
-        run.calmDown();
-        assertThat(run.redis("a").master()).contains(successor);
-    }
-
-    @Provide
-    Arbitrary<SentinelStory> stories() {
-        return SentinelStory.stories();
+        Deployment deployment = new Deployment(1, 3, 2, List.of(Deployment.SERVERS));
+        deployment.take(new Scenario.Partition(Set.of("b")));
+        deployment.redis("a").write();
+        deployment.network.pass(500);
+        deployment.take(new Scenario.KillMaster());
+        deployment.take(new Scenario.Heal());
+        deployment.network.pass(30_000);
+        assertThat(deployment.reportedMasters("a")).as("only c has the last write").containsExactly("c");
+        deployment.repair();
+        deployment.network.pass(30_000);
+        assertThat(deployment.replicasOf("c")).containsExactly("a", "b");
     }
 }

@@ -2,24 +2,21 @@ package readis.sentinel;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import readis.protocol.Decoded;
 import readis.protocol.Reply;
-import readis.protocol.ReplyEncoder;
 import readis.protocol.Request;
 import readis.protocol.RequestDecoder;
 import readis.protocol.RequestLimits;
-import readis.protocol.RespVersion;
-import readis.protocol.WireBuffer;
 import readis.simulation.SimulatedConnection;
 import readis.simulation.SimulatedNetwork;
 
-/// A server that sentinels watch, as far as they can tell: it has a role, an offset and a channel, and obeys SLAVEOF.
+/// A model of a monitored server: it has a role, an offset and the hello channel, and executes SLAVEOF.
 ///
-/// What it replicates is only a number. A replica that reaches its master has the master's number a moment later.
+/// Its data is only the offset, which a replica copies on each tick if it can reach its master.
 final class SimulatedRedis {
 
     static final int PORT = 6379;
@@ -27,17 +24,17 @@ final class SimulatedRedis {
 
     private final String host;
     private final SimulatedNetwork network;
-    private final SentinelStory.Run world;
-    private final Set<Client> subscribers = new HashSet<>();
+    private final Deployment deployment;
+    private final Set<Client> subscribers = new LinkedHashSet<>();
     private final String runId;
     private Optional<String> master;
     private long offset;
     private long linkDownSince;
 
-    SimulatedRedis(String host, Optional<String> master, long offset, SimulatedNetwork network, SentinelStory.Run world) {
+    SimulatedRedis(String host, Optional<String> master, long offset, SimulatedNetwork network, Deployment deployment) {
         this.host = host;
         this.network = network;
-        this.world = world;
+        this.deployment = deployment;
         this.master = master;
         this.offset = offset;
         runId = "%040x".formatted(host.hashCode() * 31L + network.now() & Long.MAX_VALUE);
@@ -66,8 +63,8 @@ final class SimulatedRedis {
     }
 
     private void replicate(String other) {
-        if (world.isReachable(host, other)) {
-            offset = world.redis(other).offset;
+        if (deployment.isReachable(host, other)) {
+            offset = deployment.redis(other).offset;
             linkDownSince = 0;
         } else if (linkDownSince == 0) {
             linkDownSince = network.now();
@@ -79,7 +76,7 @@ final class SimulatedRedis {
         if (master.isEmpty()) {
             text.append("role:master\r\n");
             int number = 0;
-            for (String replica : world.replicasOf(host)) {
+            for (String replica : deployment.replicasOf(host)) {
                 text.append("slave%d:ip=%s,port=%d,state=online,offset=%d,lag=0\r\n".formatted(
                         number++, replica, PORT, offset));
             }
@@ -90,8 +87,7 @@ final class SimulatedRedis {
         if (linkDownSince != 0) {
             text.append("master_link_down_since_seconds:%d\r\n".formatted((network.now() - linkDownSince) / 1000));
         }
-        return text.append("slave_repl_offset:%d\r\nslave_priority:%d\r\nreplica_announced:1\r\n".formatted(
-                offset, world.priority(host))).toString();
+        return text.append("slave_repl_offset:%d\r\nslave_priority:100\r\n".formatted(offset)).toString();
     }
 
     /// A sentinel that is connected.
@@ -116,9 +112,7 @@ final class SimulatedRedis {
         }
 
         private void send(Reply reply) {
-            WireBuffer encoded = new WireBuffer();
-            ReplyEncoder.encode(reply, RespVersion.RESP2, encoded);
-            connection.send(encoded.waiting());
+            connection.send(SentinelProcess.encode(reply));
         }
 
         private Reply answer(Request request) {
@@ -129,7 +123,7 @@ final class SimulatedRedis {
             }
             return switch (name) {
                 case "PING" -> Reply.PONG;
-                case "INFO" -> Reply.bulk(world.told(info()));
+                case "INFO" -> Reply.bulk(info());
                 case "SUBSCRIBE" -> {
                     subscribers.add(this);
                     yield Reply.array(Reply.bulk("subscribe"), Reply.bulk(request.word(1)), Reply.integer(1));
@@ -145,7 +139,7 @@ final class SimulatedRedis {
                 }
                 case "EXEC" -> {
                     isQueueing = false;
-                    queue.forEach(this::obey);
+                    queue.forEach(this::execute);
                     queue.clear();
                     yield Reply.EMPTY_ARRAY;
                 }
@@ -153,7 +147,7 @@ final class SimulatedRedis {
             };
         }
 
-        private void obey(Request request) {
+        private void execute(Request request) {
             if (request.name().toString().equals("SLAVEOF")) {
                 String other = request.word(1).toString();
                 master = other.equals("NO") ? Optional.empty() : Optional.of(other);

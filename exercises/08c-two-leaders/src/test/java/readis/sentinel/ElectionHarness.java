@@ -1,25 +1,23 @@
 package readis.sentinel;
 
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import readis.protocol.Bytes;
 
-/// One sentinel with its disk, which is asked for votes. It is here to be used, not to be changed.
+/// One real sentinel with an in-memory disk. Use it in your properties; do not change it.
 final class ElectionHarness {
 
     private static final String MASTER = "shop";
     private static final String HELLO = "10.0.0.9,26379,%s,%d,shop,10.0.0.1,6379,0";
-    private static final String SOMEBODY = "e".repeat(40);
+    private static final String PEER = "e".repeat(40);
 
-    /// The vote that a sentinel has given last.
+    /// A sentinel's most recent vote.
     ///
-    /// @param candidate who has it; `*` when the sentinel does not know any more
-    /// @param epoch the number of the election
+    /// @param candidate the sentinel that received it; `*` after a restart, because only the epoch is saved
+    /// @param epoch the epoch in which it was cast
     record Vote(String candidate, long epoch) {
     }
 
@@ -28,7 +26,7 @@ final class ElectionHarness {
 
     private SentinelNode started() {
         SentinelNode started = new SentinelNode(new Machine(), InstantSource.system(), new SplittableRandom(1));
-        SentinelStatements statements = new SentinelStatements(started.state(), started.watch());
+        SentinelStatements statements = new SentinelStatements(started.state(), started.membership());
         disk.stream().map(line -> List.of(line.split(" ")))
                 .sorted(Comparator.comparingInt(words -> statements.rank(words.getFirst())))
                 .forEach(statements::apply);
@@ -38,44 +36,46 @@ final class ElectionHarness {
     }
 
     private MonitoredMaster master() {
-        return node.state().masters.get(MASTER);
+        return node.state().durable.master(MASTER).orElseThrow();
     }
 
-    /// The sentinel `candidate` wants the vote in the election of this number, which is at least 1.
+    /// Requests a vote for `candidate` in `epoch`, which must be at least 1.
     Vote ask(long epoch, String candidate) {
-        node.election().vote(master(), epoch, candidate);
-        return new Vote(master().leader.orElse("*"), master().leaderEpoch);
+        readis.sentinel.Vote vote = node.election().requestVote(master(), epoch, candidate);
+        return new Vote(vote.candidate(), vote.epoch());
     }
 
-    /// Another sentinel tells that there has been an election of this number.
+    /// Delivers a peer's hello message with this current epoch.
     void hear(long epoch) {
-        node.receiveHello(Bytes.of(HELLO.formatted(SOMEBODY, epoch)));
+        node.receiveHello(Bytes.of(HELLO.formatted(PEER, epoch)));
+        node.state().durable.commit();
     }
 
-    /// The sentinel crashes, and starts with what is on its disk.
+    /// Crashes the sentinel and restarts it from its disk.
     void restart() {
         started();
     }
 
-    /// Whether a sentinel leads that has so many votes, its own included.
+    /// Whether a candidate wins with `votes` votes, its own included.
     ///
-    /// @param all how many sentinels there are, from 1 on
+    /// @param all the number of sentinels, at least 1
     /// @param votes from 1 to `all`
     static boolean leads(int all, int votes) {
         ElectionHarness harness = new ElectionHarness();
         MonitoredMaster master = harness.master();
         master.quorum = 1;
-        harness.node.failover().begin(master);
+        harness.node.failover().start(master);
         for (int i = 1; i < all; i++) {
-            KnownSentinel other = harness.node.watch().addSentinel(master, "other" + i,
+            KnownSentinel other = harness.node.membership().addSentinel(master, "other" + i,
                     new ServerAddress("10.0.1." + i, "10.0.1." + i, 26379));
-            other.vote = i < votes ? Optional.of(harness.node.state().settings.id) : Optional.empty();
-            other.voteEpoch = master.failover.epoch;
+            if (i < votes) {
+                other.vote = master.durable.vote();
+            }
         }
-        return harness.node.election().isWon(master, master.failover.epoch);
+        return harness.node.election().isWon(master, master.durable.vote().epoch());
     }
 
-    /// What the sentinel runs on.
+    /// The sentinel's environment.
     private final class Machine implements SentinelEnvironment {
 
         @Override
@@ -85,12 +85,9 @@ final class ElectionHarness {
 
         @Override
         public boolean save() {
-            SentinelStatements statements = new SentinelStatements(node.state(), node.watch());
-            List<String> lines = new ArrayList<>();
-            SentinelStatements.names().stream()
-                    .flatMap(name -> statements.written(name).stream().flatMap(value -> Stream.of(name + " " + value)))
-                    .forEach(lines::add);
-            disk = lines;
+            SentinelStatements statements = new SentinelStatements(node.state(), node.membership());
+            disk = statements.directives().stream().flatMap(directive -> directive.lines().stream())
+                    .map(line -> line.text().substring("sentinel ".length())).toList();
             return true;
         }
 

@@ -13,14 +13,14 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
-/// Your properties: what holds for the votes of a sentinel, whoever asks, and in whatever order.
+/// Your properties: the rules that a sentinel's votes obey for any sequence of requests.
 ///
-/// One is here with a name and nothing in it. Add more, as many as you like.
+/// Complete the first one, and add as many more as you like.
 class VotingProperties {
 
     private static final int TRIES = 300;
 
-    /// A sentinel that wants a vote in the election of this number.
+    /// A candidate's request for a vote in an epoch.
     private record Question(long epoch, String candidate) {
     }
 
@@ -30,7 +30,7 @@ class VotingProperties {
                 .as(Question::new).list().ofMinSize(2).ofMaxSize(10);
     }
 
-    /// All that a sentinel says of its votes in one epoch names the same candidate.
+    /// All replies that report a vote in the same epoch name the same candidate.
     @Property(tries = TRIES)
     void aSentinelVotesOnceInAnEpoch(@ForAll("questions") List<Question> questions) {
         ElectionHarness sentinel = new ElectionHarness();

@@ -1,0 +1,69 @@
+package readis.sentinel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
+import readis.laws.Law;
+
+/// Replica selection, from INFO replies to the choice.
+class ReplicaSelectionProperties {
+
+    record Replica(int priority, int offset, boolean isUp) {
+
+        /// The model: one number per replica, with 0 for one that must not be promoted.
+        int score(boolean hasSmallerId) {
+            return isUp && priority > 0 ? 100 * (3 - priority) + 10 * offset + (hasSmallerId ? 1 : 0) : 0;
+        }
+    }
+
+    @Provide
+    Arbitrary<Replica> replicas() {
+        return Combinators.combine(Arbitraries.of(0, 1, 2), Arbitraries.of(1, 2), Arbitraries.of(true, false))
+                .as(Replica::new);
+    }
+
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("SEN-4")
+    void theBestEligibleReplicaIsSelected(@ForAll("replicas") Replica b, @ForAll("replicas") Replica c,
+            @ForAll boolean bHasSmallerId) {
+        ScriptedSentinel sentinel = new ScriptedSentinel(1, "known-replica m b 6379", "known-replica m c 6379");
+        String fields = "slave_priority:%d slave_repl_offset:%d run_id:%s";
+        sentinel.stub("b").replicates("a", fields.formatted(b.priority, b.offset, (bHasSmallerId ? "a" : "C").repeat(40)));
+        sentinel.stub("c").replicates("a", fields.formatted(c.priority, c.offset, "B".repeat(40)));
+        sentinel.pass(100);
+        Stream.of("b", "c").filter(host -> !(host.equals("b") ? b : c).isUp).forEach(sentinel::kill);
+        int lead = b.score(bHasSmallerId) - c.score(!bHasSmallerId);
+        assertThat(selected(sentinel)).isEqualTo(lead == 0 ? "none" : lead > 0 ? "b" : "c");
+    }
+
+    /// Each age is exactly at its limit, or one millisecond over it.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("SEN-4")
+    void aStaleReplicaIsNotEligible(@ForAll boolean isMasterDown, @ForAll boolean isReplicaDown,
+            @ForAll @IntRange(max = 1) int pingOver, @ForAll @IntRange(max = 1) int infoOver,
+            @ForAll @IntRange(max = 1) int linkOver) {
+        ScriptedSentinel sentinel = new ScriptedSentinel(1, "known-replica m b 6379");
+        sentinel.pass(100);
+        sentinel.master().isSubjectivelyDown = isMasterDown;
+        sentinel.master().downSince = sentinel.now - 700;
+        MonitoredReplica replica = sentinel.master().replicas().iterator().next();
+        replica.isSubjectivelyDown = isReplicaDown;
+        replica.link.lastAvailable = sentinel.now - 5000 - pingOver;
+        replica.infoAt = sentinel.now - (isMasterDown ? 5000 : 30_000) - infoOver;
+        replica.linkDownTime = (isMasterDown ? 30_700L : 30_000L) + linkOver;
+        assertThat(selected(sentinel)).isEqualTo(!isReplicaDown && pingOver + infoOver + linkOver == 0 ? "b" : "none");
+    }
+
+    private static String selected(ScriptedSentinel sentinel) {
+        return new ReplicaSelection(sentinel.node().state()).of(sentinel.master()).map(replica -> replica.address.ip())
+                .orElse("none");
+    }
+}

@@ -1,0 +1,94 @@
+package readis.sentinel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static readis.sentinel.ScriptedSentinel.id;
+import static readis.sentinel.ScriptedSentinel.peer;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The replies that clients and operators read.
+class SentinelCommandsTest {
+
+    private static final String LINK = "link-pending-commands=0 link-refcount=1 last-ping-sent=0 last-ok-ping-reply=200 "
+            + "last-ping-reply=200 down-after-milliseconds=3000";
+
+    private final ScriptedSentinel sentinel = new ScriptedSentinel(2, peer("y"), "known-replica m b 6379",
+            "notification-script m n.sh", "client-reconfig-script m c.sh");
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            MYID                                    | xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx
+            MASTER n                                | ERR No such master with that name
+            GET-MASTER-ADDR-BY-NAME n               | nil
+            IS-MASTER-DOWN-BY-ADDR a 6380 1 ann     | 0 * 0
+            IS-MASTER-DOWN-BY-ADDR a 6379 1 *       | 0 * 0
+            IS-MASTER-DOWN-BY-ADDR a 6379 x ann     | ERR value is not an integer or out of range
+            MONITOR n a 0 1                         | OK
+            MONITOR n a 1 0                         | ERR Quorum must be 1 or greater.
+            MONITOR n a x 1                         | ERR Invalid port
+            MONITOR n a 65536 1                     | ERR Invalid port number.
+            MONITOR n gone.test 1 1                 | ERR Invalid IP address or hostname specified
+            MONITOR m a 1 1                         | ERR Duplicate master name.
+            SET m quorum 0                          | ERR Invalid argument '0' for SENTINEL SET 'quorum'
+            SET m size 1                            | ERR Unknown option or number of arguments for SENTINEL SET 'size'
+            SET m quorum 1 quorum                   | ERR Unknown option or number of arguments for SENTINEL SET 'quorum'
+            SET m rename-command a ""               | ERR Invalid argument '' for SENTINEL SET 'rename-command'
+            CONFIG GET *-hostnames resolve*         | resolve-hostnames=no announce-hostnames=no
+            CONFIG SET size 1                       | ERR Invalid argument 'size' to SENTINEL CONFIG SET
+            CONFIG SET loglevel debug loglevel x    | ERR Duplicate argument 'loglevel' to SENTINEL CONFIG SET
+            CONFIG SET loglevel debug announce-ip   | ERR Missing argument 'announce-ip' value
+            CONFIG SET loglevel x                   | ERR Invalid value 'x' to SENTINEL CONFIG SET 'loglevel'
+            CONFIG SET announce-port 65536          | ERR Invalid value '65536' to SENTINEL CONFIG SET 'announce-port'
+            CONFIG SET resolve-hostnames x          | ERR Invalid value 'x' to SENTINEL CONFIG SET 'resolve-hostnames'
+            DEBUG ping-period 1                     | OK
+            DEBUG ping-period 0                     | ERR Invalid argument '0' for SENTINEL DEBUG 'ping-period'
+            DEBUG size 1                            | ERR Unknown option or number of arguments for SENTINEL DEBUG 'size'
+            INFO-CACHE m n m                        | m 0 nil 0 nil
+            SIMULATE-FAILURE help                   | crash-after-election crash-after-promotion
+            SIMULATE-FAILURE x                      | ERR Unknown failure simulation specified
+            """)
+    void replies(String subcommand, String expected) {
+        assertThat(sentinel.run("SENTINEL " + subcommand)).isEqualTo(expected);
+    }
+
+    @Test
+    void describesEveryKindOfInstance() {
+        sentinel.stub("b").replicates("a",
+                "master_link_status:down master_link_down_since_seconds:2 slave_repl_offset:7 run_id:" + id("b"));
+        sentinel.pass(300);
+        assertThat(sentinel.run("SENTINEL MASTERS")).isEqualTo("name=m ip=a port=6379 runid= flags=master " + LINK
+                + " info-refresh=200 role-reported=master role-reported-time=300 config-epoch=0 num-slaves=1"
+                + " num-other-sentinels=1 quorum=2 failover-timeout=20000 parallel-syncs=1 notification-script=n.sh"
+                + " client-reconfig-script=c.sh");
+        assertThat(sentinel.run("SENTINEL REPLICAS m")).isEqualTo("name=b:6379 ip=b port=6379 runid=" + id("b")
+                + " flags=slave " + LINK + " info-refresh=200 role-reported=slave role-reported-time=300"
+                + " master-link-down-time=2000 master-link-status=err master-host=a master-port=6379 slave-priority=100"
+                + " slave-repl-offset=7 replica-announced=1");
+        assertThat(sentinel.run("SENTINEL SENTINELS m")).isEqualTo("name=" + id("y") + " ip=y port=26379 runid=" + id("y")
+                + " flags=sentinel " + LINK + " last-hello-message=300 voted-leader=? voted-leader-epoch=0");
+        assertThat(sentinel.run("SENTINEL INFO-CACHE m")).startsWith("m 200 role:master 200 role:slave");
+        assertThat(sentinel.run("SENTINEL DEBUG")).startsWith("INFO-PERIOD=10000 PING-PERIOD=1000");
+        assertThat(sentinel.run("ROLE")).isEqualTo("sentinel m");
+        assertThat(sentinel.info()).contains("master0:name=m,status=ok,address=a:6379,slaves=1,sentinels=2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,2,OK 2 .*", "true,3,NOQUORUM 2 [^.]*\\. [^.]*this master", "false,1,NOQUORUM 1 [^.]*\\. [^.]*failover",
+        "false,2,NOQUORUM 1 .*this master\\. Not.*failover"})
+    void ckquorumChecksTheQuorumAndTheMajority(boolean isPeerUp, int quorum, String expected) {
+        sentinel.stub("y").isUp = isPeerUp;
+        sentinel.run("SENTINEL SET m quorum " + quorum);
+        sentinel.pass(4000);
+        assertThat(sentinel.run("SENTINEL CKQUORUM m")).matches(expected);
+    }
+
+    @Test
+    void clientsCannotPublishEventsOrChooseScripts() {
+        assertThat(sentinel.run("PUBLISH +switch-master x")).startsWith("ERR Only HELLO");
+        assertThat(sentinel.run("SENTINEL SET m notification-script other.sh")).contains("denied for security reasons");
+        assertThat(new ScriptedSentinel(2, "deny-scripts-reconfig no").run("SENTINEL SET m notification-script missing"))
+                .endsWith("non existing or non executable");
+    }
+}
