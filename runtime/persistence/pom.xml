@@ -12,10 +12,6 @@
   <name>runtime/persistence</name>
   <description>When does the server load, save and shut down?</description>
 
-  <properties>
-    <failIfNoTests>false</failIfNoTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>readis</groupId>
@@ -35,6 +31,13 @@
     <dependency>
       <groupId>readis</groupId>
       <artifactId>protocol</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>persistence-disk</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

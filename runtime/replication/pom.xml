@@ -12,10 +12,6 @@
   <name>runtime/replication</name>
   <description>How is replication connected to links and files?</description>
 
-  <properties>
-    <failIfNoTests>false</failIfNoTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>readis</groupId>
@@ -30,6 +26,13 @@
     <dependency>
       <groupId>readis</groupId>
       <artifactId>protocol</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>runtime-network</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -70,7 +70,7 @@ class LossTableTest {
             } else if (cell.promise() == Promise.WAITAOF) {
                 awaitSafety(client, true, master, replica);
             }
-            assertThat(lossAfter(cell.disaster(), disk, other)).isEqualTo(cell.loss());
+            assertThat(lossAfter(cell.disaster(), disk, other)).isEqualTo(cell.loss().split(", if ", 2)[0]);
         }
     }
 
@@ -101,7 +101,7 @@ class LossTableTest {
     private static String lossAfter(Disaster disaster, LosingDisk disk, WireClient replica) {
         if (disaster == Disaster.GONE) {
             replica.call("REPLICAOF NO ONE");
-            return loss(replica, "what was on the way");
+            return loss(replica, "writes in flight");
         }
         LosingDisk left = disaster == Disaster.KILLED ? disk.kill() : disk.crash(_ -> 0);
         try (TestServer again = start(left, "everysec"); WireClient client = again.connect()) {

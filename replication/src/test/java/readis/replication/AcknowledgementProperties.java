@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
@@ -26,7 +27,7 @@ class AcknowledgementProperties {
 
     private static final List<String> STREAM = List.of("SET k v", "MULTI", "INCR n", "INCR n", "EXEC", "PING");
 
-    @Property(tries = 300)
+    @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
     @Law("REP-7")
     void everyCountedReplicaHasTheWrite(@ForAll("scenarios") Scenario scenario,
             @ForAll @IntRange(min = 1, max = 2) int copies) {

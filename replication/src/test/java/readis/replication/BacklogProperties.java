@@ -16,10 +16,10 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.LongRange;
 import readis.laws.Law;
 
-/// The backlog beside a model that forgets nothing: all bytes that there ever were.
+/// Compares the backlog with a model that keeps the whole stream.
 class BacklogProperties {
 
-    /// So many bytes are appended while a replica still needs the last `lag` ones, or none does.
+    /// Appends `count` bytes while a replica needs the last `lag` ones; a negative lag means no replica.
     record Append(int count, long lag) {
     }
 

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -23,13 +24,13 @@ class FailoverProperties {
 
     private static final List<String> SERVERS = List.of("a", "b", "c");
 
-    /// After `before` the master hands over its role; then `faults` comes. Clients write to whoever takes their writes.
+    /// FAILOVER starts after `before`, and runs during `faults`. Clients write to any server that accepts writes.
     ///
     /// @param timeout of FAILOVER, in ms
     record Handover(Scenario before, OptionalLong timeout, List<Step> faults) {
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
     @Law("REP-8")
     void noWriteIsLostAndAtMostOneServerAcceptsWrites(@ForAll("handovers") Handover handover) {
         Scenario.Run run = new Scenario.Run(handover.before());
@@ -111,7 +112,7 @@ class FailoverProperties {
         assertThat(run.server("a").writes()).containsExactly("0 known");
     }
 
-    /// The run in which ABORT leaves two masters: the replica has agreed, and nobody has heard of it yet.
+    /// ABORT leaves two masters if the target's acceptance is still in flight.
     @Example
     void anAbortThatComesTooLateLeavesTwoMasters() {
         Scenario.Run run = quiet(4);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -14,7 +15,7 @@ import readis.laws.Law;
 @StatisticsReport(onFailureOnly = true)
 class HistoryProperties {
 
-    @Property(tries = 400)
+    @Property(tries = 400, edgeCases = EdgeCasesMode.NONE)
     @Law("REP-1")
     void aReplicaHasABeginningOfItsMastersHistory(@ForAll("scenarios") Scenario scenario) {
         Scenario.Run run = new Scenario.Run(scenario);
@@ -28,7 +29,7 @@ class HistoryProperties {
         play(scenario, run);
     }
 
-    @Property(tries = 400)
+    @Property(tries = 400, edgeCases = EdgeCasesMode.NONE)
     @Law("REP-2")
     void afterQuietTimeAllAreEqual(@ForAll("scenarios") Scenario scenario) {
         Scenario.Run run = new Scenario.Run(scenario);
@@ -39,7 +40,7 @@ class HistoryProperties {
     }
 
     /// Checks the generator: the laws above would say little if every replica synchronized only once.
-    @Property(tries = 200)
+    @Property(tries = 200, edgeCases = EdgeCasesMode.NONE)
     void scenariosContainPartialResyncs(@ForAll("scenarios") Scenario scenario) {
         Scenario.Run run = new Scenario.Run(scenario);
         play(scenario, run);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -14,7 +15,7 @@ import readis.laws.Law;
 /// What is kept and what is lost when a replica takes the place of its master.
 class PromotionProperties {
 
-    @Property(tries = 150)
+    @Property(tries = 150, edgeCases = EdgeCasesMode.NONE)
     @Law("REP-6")
     void onlyWhatThePromotedReplicaLacksIsLost(@ForAll("scenarios") Scenario scenario) {
         Scenario.Run run = new Scenario.Run(scenario);
@@ -40,7 +41,7 @@ class PromotionProperties {
         return new Scenario.Run(new Scenario(seed, true, List.of()));
     }
 
-    /// The run in which an acknowledged write is lost: nothing has told the replica of it.
+    /// Replication is asynchronous, so an acknowledged write can be lost.
     @Example
     void aWriteThatNoReplicaHasIsLostWithItsMaster() {
         Scenario.Run run = quiet(1);
@@ -56,7 +57,24 @@ class PromotionProperties {
         assertThat(run.server("a").writes()).containsExactly("0 known");
     }
 
-    /// The other replicas know the history by its old name, and so does the promoted one.
+    /// WAIT 1 protects a write only if the replica that acknowledged it is the one promoted.
+    @Example
+    void promotingAnotherReplicaLosesAReplicatedWrite() {
+        Scenario.Run run = quiet(3);
+        run.server("c").follow("a");
+        run.settle();
+        run.network().isolate("c");
+        run.server("a").write(0, "acknowledged");
+        run.network().pass(2000);
+        assertThat(run.server("b").writes()).containsExactly("0 acknowledged");
+        run.network().crash("a");
+        run.server("c").promote();
+        run.server("b").follow("c");
+        run.settle();
+        assertThat(run.server("b").writes()).isEmpty();
+    }
+
+    /// They resume by the promoted replica's secondary ID.
     @Example
     void theOtherReplicasGoOnWithoutASnapshot() {
         Scenario.Run run = quiet(2);

@@ -138,7 +138,7 @@ class ReplicationPlantedBugsTest {
     @Test
     @Rejects("REP-14")
     void aReplicaDeletesExpiredKeys() {
-        PlantedBug.in(ReplicaExpirations.class).replace("replication.isMaster() && policy.mayBury()", "policy.mayBury()")
+        PlantedBug.in(ReplicaExpirations.class).replace("&& policy.mayBury()", "|| policy.mayBury()")
                 .assertCaughtBy(GateProperties.class, "onlyTheServerThatSetATtlDeletesTheKey");
     }
 }

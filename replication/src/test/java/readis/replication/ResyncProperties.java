@@ -12,7 +12,7 @@ import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
 import readis.simulation.SimulatedNetwork;
 
-/// What a replica gets whose link was cut: the missing bytes, or everything.
+/// Partial and full resyncs after a broken link.
 class ResyncProperties {
 
     private static final int BACKLOG = 300;
@@ -41,7 +41,7 @@ class ResyncProperties {
         assertThat(master.node().masterRole().requests().partial()).isEqualTo(gap <= BACKLOG ? 1 : 0);
     }
 
-    /// Wherever the first connection breaks, in the introduction, the snapshot or the stream.
+    /// Breaks the first connection at every byte of the handshake, the snapshot and the stream.
     @Property(tries = 2, edgeCases = EdgeCasesMode.NONE)
     @Law("REP-5")
     void aCutAtAnyByteDoesNoHarm(@ForAll boolean isDiskless) {

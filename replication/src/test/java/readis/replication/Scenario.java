@@ -12,18 +12,17 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.Tuple;
 import readis.simulation.SimulatedNetwork;
 
-/// What happens to a master `a` and its replicas `b` and `c`: writes, and faults with the network.
+/// Writes and network faults for a master `a` and its replicas `b` and `c`.
 ///
-/// @param seed of all chance: delays, ids, how bytes are cut into pieces
-/// @param isDiskless whether snapshots go directly to the replicas
+/// @param seed decides delays, IDs and packet sizes
+/// @param isDiskless `repl-diskless-sync`
 record Scenario(long seed, boolean isDiskless, List<Step> steps) {
 
     private static final long QUIET = 40_000;
 
-    /// One line of a scenario.
     sealed interface Step {
 
-        /// A client writes so many things at once.
+        /// One command with `count` effects.
         record Write(int database, int count) implements Step {
         }
 
@@ -34,11 +33,11 @@ record Scenario(long seed, boolean isDiskless, List<Step> steps) {
         record Cut(String server) implements Step {
         }
 
-        /// A connection breaks when so many bytes more have arrived.
+        /// A connection breaks after this many more bytes.
         record CutAfter(int bytes) implements Step {
         }
 
-        /// Nothing reaches a server, and it is not told.
+        /// A silent partition: packets to and from the server are held back.
         record Isolate(String server) implements Step {
         }
 
@@ -53,7 +52,7 @@ record Scenario(long seed, boolean isDiskless, List<Step> steps) {
         record Follow(String master) implements Step {
         }
 
-        /// A server loses all that it has in memory; it has no disk.
+        /// A restart without persistence.
         record Restart(String replica) implements Step {
         }
     }
@@ -75,7 +74,7 @@ record Scenario(long seed, boolean isDiskless, List<Step> steps) {
                 .as(Scenario::new);
     }
 
-    /// The servers while the scenario happens to them.
+    /// The three servers and their network.
     static final class Run {
 
         private final SimulatedNetwork network;
@@ -147,7 +146,7 @@ record Scenario(long seed, boolean isDiskless, List<Step> steps) {
             return words.toArray(String[]::new);
         }
 
-        /// The network works again, and nothing else happens for a while.
+        /// Heals the network and lets the servers converge.
         void settle() {
             network.heal();
             network.pass(QUIET);

@@ -25,10 +25,10 @@ import readis.simulation.SimulatedNetwork;
 import readis.simulation.SimulatedNetwork.Peer;
 import readis.storage.Effect;
 
-/// A server that holds a [ReplicationNode] and does what it wants, over a simulated network.
+/// Runs a [ReplicationNode] on a simulated network.
 ///
-/// Its data set is the list of all writes that it has ever applied: the simplest one in which nothing can be overwritten,
-/// so that whatever is lost, doubled or out of order stays visible.
+/// Its data set is the list of all writes that it has applied. Nothing is ever overwritten, so a lost, duplicated or
+/// reordered write stays visible.
 final class SimulatedServer {
 
     private static final long SECOND = 1000;
@@ -75,7 +75,7 @@ final class SimulatedServer {
         return node;
     }
 
-    /// All writes that it has applied, each behind the number of its database.
+    /// The applied writes, each prefixed with its database number.
     List<String> writes() {
         return writes;
     }
@@ -105,7 +105,7 @@ final class SimulatedServer {
         return node.position(database);
     }
 
-    /// A client writes `words` into a database, all as one.
+    /// A client writes `words` to a database atomically.
     void write(int index, String... words) {
         List<Effect> group = new ArrayList<>();
         for (String word : words) {
@@ -118,7 +118,7 @@ final class SimulatedServer {
         happen(new ReplicationEvent.StreamGrew());
     }
 
-    /// What the master wants to be done waits for so many ms.
+    /// CLIENT PAUSE.
     void pause(long milliseconds) {
         pauses++;
         network.schedule(name, milliseconds, () -> {
@@ -147,13 +147,13 @@ final class SimulatedServer {
         return node.isMaster() && !holdsWrites && !isLoading;
     }
 
-    /// Its best replica is to take its place, but not after so many ms, if it can be late.
+    /// FAILOVER, with an optional timeout in ms.
     void failOver(OptionalLong timeout) {
         OptionalLong deadline = timeout.isEmpty() ? timeout : OptionalLong.of(network.now() + timeout.getAsLong());
         happen(new ReplicationEvent.FailoverWanted(Optional.empty(), deadline, false));
     }
 
-    /// A replica is to take its place, even if it lacks something after so many ms.
+    /// FAILOVER TO ... FORCE, with a timeout in ms.
     void forceFailover(String replica, long timeout) {
         happen(new ReplicationEvent.FailoverWanted(Optional.of(new MasterAddress(replica, 6379)),
                 OptionalLong.of(network.now() + timeout), true));
@@ -247,7 +247,7 @@ final class SimulatedServer {
         }
     }
 
-    /// Some servers complete a file all the same.
+    /// A server with save points finishes the file anyway.
     private void cancel(boolean isDiskless) {
         if (isDiskless) {
             direct = Optional.empty();
@@ -312,7 +312,7 @@ final class SimulatedServer {
         }
     }
 
-    /// What comes from the master.
+    /// The connection to the master.
     private final class MasterPeer implements Peer {
 
         private SimulatedConnection connection;
@@ -345,7 +345,7 @@ final class SimulatedServer {
             }
         }
 
-        /// Who writes to a connection learns of its end at once.
+        /// A failed write reveals a closed connection even while reading is paused.
         private void end(String reason) {
             if (master.filter(current -> current == connection).isPresent()) {
                 master = Optional.empty();

@@ -9,19 +9,17 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// Machines and the connections between them, in one thread and from one seed: for tests of servers that talk to each
-/// other.
+/// A deterministic network of hosts in one thread, driven by one seed.
 ///
-/// The clock jumps from event to event, so that an hour takes milliseconds. A connection behaves as TCP does: bytes come in
-/// their order, but late, and in other pieces than they were sent; and what happens on two connections has no order. On
-/// request a machine is cut off, so that nothing arrives and nobody is told; a connection breaks, at any byte; a machine
-/// crashes.
+/// The clock jumps from event to event, so a simulated hour takes milliseconds. Connections behave like TCP: bytes arrive
+/// in order, but delayed and split differently, with no order between connections. A test can partition hosts, break a
+/// connection at any byte, and crash a host.
 public final class SimulatedNetwork {
 
     private static final long LONGEST_DELAY = 40;
     private static final long NEVER = Long.MAX_VALUE;
 
-    /// Something that happens at a moment, unless the machine it happens on is another one by then.
+    /// A scheduled action, skipped if its host has crashed since.
     private record Event(long time, long order, String host, int life, Runnable action) implements Comparable<Event> {
         @Override
         public int compareTo(Event other) {
@@ -29,14 +27,13 @@ public final class SimulatedNetwork {
         }
     }
 
-    /// What accepts connections.
     @FunctionalInterface
     public interface Listener {
-        /// A connection has come; returns what is told of it.
+        /// Returns the handler for a new connection.
         Peer accept(SimulatedConnection connection);
     }
 
-    /// What is told of a connection at one of its ends.
+    /// The handler at one end of a connection.
     public interface Peer {
         default void connected() {
         }
@@ -55,7 +52,7 @@ public final class SimulatedNetwork {
     private final Map<String, Listener> listeners = new HashMap<>();
     private final Map<String, Integer> lives = new HashMap<>();
     private final List<SimulatedConnection> connections = new ArrayList<>();
-    /// Those that are cut off, and with whom: whoever is on the same island can be reached.
+    /// The partition that each separated host is in.
     private final Map<String, Set<String>> islands = new HashMap<>();
     private long now = 1_700_000_000_000L;
     private long order;
@@ -107,7 +104,7 @@ public final class SimulatedNetwork {
         return near;
     }
 
-    /// Nobody, until the listener has named somebody.
+    /// A placeholder until the listener returns a handler.
     private enum Unconnected implements Peer {
         PEER;
 
@@ -157,12 +154,12 @@ public final class SimulatedNetwork {
         split(Set.of(host));
     }
 
-    /// From now on `hosts` reach each other, but nobody else.
+    /// Partitions `hosts` from all others.
     public void split(Set<String> hosts) {
         hosts.forEach(host -> islands.put(host, hosts));
     }
 
-    /// The end of all isolation. What was sent meanwhile comes now.
+    /// Ends all partitions. Bytes that were held back are delivered.
     public void heal() {
         islands.clear();
         connections.forEach(SimulatedConnection::resume);
@@ -182,7 +179,7 @@ public final class SimulatedNetwork {
         lives.merge(host, 1, Integer::sum);
     }
 
-    /// Lets `time` ms pass, and all happen that happens in them.
+    /// Advances the clock by `time` ms, running the events that fall due.
     public void pass(long time) {
         long end = now + time;
         while (!events.isEmpty() && events.peek().time() <= end) {

@@ -3,22 +3,22 @@ package readis.replication;
 import java.util.Random;
 import readis.simulation.SimulatedNetwork;
 
-/// The stage for your tests: a master `a`, its replica `b`, and a network that breaks where you say. It is here to be used,
-/// not to be changed.
+/// The fixture for your tests: a master `a`, its replica `b`, and a network that breaks where you say.
+/// Do not edit it.
 ///
 /// Each server keeps the list of all writes that it has ever applied, [SimulatedServer#writes()].
 class BrokenLink {
 
     private static final String[] SETTINGS = {"repl-diskless-sync-delay", "0", "repl-ping-replica-period", "1000000"};
 
-    /// Each second the replica says how far it is. Between two seconds nothing is on its way that could be counted.
+    /// ACKs are sent on whole seconds. Tests act between them, so that no ACK counts towards a cut.
     private static final long HALF_A_SECOND = 500;
 
     protected final SimulatedNetwork network = new SimulatedNetwork(new Random(8));
     protected final SimulatedServer master = new SimulatedServer("a", network, new Random(1), SETTINGS);
     protected final SimulatedServer replica = new SimulatedServer("b", network, new Random(2), SETTINGS);
 
-    /// The replica has all that there is.
+    /// Starts with the replica in sync.
     BrokenLink() {
         network.pass(HALF_A_SECOND);
         replica.follow("a");

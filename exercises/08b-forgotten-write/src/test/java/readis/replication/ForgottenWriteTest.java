@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/// Your regression test: the report, as a story that always goes the same way.
+/// Your regression test: the report, as a deterministic scenario.
 class ForgottenWriteTest extends BrokenLink {
 
     /// The link breaks when all of a write has arrived but its last line end. After the reconnect the replica must have that

@@ -10,12 +10,12 @@ class RelativesTest extends BrokenLink {
     /// The master writes two words as one. Wherever in them the link breaks, the replica has both in the end, in order.
     @Test
     void aTransactionMayBeCutAnywhere() {
-        throw new UnsupportedOperationException("08b task 4: Tests against the bug's relatives");
+        throw new UnsupportedOperationException("08b task 4: Tests for related bugs");
     }
 
     /// The link breaks, and the master writes something before the replica is back.
     @Test
     void aWriteWhileTheReplicaIsAwayReachesIt() {
-        throw new UnsupportedOperationException("08b task 4: Tests against the bug's relatives");
+        throw new UnsupportedOperationException("08b task 4: Tests for related bugs");
     }
 }

@@ -10,7 +10,7 @@ import readis.protocol.command.CommandTable;
 import readis.protocol.command.Door;
 import readis.protocol.command.Session;
 
-/// Runs the commands of an AOF again, and complains of those that fail.
+/// Replays the commands of an AOF, and logs those that fail.
 ///
 /// Owned by the command thread.
 public final class AofReplay implements ReplayDoor {

@@ -29,15 +29,15 @@ import readis.storage.Database;
 import readis.storage.Effect;
 import readis.storage.Keyspace;
 
-/// Reads the files into memory: at the start in steps, between which clients are answered, and at once for DEBUG RELOAD
-/// (Redis: `loadDataFromDisk`).
+/// Loads the data set: in steps at startup and in a full sync, so that clients get replies meanwhile, and in one go for
+/// DEBUG RELOAD (Redis: `loadDataFromDisk`).
 ///
 /// Owned by the command thread.
 public final class DatasetLoader {
 
     private static final String BEGIN = "MASTER <-> REPLICA sync: Loading DB in memory";
 
-    /// How long clients wait at most for a step, in ns, but for the first one of [all][Loading#isBrief].
+    /// The longest time slice, in ns, after the [initial one][Loading#isBrief].
     private static final long STEP_NS = 5_000_000;
 
     private final Disk disk;
@@ -56,7 +56,7 @@ public final class DatasetLoader {
     private Optional<IncomingSnapshot> incoming = Optional.empty();
     private Runnable abandoned = () -> { };
 
-    /// Reads a little more; says whether that was all.
+    /// Loads a little more, and returns true when done.
     private interface Step {
         boolean take();
     }
@@ -73,11 +73,9 @@ public final class DatasetLoader {
         this.notices = notices;
     }
 
-    /// Begins to read the AOF if there is to be one, otherwise the last snapshot.
+    /// Starts loading the AOF if it is enabled, and otherwise the RDB file.
     ///
-    /// @param isReplica whether keys whose deadline is over are taken in all the same: what comes from the master may still
-    ///     be
-    ///         about them, until it deletes them
+    /// @param isReplica whether expired keys are loaded too: the master's stream may refer to them until it deletes them
     /// @param whenDone is called when all has been read
     void start(AppendOnlyLog aof, Saves saves, boolean isReplica, Runnable whenDone) {
         whenLoaded = whenDone;
@@ -143,7 +141,7 @@ public final class DatasetLoader {
         return pace.directive();
     }
 
-    /// Goes on for a moment, if there is more to read.
+    /// Loads for one time slice.
     public void goOn() {
         if (next.isEmpty()) {
             return;
@@ -158,9 +156,9 @@ public final class DatasetLoader {
         }
     }
 
-    /// Deletes all data, and reads in steps what a master has sent. Its expired keys are taken in: the master deletes them.
+    /// Deletes all data and loads the master's snapshot in steps, including its expired keys.
     ///
-    /// @param done is told why that has failed, if it has; then there is no data at all
+    /// @param done receives the result; after a failure the data set is empty
     void replace(Path file, Consumer<Optional<String>> done) {
         notices.notice(BEGIN);
         clear();
@@ -182,11 +180,11 @@ public final class DatasetLoader {
         return new RdbReader.Options(true, false, persistence.rdbSettings().checks());
     }
 
-    /// Reads in steps what a master is sending. It takes the place of the data set when all of it has been read.
+    /// Loads the master's snapshot into spare databases as it arrives, and swaps them in at the end.
     ///
     /// @param isServing whether clients are served from the old data set meanwhile
-    /// @param stopWriting is called just before the old data set goes
-    /// @param done is told why that has failed, if it has; then the old data set is as it was
+    /// @param stopWriting runs just before the swap
+    /// @param done receives the result; after a failure the old data set is unchanged
     void receive(IncomingSnapshot bytes, boolean isServing, Runnable stopWriting, Consumer<Optional<String>> done) {
         notices.notice(BEGIN);
         SpareDataset spare = new SpareDataset(keyspace, functions);
@@ -203,7 +201,7 @@ public final class DatasetLoader {
         }, spare::discard, done));
     }
 
-    /// The rest of what a master was [sending][#receive] will not come: the old data set stays.
+    /// Cancels a [diskless load][#receive] and keeps the old data set.
     void abandon() {
         if (incoming.isEmpty()) {
             return;
@@ -216,7 +214,7 @@ public final class DatasetLoader {
         abandoned.run();
     }
 
-    /// Reads on; true when that is over, be it for a failure.
+    /// Loads one step. Returns true when loading has finished or failed.
     private boolean finishes(SnapshotLoading snapshot, Runnable install, Runnable undo, Consumer<Optional<String>> done) {
         Optional<String> problem = Optional.empty();
         try {
@@ -234,14 +232,14 @@ public final class DatasetLoader {
         return true;
     }
 
-    /// Replicas that go on from where this file stands have the key still.
+    /// Replicas that resume from this file's offset still have the key.
     private void noteExpired(Database database, Bytes key) {
         if (position().isPresent()) {
             expired.add(new Effect(database.index(), Request.of(List.of(Bytes.of("DEL"), key))));
         }
     }
 
-    /// What was left out at the start because it had expired, as a replica must be told.
+    /// A DEL for each expired key that was skipped at startup.
     public List<Effect> takeExpired() {
         List<Effect> all = expired;
         expired = new ArrayList<>();
@@ -255,7 +253,7 @@ public final class DatasetLoader {
                 .filter(position -> position.database() < keyspace.databases().size());
     }
 
-    /// Reads the last snapshot at once. False when it cannot be used; why is in the server's log.
+    /// Loads the RDB file in one go. Returns false, and logs the reason, if that fails.
     ///
     /// @param flushes whether what is in memory, functions included, is deleted first
     /// @param merges whether a key or a library that exists is replaced
@@ -276,7 +274,7 @@ public final class DatasetLoader {
         }
     }
 
-    /// What the last snapshot held that was read.
+    /// Reports the key counts of the last load.
     void report(InfoPage page) {
         page.add("Persistence", "rdb_last_load_keys_expired", lastReader.map(RdbReader::dead).orElse(0L));
         page.add("Persistence", "rdb_last_load_keys_loaded", lastReader.map(RdbReader::loaded).orElse(0L));

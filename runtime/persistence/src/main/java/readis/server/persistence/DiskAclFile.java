@@ -11,7 +11,7 @@ import readis.protocol.Bytes;
 import readis.security.AclFile;
 import readis.server.process.Log;
 
-/// The ACL file on the disk. Its name counts from the folder `dir`.
+/// The ACL file on disk. A relative name is resolved against `dir`.
 ///
 /// @param directory the folder `dir`
 public record DiskAclFile(Disk disk, Supplier<Path> directory) implements AclFile {
@@ -27,7 +27,7 @@ public record DiskAclFile(Disk disk, Supplier<Path> directory) implements AclFil
         }
     }
 
-    /// The client is only told that it failed; the log says why.
+    /// The client gets a generic error; the cause goes to the log.
     @Override
     public void write(String name, Bytes content) throws IOException {
         try {

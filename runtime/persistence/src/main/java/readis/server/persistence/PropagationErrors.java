@@ -6,13 +6,12 @@ import readis.protocol.command.Directive;
 import readis.server.process.Log;
 import readis.server.statistics.Statistics;
 
-/// What happens when a command fails that has already succeeded elsewhere: the data sets differ from then on (Redis:
-/// `afterErrorReply`).
+/// Handles a replayed command that fails, which means that the data sets have diverged (Redis: `afterErrorReply`).
 ///
 /// Owned by the command thread.
 public final class PropagationErrors {
 
-    /// Who has sent the command, as the log names both sides.
+    /// The command's source, with the names of both sides for the log.
     public enum Source {
         AOF("server", "AOF-loading-client"), MASTER("replica", "master"), REPLICA("master", "replica");
 
@@ -30,7 +29,7 @@ public final class PropagationErrors {
     private final Directive<String> behavior;
     private final Statistics statistics;
 
-    /// @param behavior whether the server ends then (`propagation-error-behavior`)
+    /// @param behavior whether the server exits (`propagation-error-behavior`)
     public PropagationErrors(Directive<String> behavior, Statistics statistics) {
         this.behavior = behavior;
         this.statistics = statistics;
@@ -39,7 +38,7 @@ public final class PropagationErrors {
     /// Logs that `command` of `source` has failed.
     ///
     /// @param isExpected whether the data sets may differ, as on a replica that takes writes
-    /// @throws UnrecoverableException when the server must end
+    /// @throws UnrecoverableException if the server must exit
     public void note(Source source, Reply.Error error, String command, boolean isExpected) {
         statistics.unexpectedErrors++;
         LOG.warning("== CRITICAL == This {} is sending an error to its {}: '{}' after processing the command '{}'",

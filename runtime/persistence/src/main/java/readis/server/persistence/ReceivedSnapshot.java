@@ -2,16 +2,16 @@ package readis.server.persistence;
 
 import java.nio.ByteBuffer;
 
-/// The snapshot of its master, on its way to become the data set of a replica.
+/// A master's snapshot that a replica is receiving.
 ///
 /// Owned by the command thread.
 public interface ReceivedSnapshot {
 
     void write(ByteBuffer bytes);
 
-    /// All has come: it replaces the data set as soon as it can.
+    /// All bytes have arrived: replaces the data set as soon as possible.
     void complete();
 
-    /// The rest will not come.
+    /// Cancels the sync and keeps the old data set. Also allowed after [#complete], until the replacement starts.
     void discard();
 }

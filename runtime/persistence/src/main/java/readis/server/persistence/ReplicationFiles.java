@@ -17,8 +17,7 @@ import readis.persistence.snapshot.SnapshotTarget;
 import readis.replication.TransferSettings;
 import readis.storage.Effects;
 
-/// What replication does with files and snapshots: a master writes its data set for replicas, and a replica replaces its
-/// own by it.
+/// The persistence operations of a full sync: a master writes a snapshot, and a replica loads it.
 ///
 /// Owned by the command thread.
 ///
@@ -41,7 +40,7 @@ public record ReplicationFiles(Disk disk, Background background, Persistence per
         }
     }
 
-    /// Begins a snapshot that goes to replicas, and into no file.
+    /// Starts a diskless snapshot.
     public void beginDirect(SnapshotTarget target) {
         snapshots.begin(persistence.snapshot(false), target, _ -> { });
     }
@@ -57,7 +56,7 @@ public record ReplicationFiles(Disk disk, Background background, Persistence per
         target.complete(() -> { });
     }
 
-    /// No replica is left that wants the snapshot. A file is completed all the same when the server saves by itself.
+    /// No replica needs the snapshot any more. A server with save points finishes a file anyway.
     public void cancel(boolean isDirect) {
         if (isDirect) {
             snapshots.cancel();
@@ -66,7 +65,7 @@ public record ReplicationFiles(Disk disk, Background background, Persistence per
         }
     }
 
-    /// Begins to save as BGSAVE does. False when that is impossible; otherwise `done` is told what has come of it.
+    /// Starts a background save, whose result goes to `done`. Returns false if it cannot start.
     public boolean save(Consumer<Optional<IOException>> done) {
         return saves.begin(done);
     }
@@ -88,14 +87,13 @@ public record ReplicationFiles(Disk disk, Background background, Persistence per
         }
     }
 
-    /// A place for the snapshot that the master is about to send.
+    /// Prepares to receive the master's snapshot.
     ///
-    /// @param settings say whether it may be read while it comes, without the disk
-    /// @param isSameHistory whether the data set at hand is an earlier state of the master's: then clients may be served
-    ///     from it meanwhile
-    /// @param hold is told whether the master has to wait
+    /// @param settings choose between a file and diskless loading
+    /// @param isSameHistory whether the current data is an earlier state of the master's, and so may be served meanwhile
+    /// @param hold stops or resumes reading from the master
     /// @param discarding runs just before the old data set is deleted; until then the snapshot can be discarded instead
-    /// @param done is told when the snapshot is the data set, or why it cannot be
+    /// @param done receives the result: empty, or the reason for the failure
     public ReceivedSnapshot receive(TransferSettings settings, boolean isSameHistory, Consumer<Boolean> hold,
             Runnable discarding, Consumer<Optional<String>> done) {
         Runnable beforeInstall = () -> {
@@ -115,8 +113,7 @@ public record ReplicationFiles(Disk disk, Background background, Persistence per
         return receive(settings, isSameHistory, hold, () -> { }, done);
     }
 
-    /// From now on the data set is another one: what is being written of the old one is of no use. The AOF begins anew when
-    /// there is a new data set, or when this server becomes a master.
+    /// Stops persisting the old data set. The AOF restarts after a successful load, or on promotion.
     private void stopWriting() {
         saves.cancel();
         snapshots.cancel();

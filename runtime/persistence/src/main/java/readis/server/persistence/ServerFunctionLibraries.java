@@ -8,9 +8,9 @@ import readis.protocol.command.CommandException;
 import readis.scripting.LibraryPolicy;
 import readis.scripting.Scripting;
 
-/// The libraries of functions, for the files: the module `persistence` does not know the module `scripting`.
+/// Exposes function libraries to the module `persistence`, which does not depend on `scripting`.
 ///
-/// @param scripting has them
+/// @param scripting holds the libraries
 /// @param modules keep data of their own
 record ServerFunctionLibraries(Scripting scripting, ModuleState modules) implements FunctionLibraries {
 
@@ -24,7 +24,7 @@ record ServerFunctionLibraries(Scripting scripting, ModuleState modules) impleme
         restore(List.of(source), overwrites ? LibraryPolicy.REPLACE : LibraryPolicy.APPEND);
     }
 
-    /// All or none: the old ones stay when a new one is refused.
+    /// Atomic: if a new library is rejected, the old ones stay.
     @Override
     public void replaceBy(List<Bytes> sources) {
         restore(sources, LibraryPolicy.FLUSH);

@@ -35,15 +35,14 @@ import readis.storage.Storage;
 import readis.storage.Value;
 import readis.transactions.Transactions;
 
-/// Joins the AOF and the snapshots: both stand in the folder `dir`, read what the other one wrote, and share the snapshots
-/// that are taken without a fork.
+/// Combines AOF and RDB persistence, which share the directory `dir`, the RDB format and the forkless snapshots.
 ///
 /// Owned by the command thread.
 public final class ServerPersistence implements Subsystem, KeyspaceListener {
 
     private static final Log LOG = Log.of(ServerPersistence.class);
 
-    /// What modules write into the server's log.
+    /// Forwards the subsystems' messages to the server's log.
     public static final Notices NOTICES = new Notices() {
         @Override
         public void verbose(String text) {
@@ -74,7 +73,7 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
 
     /// @param scripting has the functions, which are saved as well
     /// @param modules have data of their own
-    /// @param replay runs the commands of an AOF again
+    /// @param replay replays the commands of an AOF
     public ServerPersistence(Disk disk, Background worker, Storage storage, Keyspace keyspace, LoopClock clock,
             Loading loading, Scripting scripting, ModuleState modules, Transactions transactions, ReplayDoor replay) {
         FunctionLibraries functions = new ServerFunctionLibraries(scripting, modules);
@@ -124,32 +123,29 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
         return persistence;
     }
 
-    /// Whether the data set is still being read that clients are to see.
+    /// Whether the data set that clients see is still being loaded.
     public boolean isIncomplete() {
         return loader.isLoading() && !loading.isAsync();
     }
 
-    /// What a client is told that wants to change a setting on which loading depends; empty when it may.
+    /// The error for changing a setting that loading depends on; empty if nothing is being loaded.
     public Optional<Reply.Error> refusalWhileLoading() {
         return loading.refusal();
     }
 
-    /// What reads the files.
     public DatasetLoader loader() {
         return loader;
     }
 
-    /// The gate that refuses writes which could not be kept.
     public WriteErrorGate writeErrors() {
         return writeErrors;
     }
 
-    /// What replication does with files.
     public ReplicationFiles replicationFiles() {
         return replicationFiles;
     }
 
-    /// Reads the AOF instead of what is in memory (DEBUG LOADAOF). True when that has succeeded.
+    /// Replaces the data set with the AOF's contents (DEBUG LOADAOF). Returns true on success.
     public boolean reloadAof() {
         return aof.log().reload();
     }
@@ -159,18 +155,18 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
         return loader.reload(saving.saves(), flushes, merges);
     }
 
-    /// Saves now; a snapshot that is being saved is given up for that. True when that has succeeded.
+    /// Cancels any background save and saves synchronously. Returns true on success.
     public boolean save() {
         saving.saves().cancel();
         return saving.saves().saveNow();
     }
 
-    /// Whether the server saves before it ends, unless it is told otherwise.
+    /// Whether a plain SHUTDOWN saves.
     public boolean savesAtShutdown() {
         return saving.saves().hasPoints() && !loader.isLoading();
     }
 
-    /// Whether the AOF has been switched on, and what it begins with is not written yet.
+    /// Whether the AOF was just enabled and its first base is still being written.
     public boolean isWritingFirstAof() {
         return aof.log().isWritingFirst();
     }
@@ -185,12 +181,12 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
         return aof.log().unwrittenBytes();
     }
 
-    /// Whether there is something to read, or to write, that should go on at once.
+    /// Whether loading or a snapshot should continue without waiting for sockets.
     public boolean hasWork() {
         return loader.hasWork() || snapshots.hasWork();
     }
 
-    /// Goes on with a snapshot.
+    /// Writes the next slice of a snapshot.
     @Override
     public void beforeSleep() {
         snapshots.slice();
@@ -204,7 +200,7 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
         aof.log().flush();
     }
 
-    /// From now on `action` comes before each write to the AOF: for test suites.
+    /// Runs `action` before each write to the AOF (DEBUG AOF-FLUSH-SLEEP).
     public void beforeFlush(Runnable action) {
         beforeFlush = action;
     }
@@ -214,12 +210,12 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
         return aof.log().syncsAlways();
     }
 
-    /// Writes to the AOF what clients have been promised, and no more: memory has ended.
+    /// Writes the completed commands to the AOF before an out-of-memory exit.
     public void flushAtOnce() {
         aof.log().flushAtOnce();
     }
 
-    /// Finishes the AOF: the server ends.
+    /// Flushes and closes the AOF at shutdown.
     public void close() {
         snapshots.cancel();
         aof.log().close();

@@ -9,8 +9,7 @@ import readis.persistence.Background;
 import readis.persistence.Disk;
 import readis.persistence.FileReplacement;
 
-/// The file into which a replica writes the snapshot of its master. It takes the place of the replica's own when it is
-/// complete.
+/// Stores the master's snapshot in a temporary file, then fsyncs it and renames it over the replica's RDB file.
 ///
 /// Owned by the command thread.
 final class SnapshotInFile implements ReceivedSnapshot {
@@ -22,8 +21,8 @@ final class SnapshotInFile implements ReceivedSnapshot {
     private Optional<IOException> failure = Optional.empty();
     private boolean isDiscarded;
 
-    /// @param stopWriting is called just before the file takes its name: it ends a snapshot that would take the same
-    /// @param done is told when the file has its name and is safe on the disk, or why that has failed
+    /// @param stopWriting runs just before the rename, to cancel a save that would overwrite the file
+    /// @param done receives the result once the file is durable; not called after [#discard]
     SnapshotInFile(Disk disk, Background background, Path file, Runnable stopWriting,
             Consumer<Optional<IOException>> done) {
         this.background = background;
@@ -32,7 +31,7 @@ final class SnapshotInFile implements ReceivedSnapshot {
         attempt(() -> replacement = Optional.of(new FileReplacement(disk, file)));
     }
 
-    /// The first failure is told when all has come.
+    /// Keeps the first failure, which [#complete] reports.
     private void attempt(Background.Work work) {
         failure = failure.or(() -> Background.failureOf(work));
     }
@@ -64,7 +63,7 @@ final class SnapshotInFile implements ReceivedSnapshot {
         return Background.failureOf(replacement.orElseThrow()::install);
     }
 
-    /// Deletes the file unless it is in its place.
+    /// Deletes the temporary file unless it has been renamed.
     @Override
     public void discard() {
         isDiscarded = true;

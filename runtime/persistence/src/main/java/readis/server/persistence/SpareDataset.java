@@ -9,7 +9,7 @@ import readis.storage.Database;
 import readis.storage.Effect;
 import readis.storage.Keyspace;
 
-/// A data set that no client sees yet, functions included, while the snapshot of a master fills it.
+/// A second data set, including functions, which a diskless load fills while clients still see the old one.
 ///
 /// Owned by the command thread.
 final class SpareDataset implements FunctionLibraries {
@@ -21,7 +21,7 @@ final class SpareDataset implements FunctionLibraries {
     private final List<Effect> ofModules = new ArrayList<>();
 
     /// @param keyspace the data set that clients see
-    /// @param functions belong to it
+    /// @param functions the libraries that clients see
     SpareDataset(Keyspace keyspace, FunctionLibraries functions) {
         this.keyspace = keyspace;
         this.functions = functions;
@@ -32,7 +32,7 @@ final class SpareDataset implements FunctionLibraries {
         return databases;
     }
 
-    /// Takes the place of the data set that clients see.
+    /// Replaces the data set that clients see.
     ///
     /// @throws IllegalArgumentException when a library of functions is refused; then nothing has changed
     void install() {
@@ -46,7 +46,7 @@ final class SpareDataset implements FunctionLibraries {
         keyspace.discard(databases);
     }
 
-    /// The commands of modules are kept until the keys are there that they are about.
+    /// Module commands are queued until their keys have been installed.
     @Override
     public ModuleState modules() {
         return (database, command) -> ofModules.add(new Effect(database, command));

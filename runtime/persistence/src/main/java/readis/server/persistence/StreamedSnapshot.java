@@ -5,8 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import readis.persistence.rdb.IncomingSnapshot;
 
-/// The snapshot of its master for a replica that reads it while it comes, without its disk (`repl-diskless-load`). The old
-/// data set stays until the new one is complete.
+/// Parses the master's snapshot as it arrives (`repl-diskless-load`). The old data set stays until the new one is complete.
 ///
 /// Owned by the command thread.
 final class StreamedSnapshot implements ReceivedSnapshot {
@@ -19,9 +18,9 @@ final class StreamedSnapshot implements ReceivedSnapshot {
     private boolean isBegun;
 
     /// @param isServing whether clients are served from the old data set meanwhile
-    /// @param hold is told whether the master has to wait
-    /// @param stopWriting ends what is being written of the old data set
-    /// @param done is told when the data set is replaced, or why it cannot be
+    /// @param hold stops or resumes reading from the master
+    /// @param stopWriting runs just before the old data set is replaced
+    /// @param done receives the result: empty, or the reason for the failure
     StreamedSnapshot(DatasetLoader loader, boolean isServing, Consumer<Boolean> hold, Runnable stopWriting,
             Consumer<Optional<String>> done) {
         this.loader = loader;
@@ -31,7 +30,7 @@ final class StreamedSnapshot implements ReceivedSnapshot {
         bytes = new IncomingSnapshot(hold);
     }
 
-    /// The first bytes begin the loading: a master may need long before it sends any.
+    /// Loading starts with the first bytes, because the master may take long to send any.
     @Override
     public void write(ByteBuffer piece) {
         bytes.write(piece);

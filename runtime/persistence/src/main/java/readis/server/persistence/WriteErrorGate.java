@@ -13,7 +13,7 @@ import readis.protocol.command.Session;
 import readis.storage.Effects;
 import readis.transactions.Transactions;
 
-/// The gate that refuses writes while they could not be kept (Redis: `writeCommandsDeniedByDiskError`).
+/// Rejects writes while they cannot be persisted (Redis: `writeCommandsDeniedByDiskError`).
 public final class WriteErrorGate {
 
     private static final String UNSAVED = "Redis is configured to save RDB snapshots, but it's currently unable to "
@@ -33,7 +33,7 @@ public final class WriteErrorGate {
         this.transactions = transactions;
     }
 
-    /// For the requests of clients. PING is refused as well, so that a monitor sees the trouble.
+    /// Checks a client's request. PING is rejected too, so that health checks notice.
     public Gate.Verdict check(Session session, Command command, Request request) {
         Optional<String> failure = failure();
         boolean refuses = failure.isPresent()
@@ -47,7 +47,7 @@ public final class WriteErrorGate {
         return failure.isPresent() ? refusal(failure.get()) : Gate.Verdict.PASS;
     }
 
-    /// Why nothing that is written now could be kept, if so.
+    /// The reason why writes cannot be persisted, if any.
     public Optional<String> failure() {
         return saves.failsWriters() ? Optional.of(UNSAVED)
                 : aof.failure().map(reason -> "Errors writing to the AOF file: " + reason);

@@ -1,3 +1,3 @@
-/// Joins the module `persistence` to the server: its files are read at the start, written from then on, and writes are
-/// refused when they could not be kept.
+/// Connects the module `persistence` to the server: loads the files at startup, writes them from then on, and rejects
+/// writes that could not be persisted.
 package readis.server.persistence;

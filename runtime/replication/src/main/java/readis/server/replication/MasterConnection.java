@@ -28,10 +28,10 @@ final class MasterConnection implements ClientConnection, ServerConnection.Liste
     private final WireBuffer deferred = new WireBuffer();
     private boolean isHeld;
 
-    /// Begins to connect; `events` learns whether that has worked.
+    /// Starts connecting, and reports the result to `events`.
     ///
     /// @param isBusy whether a command is running: a slow script serves sockets while it runs
-    /// @throws IOException when there is no such host, or no way to it
+    /// @throws IOException if the host is unknown or unreachable
     MasterConnection(MasterAddress master, PeerNetwork network, Statistics statistics, BooleanSupplier isBusy,
             Consumer<ReplicationEvent> events) throws IOException {
         this.statistics = statistics;
@@ -99,7 +99,7 @@ final class MasterConnection implements ClientConnection, ServerConnection.Liste
         }
     }
 
-    /// Closes the connection, as the state machine wants.
+    /// Closes the connection without an event.
     void disconnect() {
         connection.disconnect();
     }
@@ -109,7 +109,7 @@ final class MasterConnection implements ClientConnection, ServerConnection.Liste
         events.accept(new ReplicationEvent.PauseEnded());
     }
 
-    /// Closes the connection, as a client wants (CLIENT KILL).
+    /// CLIENT KILL: closes the connection and reports the master as lost.
     @Override
     public void close() {
         connection.lose("closed by a client");

@@ -2,9 +2,7 @@ package readis.server.replication;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -28,7 +26,6 @@ import readis.server.client.Client;
 import readis.server.client.ClientLifecycle;
 import readis.server.client.ClientPause;
 import readis.server.client.ClientState;
-import readis.server.client.ClientType;
 import readis.server.client.ClientUnblocker;
 import readis.server.client.Clients;
 import readis.server.config.ServerSettings;
@@ -43,13 +40,13 @@ import readis.server.process.LoopClock;
 import readis.server.statistics.Statistics;
 import readis.storage.Keyspace;
 
-/// Does what [Replication] wants, with sockets, files and commands, and tells it what comes of it.
+/// Performs the actions of [Replication] on sockets, files and the keyspace, and reports the results as events.
 ///
 /// Owned by the command thread.
 public final class ServerReplication implements Replication.Port {
 
     private static final Log LOG = Log.of(ServerReplication.class);
-    private static final long COMPLAINT_INTERVAL_MS = 10_000;
+    private static final long WARNING_INTERVAL_MS = 10_000;
 
     private final PeerNetwork network;
     private final Clients clients;
@@ -64,15 +61,15 @@ public final class ServerReplication implements Replication.Port {
     private final ClientLifecycle lifecycle;
     private final ClientUnblocker unblocker;
     private final Replication module;
-    private final Map<Long, SnapshotTransfer> transfers = new HashMap<>();
+    private final ReplicaConnections replicas;
     private Session session = Session.forReplay();
-    private long lastComplaint;
+    private long lastWarning;
     private Optional<MasterConnection> master = Optional.empty();
     private Optional<Client> masterClient = Optional.empty();
     private Optional<ReceivedSnapshot> received = Optional.empty();
 
     /// @param runner runs a command of the master, or queues it inside MULTI
-    /// @param random draws the ids of histories
+    /// @param random generates replication IDs
     public ServerReplication(Clients clients, ClientPause pause, Supplier<CommandTable> table, Door runner, LoopClock clock,
             ServerSettings settings, Statistics statistics, PropagationErrors errors, RandomGenerator random,
             PeerNetwork network, Keyspace keyspace, ServerPersistence persistence, ClientLifecycle lifecycle,
@@ -91,15 +88,15 @@ public final class ServerReplication implements Replication.Port {
         writeErrors = persistence.writeErrors();
         module = new Replication(clock, settings.port()::value, random, ServerPersistence.NOTICES, this, keyspace,
                 files.aof());
+        replicas = new ReplicaConnections(clients, files, module, this::happen);
         persistence.formats().standsAt(() -> module.position(session.database()));
     }
 
-    /// The module itself.
     public Replication module() {
         return module;
     }
 
-    /// All files have been read: goes on as they and the settings say.
+    /// Starts replication once the data has been loaded.
     public void begin() {
         Optional<ReplicationPosition> position = files.loader().position();
         position.ifPresent(known -> session.select(known.database()));
@@ -113,12 +110,12 @@ public final class ServerReplication implements Replication.Port {
         }
         module.happen(event);
         if (module.hasMasterLink() && masterClient.isEmpty()) {
-            showMaster();
+            registerMaster();
         }
     }
 
-    /// The link is up: from now on the master is among the clients. It goes on in the database that it had selected.
-    private void showMaster() {
+    /// Registers the master as a client. A partial resync continues in the database that the stream last selected.
+    private void registerMaster() {
         masterClient = master.map(connection -> lifecycle.connectMaster(connection));
         masterClient.ifPresent(client -> {
             client.session().select(session.database());
@@ -132,11 +129,11 @@ public final class ServerReplication implements Replication.Port {
         masterClient = Optional.empty();
     }
 
-    /// The master is a client like others here (Redis: `processCommand`). What belongs together waits together.
+    /// A pause applies to the master as to any client (Redis: `processCommand`). A transaction waits as a whole.
     @Override
     public boolean mustWait(List<Request> requests) {
         if (masterClient.isEmpty()) {
-            showMaster();
+            registerMaster();
         }
         ClientState state = masterClient.orElseThrow().state();
         state.takePostponed();
@@ -175,14 +172,7 @@ public final class ServerReplication implements Replication.Port {
 
     @Override
     public void attach(long replica) {
-        clients.find(replica).ifPresent(client -> {
-            client.state().servesAs(ClientType.REPLICA);
-            if (module.transfers().savesPackets().value()) {
-                client.connection().savePackets();
-            }
-            client.connection().streams(() -> happen(new ReplicationEvent.ReplicaHeard(replica)), () -> took(replica),
-                    () -> module.waiting(replica));
-        });
+        replicas.attach(replica);
     }
 
     @Override
@@ -190,7 +180,7 @@ public final class ServerReplication implements Replication.Port {
         return clients.find(client).map(found -> found.state().streamOffset()).orElse(0L);
     }
 
-    /// What a blocked client is told whose wait is over without a result.
+    /// The reply to a blocked client that times out.
     public Reply result(Session waiting) {
         return module.timeoutReply(waiting);
     }
@@ -230,12 +220,12 @@ public final class ServerReplication implements Replication.Port {
                     module.apply(() -> requests.forEach(this::run));
             case ReplicationAction.Answer(long client, Reply reply) ->
                     clients.find(client).ifPresent(found -> found.connection().reply(reply));
-            case ReplicationAction.Send(long replica, ByteBuffer bytes) -> send(replica, bytes);
-            case ReplicationAction.Drop(long replica) ->
-                    clients.find(replica).ifPresent(found -> found.connection().close());
-            case ReplicationAction.BeginSnapshot(boolean isDirect, SnapshotFilter filter) -> beginSnapshot(isDirect, filter);
-            case ReplicationAction.CancelSnapshot(boolean isDirect) -> files.cancel(isDirect);
-            case ReplicationAction.SendSnapshotFile(long replica) -> sendFile(replica);
+            case ReplicationAction.Send(long replica, ByteBuffer bytes) -> replicas.send(replica, bytes);
+            case ReplicationAction.Drop(long replica) -> replicas.close(replica);
+            case ReplicationAction.BeginSnapshot(boolean isDiskless, SnapshotFilter filter) ->
+                    replicas.beginSnapshot(isDiskless, filter);
+            case ReplicationAction.CancelSnapshot(boolean isDiskless) -> files.cancel(isDiskless);
+            case ReplicationAction.SendSnapshotFile(long replica) -> replicas.sendFile(replica);
         }
     }
 
@@ -249,7 +239,7 @@ public final class ServerReplication implements Replication.Port {
         }
     }
 
-    /// A replica that cannot keep what it applies must say so, by its end if need be: its master and clients trust it.
+    /// A replica cannot reject its master's writes, so by default it exits when it cannot persist them.
     private void checkDisk(Command command) {
         Optional<String> failure = command.has(CommandFlag.WRITE) ? writeErrors.failure() : Optional.empty();
         if (failure.isEmpty()) {
@@ -259,8 +249,8 @@ public final class ServerReplication implements Replication.Port {
             LOG.warning("Replica was unable to write command to disk: {}", failure.get());
             throw new UnrecoverableException(failure.get());
         }
-        if (clock.millis() - lastComplaint > COMPLAINT_INTERVAL_MS) {
-            lastComplaint = clock.millis();
+        if (clock.millis() - lastWarning > WARNING_INTERVAL_MS) {
+            lastWarning = clock.millis();
             LOG.warning("Replica is applying a command even though it is unable to write to disk.");
         }
     }
@@ -284,120 +274,32 @@ public final class ServerReplication implements Replication.Port {
         master.ifPresent(link -> link.hold(wanted));
     }
 
-    /// The snapshot replaces the data set as soon as it can; nothing else comes from the master before.
+    /// Stops reading from the master until the snapshot has been loaded.
     private void load() {
         holdMaster(true);
         received.orElseThrow().complete();
     }
 
-    /// The data set is the master's, or there is a reason why it is not. A replica that has none writes no AOF: what the old
-    /// one holds is worth more.
+    /// The load has ended. After a failure a replica keeps its AOF closed, since a rewrite would replace it with an empty
+    /// data set.
     private void replaced(Optional<String> failure) {
         received = Optional.empty();
-        failure.ifPresentOrElse(reason -> happen(new ReplicationEvent.SnapshotUnusable(reason)), this::takeOver);
+        failure.ifPresentOrElse(reason -> happen(new ReplicationEvent.SnapshotUnusable(reason)), this::finishSync);
         if (failure.isEmpty() || module.isMaster()) {
             files.aof().reopen();
         }
     }
 
-    private void takeOver() {
+    private void finishSync() {
         session = Session.forReplay();
         files.loader().position().ifPresent(position -> session.select(position.database()));
-        deleteUnneededFile();
+        replicas.deleteUnneededFile();
         holdMaster(false);
         happen(new ReplicationEvent.SnapshotLoaded());
     }
 
-    /// The bytes are copied: they lie in a buffer that is used again.
-    private void send(long replica, ByteBuffer bytes) {
-        byte[] copy = new byte[bytes.remaining()];
-        bytes.get(copy);
-        clients.find(replica).ifPresent(client -> client.connection().push(copy));
-    }
-
-    /// All that a replica was sent has left: more of the file comes, if it gets one, or of the stream.
-    private void took(long replica) {
-        SnapshotTransfer transfer = transfers.get(replica);
-        if (transfer == null) {
-            happen(new ReplicationEvent.ReplicaTook(replica));
-        } else {
-            sendPiece(replica, transfer);
-        }
-    }
-
-    private void sendFile(long replica) {
-        try {
-            transfers.put(replica, new SnapshotTransfer(files.readSaved()));
-        } catch (IOException failed) {
-            drop(replica, failed);
-        }
-    }
-
-    private void sendPiece(long replica, SnapshotTransfer transfer) {
-        try {
-            ByteBuffer piece = transfer.next();
-            if (piece.hasRemaining()) {
-                send(replica, piece);
-            } else {
-                transfers.remove(replica).close();
-                deleteUnneededFile();
-                happen(new ReplicationEvent.SnapshotFileSent(replica));
-            }
-        } catch (IOException failed) {
-            drop(replica, failed);
-        }
-    }
-
-    private void deleteUnneededFile() {
-        if (module.transfers().deletesFiles().value() && transfers.isEmpty()) {
-            files.deleteUnlessPersistent();
-        }
-    }
-
-    private void drop(long replica, IOException failed) {
-        LOG.warning("Read error sending DB to replica: {}", failed.getMessage());
-        perform(new ReplicationAction.Drop(replica));
-    }
-
     @Override
     public void forget(long client) {
-        SnapshotTransfer transfer = transfers.remove(client);
-        if (transfer != null) {
-            transfer.close();
-        }
-    }
-
-    /// The snapshot has begun before anything else happens, or it has not.
-    private void beginSnapshot(boolean isDirect, SnapshotFilter filter) {
-        if (!files.canSnapshot()) {
-            return;
-        }
-        Optional<String> obstacle = files.snapshotObstacle();
-        ReplicaSnapshotTarget replicas = new ReplicaSnapshotTarget(module);
-        if (obstacle.isPresent()) {
-            happen(new ReplicationEvent.SnapshotRefused(obstacle.get()));
-        } else if (!isDirect) {
-            if (files.save(this::saved)) {
-                happen(new ReplicationEvent.SnapshotBegan());
-            }
-        } else if (filter.hasData()) {
-            files.beginDirect(replicas);
-            LOG.notice("Background RDB transfer started by pid {}", ProcessHandle.current().pid());
-            happen(new ReplicationEvent.SnapshotBegan());
-        } else {
-            happen(new ReplicationEvent.SnapshotBegan());
-            files.writeEmpty(replicas, filter.hasFunctions());
-        }
-    }
-
-    private void saved(Optional<IOException> failure) {
-        try {
-            if (failure.isPresent()) {
-                throw failure.get();
-            }
-            happen(new ReplicationEvent.SnapshotCompleted(files.savedSize()));
-        } catch (IOException failed) {
-            happen(new ReplicationEvent.SnapshotFailed("BGSAVE returned an error: " + failed.getMessage()));
-        }
+        replicas.forget(client);
     }
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/// A file with a snapshot on its way to one replica.
+/// An RDB file that is being sent to one replica.
 final class SnapshotTransfer {
 
     private static final int PIECE = 256 * 1024;
@@ -15,7 +15,7 @@ final class SnapshotTransfer {
         this.file = file;
     }
 
-    /// The next piece; nothing at the end.
+    /// The next piece, which is empty at the end of the file.
     ByteBuffer next() throws IOException {
         return ByteBuffer.wrap(file.readNBytes(PIECE));
     }
