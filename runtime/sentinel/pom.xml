@@ -12,10 +12,6 @@
   <name>runtime/sentinel</name>
   <description>How is Sentinel connected to links and files?</description>
 
-  <properties>
-    <failIfNoTests>false</failIfNoTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>readis</groupId>

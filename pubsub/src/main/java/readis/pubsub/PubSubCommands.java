@@ -83,6 +83,10 @@ final class PubSubCommands {
 
     private CommandHandler joining(Subject subject) {
         return (session, request) -> {
+            // Redis allows SUBSCRIBE and PSUBSCRIBE in a transaction only for backward compatibility.
+            if (subject == Subject.SHARD && !session.mayBlock()) {
+                return Reply.error("ERR SSUBSCRIBE isn't allowed for a DENY BLOCKING client");
+            }
             List<Reply> news = new ArrayList<>();
             for (Bytes topic : request.words().subList(1, request.size())) {
                 messages.join(session, subject, topic);

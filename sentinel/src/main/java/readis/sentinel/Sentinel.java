@@ -45,6 +45,11 @@ public final class Sentinel implements Subsystem {
         return node;
     }
 
+    /// The `announce-ip` setting; empty if unset.
+    public String announcedIp() {
+        return state.settings.announcedIp;
+    }
+
     /// Handles `event` and performs the resulting actions.
     public void happen(SentinelEvent event) {
         node.on(event).forEach(port);

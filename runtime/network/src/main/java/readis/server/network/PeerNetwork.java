@@ -5,7 +5,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import readis.server.config.ServerSettings;
 import readis.server.process.Log;
 
@@ -21,6 +23,7 @@ public final class PeerNetwork {
     private final EventLoop loop;
     private final Transport transport;
     private final ServerSettings settings;
+    private final Set<String> warnings = new HashSet<>();
 
     public PeerNetwork(EventLoop loop, ServerSettings settings) {
         this.loop = loop;
@@ -58,6 +61,12 @@ public final class PeerNetwork {
             throw new SocketException("Invalid port " + port);
         }
         return new InetSocketAddress(transport.resolve(host), port);
+    }
+
+    /// Warns, once, if peers are given an address on which this node does not listen; see [AnnouncedAddress].
+    public void checkAnnounced(String configured, String localAddress) {
+        new AnnouncedAddress(configured, localAddress).problem(settings.bind().value()).filter(warnings::add)
+                .ifPresent(problem -> LOG.warning("{}", problem));
     }
 
     /// Listens on the `bind` addresses at `port`.

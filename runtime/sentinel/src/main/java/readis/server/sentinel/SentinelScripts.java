@@ -12,12 +12,12 @@ import java.util.function.Consumer;
 import readis.sentinel.SentinelAction.RunScript;
 import readis.sentinel.SentinelEvent;
 
-/// The scripts that a sentinel runs, each in a process of its own.
+/// Runs a sentinel's scripts as child processes.
 ///
-/// Owned by the command thread, which looks at each tick who has ended.
+/// Owned by the command thread, which polls them on each tick.
 final class SentinelScripts {
 
-    /// Where the JVM puts the number of the signal that has ended a process.
+    /// The JVM reports termination by a signal as this number plus the signal's.
     private static final int SIGNALS = 128;
 
     private final Map<Long, Process> running = new HashMap<>();
@@ -27,7 +27,7 @@ final class SentinelScripts {
         this.events = events;
     }
 
-    /// @param folder where the script runs, and where its path begins
+    /// @param folder the working directory, against which a relative script path is resolved
     void run(RunScript wanted, Path folder) {
         List<String> command = new ArrayList<>(wanted.command());
         command.set(0, folder.resolve(command.getFirst()).toString());
@@ -46,7 +46,7 @@ final class SentinelScripts {
         running.get(job).destroyForcibly();
     }
 
-    /// Tells of those that have ended.
+    /// Reports the scripts that have exited.
     void collect() {
         Map<Long, Process> ended = new HashMap<>(running);
         ended.values().removeIf(Process::isAlive);

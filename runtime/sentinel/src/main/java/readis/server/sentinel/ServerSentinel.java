@@ -3,6 +3,7 @@ package readis.server.sentinel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
+import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.Directive;
 import readis.protocol.command.InfoPage;
@@ -31,16 +33,16 @@ import readis.server.network.ServerConnection;
 import readis.server.process.Log;
 import readis.server.process.LoopClock;
 
-/// Does what a [Sentinel] wants, with sockets, a file and scripts, and tells it what comes of it.
+/// Performs the actions of a [Sentinel] with connections, the configuration file and scripts, and reports the results.
 ///
 /// Owned by the command thread.
 public final class ServerSentinel implements SentinelEnvironment, Subsystem, Configuration.Statements {
 
     private static final Log LOG = Log.of(ServerSentinel.class);
-    private static final String USUAL_TICKS = "10";
+    private static final String DEFAULT_HZ = "10";
     private static final int CRASHED = 99;
     private static final String NOT_SERVED = "no-touch";
-    /// What a sentinel has in common with every server (Redis: `CMD_SENTINEL`).
+    /// The ordinary commands that a sentinel also serves (Redis: `CMD_SENTINEL`).
     private static final Set<String> SERVED = Set.of("acl", "auth", "client", "command", "hello", "info", "ping",
             "psubscribe", "punsubscribe", "shutdown", "subscribe", "unsubscribe");
 
@@ -67,9 +69,7 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
         settings.protectedMode().set("no");
     }
 
-    /// The commands of a server: fewer, and others, when it is a sentinel.
-    ///
-    /// @param all what an ordinary server has
+    /// Returns `all` for an ordinary server, and the sentinel's reduced command set otherwise.
     public static List<Command> commands(Optional<ServerSentinel> sentinel, List<Command> all) {
         return sentinel.map(joined -> joined.commandsAmong(all)).orElse(all);
     }
@@ -118,11 +118,10 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
         module.happen(event);
     }
 
-    /// Sentinels that started together would ask for votes together, again and again. So each ticks at its own, changing
-    /// pace.
+    /// Randomizes the tick rate. Sentinels that started together would otherwise stay in step and keep splitting the vote.
     @Override
     public void tick() {
-        settings.ticksPerSecond().set(String.valueOf(Integer.parseInt(USUAL_TICKS) + random.nextInt(10)));
+        settings.ticksPerSecond().set(String.valueOf(Integer.parseInt(DEFAULT_HZ) + random.nextInt(10)));
         scripts.collect();
         module.tick();
     }
@@ -135,13 +134,14 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
     private void perform(SentinelAction action) {
         switch (action) {
             case SentinelAction.Connect(long number, String ip, int port) -> connect(number, ip, port);
-            case SentinelAction.Send(long number, var request) ->
+            case SentinelAction.Send(long number, Request request) ->
                     Optional.ofNullable(connections.get(number)).ifPresent(connection -> connection.send(request));
             case SentinelAction.Close(long number) ->
                     Optional.ofNullable(connections.remove(number)).ifPresent(ServerConnection::disconnect);
             case SentinelAction.Publish(String channel, String message) ->
                     messages.publish(Bytes.of(channel), Bytes.of(message));
-            case SentinelAction.Log(var level, String text) -> LOG.write(Log.Level.valueOf(level.name()), text);
+            case SentinelAction.Log(SentinelAction.Level level, String text) ->
+                    LOG.write(Log.Level.valueOf(level.name()), text);
             case SentinelAction.RunScript script -> scripts.run(script, folder());
             case SentinelAction.KillScript(long job) -> scripts.kill(job);
             case SentinelAction.Crash() -> Runtime.getRuntime().halt(CRASHED);
@@ -150,23 +150,24 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
 
     private void connect(long number, String ip, int port) {
         try {
-            connections.put(number, network.connect(ip, port, new Watched(number)));
-        } catch (IOException impossible) {
+            connections.put(number, network.connect(ip, port, new LinkListener(number)));
+        } catch (IOException unreachable) {
             happen(new SentinelEvent.Closed(number));
         }
     }
 
-    /// A server to which this sentinel is connected.
-    private final class Watched implements ServerConnection.Listener {
+    /// Turns the activity of one outgoing connection into events.
+    private final class LinkListener implements ServerConnection.Listener {
 
         private final long number;
 
-        Watched(long number) {
+        LinkListener(long number) {
             this.number = number;
         }
 
         @Override
         public void connected(String localAddress) {
+            network.checkAnnounced(module.announcedIp(), localAddress);
             happen(new SentinelEvent.Connected(number, localAddress));
         }
 
@@ -182,7 +183,7 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
         }
     }
 
-    /// A name is looked up while everybody waits, as with Redis.
+    /// The lookup blocks the event loop, as it does in Redis.
     @Override
     public Optional<String> resolve(String host, boolean mayBeName) {
         return (mayBeName ? network.resolve(host) : AddressText.literal(host)).map(AddressText::host);
@@ -191,8 +192,8 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
     @Override
     public boolean save() {
         Directive<Long> ticks = settings.ticksPerSecond();
-        String pace = ticks.text();
-        ticks.set(USUAL_TICKS);
+        String current = ticks.text();
+        ticks.set(DEFAULT_HZ);
         try {
             configuration.get().rewrite();
             return true;
@@ -200,7 +201,7 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
             LOG.warning("{}", refused.getMessage());
             return false;
         } finally {
-            ticks.set(pace);
+            ticks.set(current);
         }
     }
 
@@ -231,7 +232,11 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
 
     @Override
     public boolean isExecutable(String file) {
-        return Files.isExecutable(folder().resolve(file));
+        try {
+            return Files.isExecutable(folder().resolve(file));
+        } catch (InvalidPathException invalid) {
+            return false;
+        }
     }
 
     private Path folder() {

@@ -1,2 +1,2 @@
-/// A server that is a sentinel: it gives the module `sentinel` sockets, a file and scripts.
+/// Connects the `sentinel` module to the network, the configuration file and scripts.
 package readis.server.sentinel;
