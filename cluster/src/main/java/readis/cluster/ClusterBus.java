@@ -1,175 +1,145 @@
 package readis.cluster;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 
-/// The talk between nodes: who is there, who is down, and who replaces whom. It is told of connections and what comes over
-/// them, and says through a [ClusterNetwork] what is to be sent.
-///
-/// Owned by the command thread.
+/// The node-to-node protocol. It receives network events and ticks, passes them to failure detection and elections, and
+/// sends through a [ClusterNetwork].
 public final class ClusterBus {
 
-    private final Cluster cluster;
+    private final ClusterContext cluster;
     private final ClusterNetwork network;
     private final ClusterLinks links;
     private final Membership members;
     private final ManualFailover manual;
-    private final ClusterRoles roles;
     private final MessageSender sender;
+    private final ClusterRoles roles;
     private final FailureDetector detector;
+    private final ClusterCron cron;
     private final ReplicaElection election;
     private final ReplicaMigration migration;
     private final MessageReceiver receiver;
-    private final ClusterCron cron;
     private Optional<MessageType> dropped = Optional.empty();
 
-    ClusterBus(Cluster cluster, ClusterNetwork network, RandomGenerator random) {
+    ClusterBus(ClusterContext cluster, ClusterNetwork network) {
         this.cluster = cluster;
         this.network = network;
         links = new ClusterLinks(network);
         members = new Membership(cluster, links);
         manual = new ManualFailover(cluster);
-        roles = new ClusterRoles(cluster, manual);
-        sender = new MessageSender(cluster, links, manual, members.forgotten(), new GossipSelection(random));
+        sender = new MessageSender(cluster, links, members.forgotten(), manual::isActive);
         detector = new FailureDetector(cluster, sender);
-        election = new ReplicaElection(cluster, sender, manual, roles, random);
+        cron = new ClusterCron(cluster, links, members, sender, detector);
+        roles = new ClusterRoles(cluster, sender, manual);
+        election = new ReplicaElection(cluster, sender, manual, roles);
         migration = new ReplicaMigration(cluster, roles);
-        SlotClaims claims = new SlotClaims(cluster, roles);
-        GossipListener gossip = new GossipListener(cluster, members, links, detector);
-        GreetingListener greetings = new GreetingListener(cluster, links, members, sender, detector, gossip, claims);
-        receiver = new MessageReceiver(cluster, links, sender, greetings, detector, claims, manual, election);
-        cron = new ClusterCron(cluster, links, members, sender, detector, manual, random);
+        SlotClaims claims = new SlotClaims(cluster, sender, roles);
+        GossipHandler gossip = new GossipHandler(cluster, members, detector);
+        HeartbeatHandler heartbeats = new HeartbeatHandler(cluster, members, sender, detector, gossip, claims);
+        VoteGranting votes = new VoteGranting(cluster, sender);
+        receiver = new MessageReceiver(cluster, links, sender, heartbeats, detector, claims, manual, election, votes);
     }
 
-    /// Another node has connected to this one. Returns the number by which the connection is named from now on.
+    /// Registers an inbound connection and returns its link number.
     ///
-    /// @param remoteIp where it comes from
-    /// @param localIp where it has found this node
+    /// @param remoteIp the peer's address
+    /// @param localIp the address at which the peer reached this node
     public long accepted(String remoteIp, String localIp) {
         return links.accept(remoteIp, localIp, cluster.now());
     }
 
-    /// A connection stands that was [wanted][ClusterNetwork#connect]. The first ping goes out at once, so that the other
-    /// node is not taken for dead.
+    /// Reports that an [outbound connection][ClusterNetwork#connect] is established. The first heartbeat goes out at once,
+    /// but does not restart a running timeout: a hung process still accepts connections.
     public void connected(long number, String localIp) {
         links.link(number).ifPresent(link -> {
             link.localIp = localIp;
             ClusterNode node = link.node.orElseThrow();
-            long pingedSince = node.pingedSince;
-            sender.greet(link, node.flags.remove(NodeFlag.MEET) ? MessageType.MEET : MessageType.PING);
-            node.pingedSince = pingedSince == 0 ? node.pingedSince : pingedSince;
+            long pingSent = node.pingSent;
+            sender.sendHeartbeat(link, node.is(NodeFlag.MEET) ? MessageType.MEET : MessageType.PING);
+            node.set(NodeFlag.MEET, false);
+            node.pingSent = pingSent == 0 ? node.pingSent : pingSent;
         });
     }
 
-    /// Bytes have come over a connection.
+    /// Processes bytes that arrived on a link. A bad frame closes the link; a bad message in a valid frame is skipped.
     public void received(long number, ByteBuffer bytes) {
-        Optional<ClusterLink> link = links.link(number);
-        try {
-            while (link.isPresent() && !link.get().isClosed() && bytes.hasRemaining()) {
-                link.get().take(bytes).ifPresent(message -> take(link.get(), message));
+        links.link(number).ifPresent(link -> {
+            while (!link.isClosed() && bytes.hasRemaining()) {
+                readFrame(link, bytes).flatMap(this::decode).ifPresent(message -> receiver.process(link, message));
             }
-        } catch (IllegalArgumentException foreign) {
-            cluster.notices().warning(foreign.getMessage());
-            links.close(link.get());
-        }
+        });
     }
 
-    /// A message that makes no sense is left out; the next one may.
-    private void take(ClusterLink link, ByteBuffer message) {
-        Optional<MessageType> type = MessageDecoder.type(message);
-        type.ifPresent(links::countReceived);
-        if (type.isEmpty() || type.equals(dropped)) {
-            return;
-        }
-        Optional<ClusterMessage> decoded;
+    private Optional<ByteBuffer> readFrame(ClusterLink link, ByteBuffer bytes) {
         try {
-            decoded = MessageDecoder.decode(type.get(), message);
+            return link.readFrame(bytes);
         } catch (IllegalArgumentException invalid) {
             cluster.notices().warning(invalid.getMessage());
-            return;
+            links.close(link);
+            return Optional.empty();
         }
-        decoded.ifPresent(understood -> receiver.take(link, understood));
     }
 
-    /// A connection has ended, or never came to be.
+    private Optional<ClusterMessage> decode(ByteBuffer frame) {
+        Optional<MessageType> type = MessageDecoder.type(frame);
+        type.ifPresent(links::countReceived);
+        try {
+            return type.equals(dropped) ? Optional.empty() : type.flatMap(known -> MessageDecoder.decode(known, frame));
+        } catch (IllegalArgumentException invalid) {
+            cluster.notices().warning(invalid.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /// Reports that a connection has ended or could not be established.
     public void closed(long number) {
         links.link(number).ifPresent(links::forget);
     }
 
-    /// A tenth of a second has passed.
+    /// Runs ten times per second (Redis: `clusterCron`).
     void tick() {
         cron.run();
-        manual.checkTime();
-        goOn();
+        roles.connectToMaster();
+        manual.checkTimeout();
+        manual.successor().ifPresent(sender::ping);
+        advanceFailover();
         migration.consider();
     }
 
-    /// Goes on with a manual failover, if there is one: clients wait for it.
-    void hurry() {
-        if (manual.isOn()) {
-            goOn();
-        }
+    /// Also runs in every round of the event loop, because clients are waiting for the outcome.
+    void advanceFailover() {
+        manual.advance();
+        election.advance();
     }
 
-    private void goOn() {
-        if (cluster.map().myself().isReplica()) {
-            manual.goOn();
-            election.goOn();
-        }
+    /// Writes `nodes.conf`, which also lists the state of each link.
+    void save() throws IOException {
+        cluster.host().save(NodesFile.text(cluster.map(), links::isConnected));
+        cluster.map().markSaved();
     }
 
-    /// Brings a message to the subscribers at other nodes.
+    /// Forwards a published message to other nodes.
     ///
-    /// @param isSharded whether it is only for the nodes with the same slots
+    /// @param isSharded whether it goes only to the nodes of this shard
     public void publish(boolean isSharded, Bytes channel, Bytes text) {
         sender.publish(isSharded, channel, text);
     }
 
-    /// See [Cluster#sendToModules].
-    void sendToModules(long module, Bytes message) {
-        sender.sendToModules(module, message);
-    }
-
-    /// Lets this replica take the place of its master.
-    ///
-    /// @param way `force` without asking the master, `takeover` without votes, or empty
-    void failOver(ClusterNode master, String way) {
-        manual.begin(!way.isEmpty());
-        if (way.equals("takeover")) {
-            cluster.notices().notice("Taking over the master (user request).");
-            new Epochs(cluster.map()).claimLatest();
-            election.takeOver();
-        } else if (way.equals("force")) {
-            cluster.notices().notice("Forced failover user request accepted.");
-        } else {
-            cluster.notices().notice("Manual failover user request accepted.");
-            sender.say(MessageType.MFSTART, master);
-        }
-    }
-
-    /// Ends all connections: this node leaves its cluster.
-    void leave() {
-        manual.reset();
-        members.forgotten().clear();
-        cluster.map().nodes().forEach(links::closeAll);
-    }
-
-    /// The usual form of an IP address; nothing when it is none.
+    /// See [ClusterNetwork#normalized].
     Optional<String> normalized(String ip) {
         return network.normalized(ip);
     }
 
-    /// From now on messages of the type with this number are left out, so that tests can see what others make of it; of
-    /// none for -1.
+    /// DEBUG DROP-CLUSTER-PACKET-FILTER: ignores incoming messages of this type; -1 ignores none.
     public void drop(long type) {
         dropped = MessageType.of(type);
     }
 
-    /// Ends a connection with another node, so that tests can see how it comes back.
+    /// DEBUG CLUSTERLINK KILL: closes links with a node.
     ///
     /// @param direction `to`, `from` or `all`
     public Reply cut(String id, String direction) {
@@ -181,17 +151,17 @@ public final class ClusterBus {
             return Reply.error("ERR Unknown direction " + direction);
         }
         if (!direction.equals("from")) {
-            node.get().link.ifPresent(links::close);
+            links.to(node.get()).ifPresent(links::close);
         }
         if (!direction.equals("to")) {
-            node.get().inboundLink.ifPresent(links::close);
+            links.from(node.get()).ifPresent(links::close);
         }
         return Reply.OK;
     }
 
-    /// How many bytes the connections to other nodes hold.
+    /// The bytes buffered on all links.
     public long memoryUsage() {
-        return links().memoryUsage();
+        return links.memoryUsage();
     }
 
     ClusterLinks links() {
@@ -212,5 +182,13 @@ public final class ClusterBus {
 
     FailureDetector detector() {
         return detector;
+    }
+
+    ManualFailover manualFailover() {
+        return manual;
+    }
+
+    ReplicaElection election() {
+        return election;
     }
 }

@@ -1,54 +1,54 @@
 package readis.cluster;
 
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
+import readis.protocol.Request;
 import readis.protocol.command.Session;
 
-/// What a client has told a node of a cluster about its next requests.
-///
-/// Owned by the command thread.
+/// A client's ASKING and READONLY flags, and the slot of its running request.
 final class ClusterClient {
-
-    private enum Asking { NO, NEXT, NOW }
 
     private static final Session.Attachment<ClusterClient> ATTACHMENT = new Session.Attachment<>(ClusterClient::new);
 
-    private Asking asking = Asking.NO;
-    private boolean readsReplicas;
+    private boolean asksNext;
+    /// The request that ASKING applies to. A postponed request passes the gate again, and is recognized by its identity.
+    private Optional<Request> asked = Optional.empty();
+    private boolean isReadOnly;
     private int slot = RequestedSlot.NONE;
 
     static ClusterClient of(Session session) {
         return session.attached(ATTACHMENT);
     }
 
-    /// ASKING: the next request comes because another node has sent it here.
-    void ask() {
-        asking = Asking.NEXT;
+    /// ASKING: the next request follows an ASK redirection.
+    void setAsksNext(boolean value) {
+        asksNext = value;
     }
 
-    /// Another request begins. Those of a transaction count as one, and XRAY counts as one with the command that it runs.
-    void begin(BooleanSupplier isInTransaction) {
+    /// Starts a top-level request.
+    ///
+    /// @param continues whether it continues the previous one, as in a transaction or after blocking
+    @SuppressWarnings("ReferenceEquality")
+    void begin(Request request, boolean continues) {
+        boolean asks = asksNext || asked.isPresent() && (continues || asked.get() == request);
+        asked = asks ? Optional.of(request) : Optional.empty();
+        asksNext = false;
         slot = RequestedSlot.NONE;
-        if (asking == Asking.NEXT) {
-            asking = Asking.NOW;
-        } else if (asking == Asking.NOW && !isInTransaction.getAsBoolean()) {
-            asking = Asking.NO;
-        }
     }
 
     boolean isAsking() {
-        return asking == Asking.NOW;
+        return asked.isPresent();
     }
 
-    /// READONLY and READWRITE: whether the client takes what a replica has.
-    void readReplicas(boolean wanted) {
-        readsReplicas = wanted;
+    /// READONLY and READWRITE: whether the client accepts reads from a replica.
+    void setReadOnly(boolean value) {
+        isReadOnly = value;
     }
 
-    boolean readsReplicas() {
-        return readsReplicas;
+    boolean isReadOnly() {
+        return isReadOnly;
     }
 
-    /// The slot of the keys that the running request has named so far.
+    /// The slot of the keys that the running request has accessed so far.
     int slot() {
         return slot;
     }
@@ -58,7 +58,8 @@ final class ClusterClient {
     }
 
     void reset() {
-        asking = Asking.NO;
-        readsReplicas = false;
+        asksNext = false;
+        asked = Optional.empty();
+        isReadOnly = false;
     }
 }

@@ -19,8 +19,8 @@ import readis.protocol.command.CommandHandler;
 
 /// The rows of CLUSTER, ASKING, READONLY and READWRITE (Redis: `clusterCommand`).
 ///
-/// Monitoring tools ask every server for CLUSTER INFO. One that belongs to no cluster says so; an unknown command would make
-/// them give up.
+/// The rows exist on a standalone server too, where they return an error: monitoring tools send CLUSTER INFO to every
+/// server, and give up on an unknown command.
 final class ClusterCommands {
 
     private static final Reply.Error DISABLED = Reply.error("ERR This instance has cluster support disabled");
@@ -31,16 +31,16 @@ final class ClusterCommands {
     private static final String EACH_RANGE =
             "O(N) where N is the total number of the slots between the start slot and end slot arguments.";
 
-    private final Cluster cluster;
+    private final ClusterContext cluster;
     private final NodeReports reports;
     private final SlotChanges slots;
     private final NodeChanges nodes;
 
-    ClusterCommands(Cluster cluster) {
+    ClusterCommands(ClusterContext cluster, ClusterBus bus) {
         this.cluster = cluster;
-        reports = new NodeReports(cluster);
-        slots = new SlotChanges(cluster);
-        nodes = new NodeChanges(cluster);
+        reports = new NodeReports(cluster, bus);
+        slots = new SlotChanges(cluster, bus);
+        nodes = new NodeChanges(cluster, bus);
     }
 
     List<Command> rows() {
@@ -50,11 +50,11 @@ final class ClusterCommands {
                         .holds(Stream.of(aboutNodes(), aboutSlots(), changesOfNodes(), changesOfSlots())
                                 .flatMap(List::stream).toArray(Command[]::new)),
                 ofConnection("asking", "Signals that a cluster client is following an -ASK redirect.").flags(FAST)
-                        .runs(told(ClusterClient::ask)),
+                        .runs(setsFlag(client -> client.setAsksNext(true))),
                 ofConnection("readonly", "Enables read-only queries for a connection to a Redis Cluster replica node.")
-                        .flags(LOADING, STALE, FAST).runs(told(client -> client.readReplicas(true))),
+                        .flags(LOADING, STALE, FAST).runs(setsFlag(client -> client.setReadOnly(true))),
                 ofConnection("readwrite", "Enables read-write queries for a connection to a Reids Cluster replica node.")
-                        .flags(LOADING, STALE, FAST).runs(told(client -> client.readReplicas(false))));
+                        .flags(LOADING, STALE, FAST).runs(setsFlag(client -> client.setReadOnly(false))));
     }
 
     private static Command.Row ofConnection(String name, String summary) {
@@ -69,23 +69,23 @@ final class ClusterCommands {
         return query(name, since, summary).flags(ADMIN, STALE, NO_ASYNC_LOADING);
     }
 
-    /// Completes a row; as long as this server belongs to no cluster, it says so.
+    /// Completes a row with a handler that runs only in cluster mode.
     private Command runs(Command.Row row, Function<Request, Reply> reply) {
         return row.runs((_, request) -> {
             if (!cluster.isOn()) {
                 return DISABLED;
             }
-            cluster.announce();
+            cluster.applySettings();
             return reply.apply(request);
         });
     }
 
-    private CommandHandler told(Consumer<ClusterClient> news) {
+    private CommandHandler setsFlag(Consumer<ClusterClient> setter) {
         return (session, _) -> {
             if (!cluster.isOn()) {
                 return DISABLED;
             }
-            news.accept(ClusterClient.of(session));
+            setter.accept(ClusterClient.of(session));
             return Reply.OK;
         };
     }
@@ -101,9 +101,9 @@ final class ClusterCommands {
                         .complexity(EACH_NODE).tips(CHANGING),
                         _ -> reports.links()),
                 runs(query("myid", "3.0.0", "Returns the ID of a node."),
-                        _ -> Reply.bulk(cluster.map().myself().id)),
+                        _ -> Reply.bulk(cluster.myself().id())),
                 runs(query("myshardid", "7.2.0", "Returns the shard ID of a node.").tips(CHANGING),
-                        _ -> Reply.bulk(cluster.map().myself().shardId)),
+                        _ -> Reply.bulk(cluster.myself().shardId())),
                 runs(query("replicas", "5.0.0", "Lists the replica nodes of a master node.").complexity(EACH_REPLICA)
                         .syntax("node-id").flags(ADMIN, STALE).tips(CHANGING),
                         request -> reports.replicasOf(nodes.master(request))),
@@ -163,7 +163,7 @@ final class ClusterCommands {
                 runs(change("saveconfig", "3.0.0", "Forces a node to save the cluster configuration to disk."),
                         _ -> nodes.save()),
                 runs(change("bumpepoch", "3.0.0", "Advances the cluster config epoch.").tips(CHANGING),
-                        _ -> nodes.claimLatestEpoch()),
+                        _ -> nodes.bumpEpoch()),
                 runs(change("set-config-epoch", "3.0.0", "Sets the configuration epoch for a new node.")
                         .syntax("config-epoch:integer"),
                         nodes::setEpoch));
@@ -173,16 +173,16 @@ final class ClusterCommands {
         return List.of(
                 runs(change("addslots", "3.0.0", "Assigns new hash slots to a node.").complexity(EACH_SLOT)
                         .syntax("slot:integer..."),
-                        request -> slots.each(request, true)),
+                        request -> slots.changeSlots(request, true)),
                 runs(change("addslotsrange", "7.0.0", "Assigns new hash slot ranges to a node.").complexity(EACH_RANGE)
                         .syntax("<range=start-slot:integer end-slot:integer>..."),
-                        request -> slots.ranges(request, true)),
+                        request -> slots.changeRanges(request, true)),
                 runs(change("delslots", "3.0.0", "Sets hash slots as unbound for a node.").complexity(EACH_SLOT)
                         .syntax("slot:integer..."),
-                        request -> slots.each(request, false)),
+                        request -> slots.changeSlots(request, false)),
                 runs(change("delslotsrange", "7.0.0", "Sets hash slot ranges as unbound for a node.")
                         .complexity(EACH_RANGE).syntax("<range=start-slot:integer end-slot:integer>..."),
-                        request -> slots.ranges(request, false)),
+                        request -> slots.changeRanges(request, false)),
                 runs(change("flushslots", "3.0.0", "Deletes all slots information from a node."),
                         _ -> slots.flush()),
                 runs(change("setslot", "3.0.0", "Binds a hash slot to a node.")

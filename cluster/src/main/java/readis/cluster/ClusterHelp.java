@@ -3,7 +3,7 @@ package readis.cluster;
 import readis.protocol.Reply;
 import readis.protocol.command.HelpText;
 
-/// What CLUSTER HELP says, in Redis's words, so that a person finds the same everywhere.
+/// The reply to CLUSTER HELP.
 final class ClusterHelp {
 
     static final Reply TEXT = HelpText.text("cluster",

@@ -4,38 +4,35 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// A connection to another node, or from one (Redis: `clusterLink`). Each node asks over its own connection, and gets the
-/// answer over the same one: so two nodes have two.
-///
-/// Owned by the command thread.
+/// One TCP connection of the bus, with its receive buffer (Redis: `clusterLink`). Each pair of nodes has two: a node sends
+/// PINGs on its outbound link and receives the PONGs there.
 final class ClusterLink {
 
     private static final int PREFIX = 8;
-    private static final long LONGEST = 1L << 30;
+    private static final long MAX_LENGTH = 1L << 30;
 
     final long number;
-    /// When it began, in Unix ms.
-    final long since;
+    /// In Unix ms.
+    final long createdAt;
     final boolean isInbound;
-    /// Who is at the other end, if that is known.
+    /// The peer. Empty on an inbound link until a member sends a message.
     Optional<ClusterNode> node;
-    /// How this node is seen from there, and that one from here.
     String localIp = "";
     String remoteIp = "";
     private boolean isClosed;
     private byte[] received = {};
     private int count;
 
-    private ClusterLink(long number, long since, Optional<ClusterNode> node) {
+    private ClusterLink(long number, long createdAt, Optional<ClusterNode> node) {
         this.number = number;
-        this.since = since;
+        this.createdAt = createdAt;
         this.node = node;
         isInbound = node.isEmpty();
     }
 
     static ClusterLink to(ClusterNode node, long number, long now) {
         ClusterLink link = new ClusterLink(number, now, Optional.of(node));
-        link.remoteIp = node.ip;
+        link.remoteIp = node.ip();
         return link;
     }
 
@@ -54,17 +51,17 @@ final class ClusterLink {
         isClosed = true;
     }
 
-    /// Takes what belongs to the next message, and returns that when it is whole.
+    /// Consumes bytes up to the end of the next message, and returns that message once it is complete.
     ///
-    /// @throws IllegalArgumentException when no message begins like this
-    Optional<ByteBuffer> take(ByteBuffer bytes) {
+    /// @throws IllegalArgumentException if its signature or length is invalid
+    Optional<ByteBuffer> readFrame(ByteBuffer bytes) {
         if (!fill(bytes, PREFIX)) {
             return Optional.empty();
         }
         ByteBuffer prefix = ByteBuffer.wrap(received);
         int signature = prefix.getInt();
         long length = Integer.toUnsignedLong(prefix.getInt());
-        if (signature != MessageFormat.SIGNATURE || length < MessageFormat.HEADER || length > LONGEST) {
+        if (signature != MessageFormat.SIGNATURE || length < MessageFormat.HEADER || length > MAX_LENGTH) {
             throw new IllegalArgumentException("Bad message length or signature received on the Cluster bus from "
                     + remoteIp);
         }
@@ -77,7 +74,7 @@ final class ClusterLink {
         return Optional.of(message);
     }
 
-    /// Whether `length` bytes are there now. Room is made for what has come, whatever the message says of itself.
+    /// True once `length` bytes are buffered. The buffer grows with the bytes that arrive, not with the declared length.
     private boolean fill(ByteBuffer bytes, int length) {
         int taken = Math.min(bytes.remaining(), length - count);
         if (taken > 0) {
@@ -90,7 +87,7 @@ final class ClusterLink {
         return count >= length;
     }
 
-    /// How many bytes it takes to wait for the rest of a message.
+    /// The size of the receive buffer.
     int memoryUsage() {
         return received.length;
     }

@@ -6,14 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/// All connections of this node to others, and how many messages went over them.
-///
-/// Owned by the command thread.
+/// All links of this node, and the message counters of CLUSTER INFO.
 final class ClusterLinks {
 
     private final ClusterNetwork network;
     private final Map<Long, ClusterLink> links = new HashMap<>();
+    private final Map<ClusterNode, ClusterLink> outbound = new HashMap<>();
+    private final Map<ClusterNode, ClusterLink> inbound = new HashMap<>();
     private final Map<MessageType, Long> sent = new EnumMap<>(MessageType.class);
     private final Map<MessageType, Long> received = new EnumMap<>(MessageType.class);
     private long lastNumber;
@@ -27,71 +28,71 @@ final class ClusterLinks {
         return Optional.ofNullable(links.get(number));
     }
 
-    /// Begins to connect to `node`. Where there is no way to it, the time counts from now on until it is taken for dead.
+    Optional<ClusterLink> to(ClusterNode node) {
+        return Optional.ofNullable(outbound.get(node));
+    }
+
+    Optional<ClusterLink> from(ClusterNode node) {
+        return Optional.ofNullable(inbound.get(node));
+    }
+
+    List<ClusterLink> with(ClusterNode node) {
+        return Stream.concat(to(node).stream(), from(node).stream()).toList();
+    }
+
+    /// Whether an outbound link exists. It may still be connecting.
+    boolean isConnected(ClusterNode node) {
+        return outbound.containsKey(node);
+    }
+
+    /// Starts to connect. An immediate failure counts as an unanswered PING, so that the node timeout starts.
     void connect(ClusterNode node, long now) {
         ClusterLink link = ClusterLink.to(node, ++lastNumber, now);
         links.put(link.number, link);
-        node.link = Optional.of(link);
-        network.connect(link.number, node.ip, node.busPort);
-        if (link.isClosed() && node.pingedSince == 0) {
-            node.pingedSince = now;
+        outbound.put(node, link);
+        network.connect(link.number, node.ip(), node.ports().busPort());
+        if (link.isClosed() && node.pingSent == 0) {
+            node.pingSent = now;
         }
     }
 
-    /// A node has connected. Its first message will say which.
+    /// Registers an inbound link and returns its number.
     long accept(String remoteIp, String localIp, long now) {
         ClusterLink link = ClusterLink.from(remoteIp, localIp, ++lastNumber, now);
         links.put(link.number, link);
         return link.number;
     }
 
-    /// The connection comes from `node`, which may have had an older one.
+    /// Binds an inbound link to its peer, and closes that peer's previous one.
     void attach(ClusterLink link, ClusterNode node) {
-        node.inboundLink.ifPresent(this::close);
-        node.inboundLink = Optional.of(link);
+        from(node).ifPresent(this::close);
+        inbound.put(node, link);
         link.node = Optional.of(node);
     }
 
-    /// Ends a connection from this side.
     void close(ClusterLink link) {
         network.close(link.number);
         forget(link);
     }
 
-    /// A connection has ended.
+    /// Removes a link whose connection is closed.
     void forget(ClusterLink link) {
         link.close();
         links.remove(link.number);
-        link.node.ifPresent(node -> {
-            node.link = node.link.filter(known -> known != link);
-            node.inboundLink = node.inboundLink.filter(known -> known != link);
-        });
+        link.node.ifPresent(node -> (link.isInbound ? inbound : outbound).remove(node, link));
     }
 
-    /// Ends all connections with `node`.
-    void closeAll(ClusterNode node) {
-        node.link.ifPresent(this::close);
-        node.inboundLink.ifPresent(this::close);
-    }
-
-    void send(ClusterLink link, ClusterMessage message) {
-        sendAll(List.of(link), message);
-    }
-
-    /// Sends the same message over all of `targets`.
-    void sendAll(List<ClusterLink> targets, ClusterMessage message) {
-        if (!targets.isEmpty()) {
-            byte[] bytes = MessageEncoder.encode(message);
-            targets.forEach(link -> network.send(link.number, bytes));
-            sent.merge(message.type(), (long) targets.size(), Long::sum);
-        }
+    /// Encodes the message once and queues it on each link.
+    void send(List<ClusterLink> targets, ClusterMessage message) {
+        byte[] bytes = MessageEncoder.encode(message);
+        targets.forEach(link -> network.send(link.number, bytes));
+        sent.merge(message.type(), (long) targets.size(), Long::sum);
     }
 
     void countReceived(MessageType type) {
         received.merge(type, 1L, Long::sum);
     }
 
-    /// How many messages of each type have been sent.
     Map<MessageType, Long> sent() {
         return sent;
     }
@@ -100,12 +101,12 @@ final class ClusterLinks {
         return received;
     }
 
-    /// How many bytes wait to leave over `link`.
+    /// The unsent bytes of `link`.
     long waiting(ClusterLink link) {
         return network.waiting(link.number);
     }
 
-    /// Ends the connections over which more than `limit` bytes wait to leave; 0 is no limit.
+    /// Closes the links with more than `limit` unsent bytes; 0 means no limit.
     void closeOver(long limit, Consumer<String> warnings) {
         if (limit == 0) {
             return;
@@ -115,19 +116,19 @@ final class ClusterLinks {
             if (waiting > limit) {
                 warnings.accept(("Freeing cluster link(%s node %s, used memory: %d) due to exceeding send buffer memory "
                         + "limit.").formatted(link.isInbound ? "from" : "to",
-                        link.node.map(ClusterNode::toString).orElse(""), waiting));
+                        link.node.map(ClusterNode::id).orElse(""), waiting));
                 close(link);
                 overLimit++;
             }
         }
     }
 
-    /// How many connections had to be closed because the other side did not listen.
+    /// How many links [#closeOver] has closed.
     long overLimit() {
         return overLimit;
     }
 
-    /// How many bytes all connections hold.
+    /// The bytes in all send and receive buffers.
     long memoryUsage() {
         return links.values().stream().mapToLong(link -> link.memoryUsage() + waiting(link)).sum();
     }

@@ -1,60 +1,87 @@
 package readis.cluster;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// Who belongs to the cluster, and who serves which slots, as one node sees it (Redis: `clusterState`).
+/// The owner of a node's durable state: the known nodes, the owner of each slot, open migrations and the epochs (Redis:
+/// `clusterState`). It is empty on a server that is not a cluster node.
 ///
-/// Owned by the command thread.
+/// The map creates its [ClusterNode]s and its [Epochs], and they report every change to it. Callers therefore never ask for
+/// a save and cannot forget one: [Cluster#flush] writes `nodes.conf` whenever the map [is unsaved][#isUnsaved].
 final class ClusterMap {
 
-    /// Slots that follow each other, the last one included.
+    /// Consecutive slots, including the last.
     record Range(int first, int last) {
+
         @Override
         public String toString() {
             return first == last ? String.valueOf(first) : first + "-" + last;
         }
     }
 
+    private final Epochs epochs = new Epochs(this::changed);
+    /// Also kept as a list, because every heartbeat samples from it.
     private final List<ClusterNode> nodes = new ArrayList<>();
-    /// The same nodes. Each ping chooses from a copy of the list, which a map alone would make slow in a large cluster.
     private final Map<String, ClusterNode> nodesById = new HashMap<>();
     private final ClusterNode[] owners = new ClusterNode[HashSlot.COUNT];
-    private final ClusterNode[] targets = new ClusterNode[HashSlot.COUNT];
-    private final ClusterNode[] sources = new ClusterNode[HashSlot.COUNT];
+    private final Map<Integer, ClusterNode> migrating = new HashMap<>();
+    private final Map<Integer, ClusterNode> importing = new HashMap<>();
+    /// Slots that their recorded owner has stopped claiming. Not durable.
     private final BitSet unclaimed = new BitSet();
-    private ClusterNode myself;
-    long currentEpoch;
-    long lastVoteEpoch;
+    private Optional<ClusterNode> myself = Optional.empty();
+    private boolean isUnsaved;
 
-    /// The map of a master that is the only node of its cluster.
-    static ClusterMap alone(ClusterNode node) {
-        ClusterMap map = new ClusterMap();
-        node.flags.addAll(List.of(NodeFlag.MYSELF, NodeFlag.MASTER));
-        map.add(node);
-        map.setMyself(node);
-        return map;
+    private void changed() {
+        isUnsaved = true;
     }
 
-    /// The node that has this map.
+    boolean isUnsaved() {
+        return isUnsaved;
+    }
+
+    void markSaved() {
+        isUnsaved = false;
+    }
+
+    Epochs epochs() {
+        return epochs;
+    }
+
+    /// The highest of the current epoch and all config epochs.
+    long maxEpoch() {
+        return nodes.stream().mapToLong(ClusterNode::configEpoch).reduce(epochs.current(), Math::max);
+    }
+
+    /// Gives this node the highest config epoch without an election; false if it has it already (Redis:
+    /// `clusterBumpConfigEpochWithoutConsensus`).
+    boolean bumpConfigEpoch() {
+        if (myself().configEpoch() != 0 && myself().configEpoch() == maxEpoch()) {
+            return false;
+        }
+        myself().setConfigEpoch(epochs.increment());
+        return true;
+    }
+
+    boolean hasMyself() {
+        return myself.isPresent();
+    }
+
     ClusterNode myself() {
-        return myself;
+        return myself.orElseThrow();
     }
 
-    /// @param node one of those that were [added][#add]
     void setMyself(ClusterNode node) {
-        myself = node;
+        node.set(NodeFlag.MYSELF, true);
+        myself = Optional.of(node);
     }
 
-    /// All nodes, in the order in which they came.
+    /// All nodes, in the order in which they were added.
     List<ClusterNode> nodes() {
         return Collections.unmodifiableList(nodes);
     }
@@ -63,139 +90,138 @@ final class ClusterMap {
         return Optional.ofNullable(nodesById.get(id));
     }
 
-    void add(ClusterNode node) {
+    List<ClusterNode> voters() {
+        return nodes.stream().filter(ClusterNode::isVoter).toList();
+    }
+
+    /// More than half of the voters, reachable or not.
+    int majority() {
+        return voters().size() / 2 + 1;
+    }
+
+    ClusterNode add(String id, String shardId) {
+        ClusterNode node = new ClusterNode(id, shardId, this::changed);
         nodes.add(node);
-        nodesById.put(node.id, node);
+        nodesById.put(id, node);
+        changed();
+        return node;
     }
 
+    /// Removes a node that owns no slot, and every reference to it.
     void remove(ClusterNode node) {
+        migrating.values().removeIf(node::equals);
+        importing.values().removeIf(node::equals);
+        nodes.forEach(other -> other.failureReports.remove(node));
+        List.copyOf(node.replicas()).forEach(ClusterNode::leaveMaster);
+        node.leaveMaster();
         nodes.remove(node);
-        nodesById.remove(node.id);
+        nodesById.remove(node.id());
+        changed();
     }
 
-    /// A node that has introduced itself gets its true id.
     void rename(ClusterNode node, String id) {
-        remove(node);
-        node.id = id;
-        add(node);
+        nodesById.remove(node.id());
+        node.setId(id);
+        nodesById.put(id, node);
     }
 
-    /// Who serves `slot`.
     Optional<ClusterNode> owner(int slot) {
         return Optional.ofNullable(owners[slot]);
     }
 
-    /// Makes `node` the only owner of `slot`. Where masters have replicas, one with its first slot should have some, too.
+    boolean isMine(int slot) {
+        return owners[slot] == myself();
+    }
+
+    /// Makes `node` the only owner of `slot`. In a cluster that uses replicas, its first slot entitles it to one.
     void assign(int slot, ClusterNode node) {
         release(slot);
         owners[slot] = node;
-        node.serve(slot, true);
-        if (node.slots() == 1 && nodes.stream().anyMatch(other -> !other.replicas().isEmpty())) {
-            node.flags.add(NodeFlag.MIGRATE_TO);
+        node.toggleSlot(slot);
+        if (node.slotCount() == 1 && nodes.stream().anyMatch(other -> !other.replicas().isEmpty())) {
+            node.set(NodeFlag.MIGRATE_TO, true);
         }
     }
 
     /// Leaves `slot` without an owner.
     void release(int slot) {
         if (owners[slot] != null) {
-            owners[slot].serve(slot, false);
+            owners[slot].toggleSlot(slot);
             owners[slot] = null;
             unclaimed.clear(slot);
         }
     }
 
-    /// Its owner says that it serves `claimed`. What it does not name any more stays with it until somebody else wants it: a
-    /// client that is sent there is sent on, which is better than an error.
+    /// Records which of its slots `owner` still claims. It keeps the others until a new owner claims them, because a second
+    /// redirection serves a client better than an error.
     void setClaimed(ClusterNode owner, BitSet claimed) {
-        unclaimed.or(owner.served());
-        BitSet confirmed = (BitSet) owner.served().clone();
-        confirmed.and(claimed);
-        unclaimed.andNot(confirmed);
+        owner.slots().stream().forEach(slot -> unclaimed.set(slot, !claimed.get(slot)));
     }
 
-    /// The slots whose owner does not name them any more.
-    BitSet unclaimed() {
-        return unclaimed;
+    /// The slots that `owner` owns and still claims.
+    BitSet claimedBy(ClusterNode owner) {
+        BitSet slots = owner.slots();
+        slots.andNot(unclaimed);
+        return slots;
     }
 
-    /// Whether anybody may have `slot`.
-    boolean isUnclaimed(int slot) {
-        return owners[slot] == null || unclaimed.get(slot);
+    /// The config epoch of the standing claim to `slot`, or -1 if any node may take it.
+    long claimEpoch(int slot) {
+        return owners[slot] == null || unclaimed.get(slot) ? -1 : owners[slot].configEpoch();
     }
 
-    /// Where the keys of `slot` are being moved to.
-    Optional<ClusterNode> target(int slot) {
-        return Optional.ofNullable(targets[slot]);
+    Optional<ClusterNode> migratingTo(int slot) {
+        return Optional.ofNullable(migrating.get(slot));
     }
 
-    void setTarget(int slot, ClusterNode node) {
-        targets[slot] = node;
+    Optional<ClusterNode> importingFrom(int slot) {
+        return Optional.ofNullable(importing.get(slot));
     }
 
-    /// From where the keys of `slot` are being moved here.
-    Optional<ClusterNode> source(int slot) {
-        return Optional.ofNullable(sources[slot]);
+    void startMigrating(int slot, ClusterNode target) {
+        migrating.put(slot, target);
+        changed();
     }
 
-    void setSource(int slot, ClusterNode node) {
-        sources[slot] = node;
+    void startImporting(int slot, ClusterNode source) {
+        importing.put(slot, source);
+        changed();
     }
 
-    /// Whether the keys of `slot` are on their way, to here or from here.
-    boolean isMoving(int slot) {
-        return targets[slot] != null || sources[slot] != null;
+    void stopMigrating(int slot) {
+        migrating.remove(slot);
+        changed();
     }
 
-    /// The keys of `slot` are not on their way any more.
-    void settle(int slot) {
-        targets[slot] = null;
-        sources[slot] = null;
+    void stopImporting(int slot) {
+        importing.remove(slot);
+        changed();
     }
 
-    /// No slot is on its way any more.
-    void settleAll() {
-        Arrays.fill(targets, null);
-        Arrays.fill(sources, null);
+    /// Whether `slot` is migrating or importing.
+    boolean isOpen(int slot) {
+        return !migrating.isEmpty() && migrating.containsKey(slot) || !importing.isEmpty() && importing.containsKey(slot);
     }
 
-    /// The slots that `node` serves.
+    List<Integer> openSlots() {
+        return Stream.concat(migrating.keySet().stream(), importing.keySet().stream()).distinct().sorted().toList();
+    }
+
+    void close(int slot) {
+        stopMigrating(slot);
+        stopImporting(slot);
+    }
+
+    /// The slots that `node` owns, in ascending order.
     static List<Range> rangesOf(ClusterNode node) {
         List<Range> ranges = new ArrayList<>();
-        BitSet served = node.served();
-        int first = served.nextSetBit(0);
+        BitSet slots = node.slots();
+        int first = slots.nextSetBit(0);
         while (first >= 0) {
-            int end = served.nextClearBit(first);
+            int end = slots.nextClearBit(first);
             ranges.add(new Range(first, end - 1));
-            first = served.nextSetBit(end);
+            first = slots.nextSetBit(end);
         }
         return ranges;
-    }
-
-    /// All slots that are served, in order, and by whom.
-    Map<Range, ClusterNode> ranges() {
-        Map<Range, ClusterNode> ranges = new LinkedHashMap<>();
-        int first = 0;
-        for (int slot = 1; slot <= HashSlot.COUNT; slot++) {
-            if (slot == HashSlot.COUNT || owners[slot] != owners[first]) {
-                if (owners[first] != null) {
-                    ranges.put(new Range(first, slot - 1), owners[first]);
-                }
-                first = slot;
-            }
-        }
-        return ranges;
-    }
-
-    /// The members of each shard, master and replicas.
-    Collection<List<ClusterNode>> shards() {
-        Map<String, List<ClusterNode>> shards = new LinkedHashMap<>();
-        nodes.stream().filter(node -> !node.is(NodeFlag.HANDSHAKE))
-                .forEach(node -> shards.computeIfAbsent(node.shardId, _ -> new ArrayList<>()).add(node));
-        return shards.values();
-    }
-
-    /// The latest epoch of which this node has heard.
-    long latestEpoch() {
-        return Math.max(currentEpoch, nodes.stream().mapToLong(node -> node.configEpoch).max().orElse(0));
     }
 }

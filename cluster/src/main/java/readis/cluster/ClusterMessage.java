@@ -5,75 +5,64 @@ import java.util.List;
 import java.util.Set;
 import readis.protocol.Bytes;
 
-/// What one node tells another one (Redis: `clusterMsg`). Each message begins with what the sender says of itself.
+/// A message on the cluster bus (Redis: `clusterMsg`).
 record ClusterMessage(MessageType type, Header header, Content content) {
 
-    /// What the sender says of itself.
+    /// The sender's own state, which every message carries.
     ///
-    /// @param configEpoch how new its claim to its slots is; a replica tells that of its master, and its master's slots
-    /// @param offset how far its data set is
-    /// @param master the id of its master; empty when it is one itself
-    /// @param ip where it wants to be found; empty for where the message comes from
-    /// @param isUp whether the cluster is, as the sender sees it
-    /// @param isPaused whether it is a master that stands still for its replica
-    /// @param isForced whether it wants votes although its master is well
+    /// @param configEpoch the version of the claim to `slots`; a replica sends its master's epoch and slots
+    /// @param offset its replication offset
+    /// @param master the ID of its master; empty if it is a master
+    /// @param ip its announced address; empty means the source address of the connection
+    /// @param isUp its `cluster_state`
+    /// @param isPaused whether it is a master that has paused writes for a manual failover
+    /// @param isForced whether it requests votes although its master is up
     record Header(String id, long currentEpoch, long configEpoch, long offset, BitSet slots, String master, String ip,
             Ports ports, Set<NodeFlag> flags, boolean isUp, boolean isPaused, boolean isForced) {
     }
 
-    /// Where a node listens.
-    ///
-    /// @param port for clients
-    /// @param tlsPort for clients that encrypt; 0 when there is none
-    /// @param busPort for other nodes
-    record Ports(int port, int tlsPort, int busPort) {
-    }
-
-    /// What comes behind the header.
+    /// The body, which depends on the type.
     sealed interface Content {
     }
 
-    /// Of PING, PONG and MEET.
-    record Gossip(List<GossipEntry> entries, Details details) implements Content {
+    /// The body of PING, PONG and MEET.
+    record Gossip(List<GossipEntry> entries, Extensions extensions) implements Content {
     }
 
-    /// What the sender tells of a third node.
+    /// The sender's view of a third node.
     ///
-    /// @param pingedSince in Unix seconds, as is `lastPong`
-    record GossipEntry(String id, long pingedSince, long lastPong, String ip, Ports ports, Set<NodeFlag> flags) {
+    /// @param pingSent in Unix seconds, as is `lastPong`
+    record GossipEntry(String id, long pingSent, long lastPong, String ip, Ports ports, Set<NodeFlag> flags) {
     }
 
-    /// What 7.2 tells more of the sender than 7.0 does.
-    ///
-    /// @param hostName empty when there is none, as is `nickname`
-    /// @param shardId empty when the sender does not know of shards
-    record Details(String hostName, String nickname, List<ForgottenNode> forgotten, String shardId) {
+    /// The optional fields of a heartbeat. A string is empty if it was not sent.
+    record Extensions(String hostName, String nickname, List<ForgottenNode> forgotten, String shardId) {
     }
 
-    /// Nobody shall add this node again for so many seconds.
+    /// A node that gossip must not add again for this many seconds.
     record ForgottenNode(String id, long seconds) {
     }
 
-    /// Of FAIL: the masters agree that this node is down.
+    /// The body of FAIL: a majority of the masters cannot reach this node.
     record Failure(String id) implements Content {
     }
 
-    /// Of PUBLISH and PUBLISH_SHARD.
+    /// The body of PUBLISH and PUBLISH_SHARD.
     record Publication(Bytes channel, Bytes message) implements Content {
     }
 
-    /// Of MODULE: what a module tells the same module at other nodes.
+    /// The body of MODULE, which a module sends to its instances on other nodes.
     ///
-    /// @param module the number of that module
-    /// @param kind of the message, a byte; always 0 for modules of this server
+    /// @param module the module's number
+    /// @param kind one byte; always 0 for Readis's modules
     record ModuleMessage(long module, int kind, Bytes message) implements Content {
     }
 
-    /// Of UPDATE: the slots of a third node, of which the receiver seems not to know.
+    /// The body of UPDATE: a claim to slots that the receiver has missed.
     record Claim(String id, long configEpoch, BitSet slots) implements Content {
     }
 
-    /// The type says it all.
+    /// The empty body of AUTH_REQUEST, AUTH_ACK and MFSTART.
     record Nothing() implements Content {
     }
 }

@@ -2,69 +2,137 @@ package readis.cluster;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.EnumSet;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import readis.cluster.ClusterMessage.Ports;
 
-/// What a node knows of another one, or of itself (Redis: `clusterNode`). All moments are in Unix ms; 0 is never.
+/// One entry of a [ClusterMap]: what this node knows about a peer or about itself (Redis: `clusterNode`).
 ///
-/// Owned by the command thread.
+/// The private fields are durable, and each change to one is reported to the map. The other fields are observations that a
+/// restart may lose. Times are Unix milliseconds; 0 means never.
 final class ClusterNode {
 
-    String id;
-    /// A master and its replicas have the same.
-    String shardId;
-    String ip = "";
-    int port;
-    int busPort;
-    /// The port for clients that encrypt; 0 when there is none.
-    int tlsPort;
-    /// By which clients may know it; empty when it has none.
-    String hostName = "";
-    /// What people call it; empty when they do not.
-    String nickname = "";
-    final Set<NodeFlag> flags = EnumSet.noneOf(NodeFlag.class);
-    /// How new its claim to slots is: of two claims the later one holds.
-    long configEpoch;
-    /// How far its data set is, as it said last.
+    /// Its replication offset, from its latest message.
     long offset;
-
-    /// When this node heard of it first.
-    long since;
-    /// When it was asked whether it is there, and has not answered; 0 when it has.
-    long pingedSince;
+    long createdAt;
+    /// When the unanswered PING was sent; 0 if none is outstanding.
+    long pingSent;
     long lastPong;
-    /// When anything came from it.
+    /// When any message last arrived from it.
     long lastData;
     long failedSince;
-    /// When this node voted for one of its replicas.
+    /// When this node last voted for one of its replicas.
     long votedAt;
-    /// Since when it has no replica that works, although it should.
+    /// Since when it has had no working replica.
     long orphanedSince;
-    /// Which masters cannot reach it, and when each said so last.
-    final Map<ClusterNode, Long> failureReports = new HashMap<>();
-    /// The connection to it.
-    Optional<ClusterLink> link = Optional.empty();
-    /// The connection from it.
-    Optional<ClusterLink> inboundLink = Optional.empty();
+    /// The masters that cannot reach it, with the time of their latest report.
+    final Map<ClusterNode, Long> failureReports = new LinkedHashMap<>();
 
+    private final Runnable onChange;
+    private final Set<NodeFlag> flags = EnumSet.noneOf(NodeFlag.class);
     private final BitSet slots = new BitSet();
-    /// How many they are: each node is asked that ten times a second while the cluster is down.
-    private int slotCount;
     private final List<ClusterNode> replicas = new ArrayList<>();
     private Optional<ClusterNode> master = Optional.empty();
+    private String id;
+    private String shardId;
+    private String ip = "";
+    private Ports ports = Ports.NONE;
+    private String hostName = "";
+    private String nickname = "";
+    private long configEpoch;
+    /// Cached, because it is read for every node on every tick while the cluster is down.
+    private int slotCount;
 
-    ClusterNode(String id, String shardId) {
+    ClusterNode(String id, String shardId, Runnable onChange) {
         this.id = id;
         this.shardId = shardId;
+        this.onChange = onChange;
+    }
+
+    private <T> T update(T old, T value) {
+        if (!old.equals(value)) {
+            onChange.run();
+        }
+        return value;
+    }
+
+    String id() {
+        return id;
+    }
+
+    /// Only for [ClusterMap#rename], which also updates its index.
+    void setId(String value) {
+        id = update(id, value);
+    }
+
+    /// Shared by a master and its replicas.
+    String shardId() {
+        return shardId;
+    }
+
+    void setShardId(String value) {
+        shardId = update(shardId, value);
+    }
+
+    /// Empty if unknown.
+    String ip() {
+        return ip;
+    }
+
+    Ports ports() {
+        return ports;
+    }
+
+    void setAddress(String newIp, Ports newPorts) {
+        ip = update(ip, newIp);
+        ports = update(ports, newPorts);
+    }
+
+    /// Its `cluster-announce-hostname`, or empty.
+    String hostName() {
+        return hostName;
+    }
+
+    /// Its `cluster-announce-human-nodename`, or empty.
+    String nickname() {
+        return nickname;
+    }
+
+    void setNames(String newHostName, String newNickname) {
+        hostName = update(hostName, newHostName);
+        nickname = update(nickname, newNickname);
+    }
+
+    /// The version of its claim to its slots: of two claims to a slot, the higher config epoch wins.
+    long configEpoch() {
+        return configEpoch;
+    }
+
+    void setConfigEpoch(long value) {
+        configEpoch = update(configEpoch, value);
+    }
+
+    Set<NodeFlag> flags() {
+        return Collections.unmodifiableSet(flags);
     }
 
     boolean is(NodeFlag flag) {
         return flags.contains(flag);
+    }
+
+    void set(NodeFlag flag, boolean isSet) {
+        boolean changed = isSet ? flags.add(flag) : flags.remove(flag);
+        if (changed && flag.isShown()) {
+            onChange.run();
+        }
+    }
+
+    boolean isReachable() {
+        return !is(NodeFlag.FAIL) && !is(NodeFlag.PFAIL);
     }
 
     boolean isReplica() {
@@ -75,93 +143,84 @@ final class ClusterNode {
         return is(NodeFlag.MASTER);
     }
 
-    /// Its master, if it is a replica and this node knows of whom.
+    /// Only masters that own slots vote in elections.
+    boolean isVoter() {
+        return isMaster() && slotCount > 0;
+    }
+
+    /// Its master, if it is a replica and that master is known.
     Optional<ClusterNode> master() {
         return master;
     }
 
+    /// The node whose slots and config epoch it advertises.
+    ClusterNode masterOrSelf() {
+        return master.orElse(this);
+    }
+
     boolean isReplicaOf(ClusterNode node) {
-        return master.filter(known -> known == node).isPresent();
+        return master.equals(Optional.of(node));
     }
 
-    /// Its replicas, in the order in which they came.
     List<ClusterNode> replicas() {
-        return replicas;
+        return Collections.unmodifiableList(replicas);
     }
 
-    /// Becomes a replica of `newMaster`.
+    /// Marks it as a replica of a master that may not be known yet.
+    void demote() {
+        set(NodeFlag.MASTER, false);
+        set(NodeFlag.MIGRATE_TO, false);
+        set(NodeFlag.REPLICA, true);
+    }
+
     void follow(ClusterNode newMaster) {
-        flags.remove(NodeFlag.MASTER);
-        flags.add(NodeFlag.REPLICA);
+        demote();
         leaveMaster();
-        master = Optional.of(newMaster);
+        master = update(master, Optional.of(newMaster));
         newMaster.replicas.add(this);
-        newMaster.flags.add(NodeFlag.MIGRATE_TO);
+        newMaster.set(NodeFlag.MIGRATE_TO, true);
     }
 
-    /// Becomes a master. Another node that has replaced its master should have replicas, as that one had.
+    /// Marks it as a master. A promoted replica inherits its shard's entitlement to replicas.
     void promote() {
-        boolean hadMaster = master.isPresent();
-        leaveMaster();
-        flags.remove(NodeFlag.REPLICA);
-        flags.add(NodeFlag.MASTER);
-        if (hadMaster && !is(NodeFlag.MYSELF)) {
-            flags.add(NodeFlag.MIGRATE_TO);
+        if (master.isPresent() && !is(NodeFlag.MYSELF)) {
+            set(NodeFlag.MIGRATE_TO, true);
         }
+        leaveMaster();
+        set(NodeFlag.REPLICA, false);
+        set(NodeFlag.MASTER, true);
     }
 
-    /// It stays a replica; of whom, is not known any more.
+    /// Forgets its master without changing its role.
     void leaveMaster() {
         master.ifPresent(old -> {
             old.replicas.remove(this);
             if (old.replicas.isEmpty()) {
-                old.flags.remove(NodeFlag.MIGRATE_TO);
+                old.set(NodeFlag.MIGRATE_TO, false);
             }
         });
-        master = Optional.empty();
+        master = update(master, Optional.empty());
     }
 
-    /// The epoch of the master counts for its replicas as well.
-    long epochOfShard() {
-        return isReplica() ? master.map(known -> known.configEpoch).orElse(configEpoch) : configEpoch;
-    }
-
-    /// How many slots it serves.
-    int slots() {
+    int slotCount() {
         return slotCount;
     }
 
-    /// The slots that it serves; to be looked at only.
-    BitSet served() {
-        return slots;
+    /// A copy of the set of slots that it owns.
+    BitSet slots() {
+        return (BitSet) slots.clone();
     }
 
-    void serve(int slot, boolean isServed) {
-        if (slots.get(slot) != isServed) {
-            slots.set(slot, isServed);
-            slotCount += isServed ? 1 : -1;
-        }
+    /// Only for [ClusterMap], which also updates its table of owners.
+    void toggleSlot(int slot) {
+        slots.flip(slot);
+        slotCount += slots.get(slot) ? 1 : -1;
+        onChange.run();
     }
 
-    Ports ports() {
-        return new Ports(port, tlsPort, busPort);
-    }
-
-    /// It is to be found there.
-    void move(String newIp, Ports ports) {
-        ip = newIp;
-        port = ports.port();
-        tlsPort = ports.tlsPort();
-        busPort = ports.busPort();
-    }
-
-    /// Whether this node can reach it, as far as it knows.
-    boolean seemsWell() {
-        return !is(NodeFlag.FAILED) && !is(NodeFlag.PERHAPS_FAILED);
-    }
-
+    /// As log lines name a node.
     @Override
     public String toString() {
-        return id;
+        return id + " (" + nickname + ")";
     }
 }

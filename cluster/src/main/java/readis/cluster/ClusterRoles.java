@@ -1,39 +1,30 @@
 package readis.cluster;
 
-/// How this node changes from a master to a replica and back, in the map and in truth.
-///
-/// Owned by the command thread.
-final class ClusterRoles {
+/// Changes this node's role, both in the map and in the server's replication.
+record ClusterRoles(ClusterContext cluster, MessageSender sender, ManualFailover manual) {
 
-    private final Cluster cluster;
-    private final ManualFailover manual;
-
-    ClusterRoles(Cluster cluster, ManualFailover manual) {
-        this.cluster = cluster;
-        this.manual = manual;
-    }
-
-    /// Becomes a replica of `master`. This node serves no slots by then (Redis: `clusterSetMaster`).
+    /// Becomes a replica of `master`. This node owns no slots by then (Redis: `clusterSetMaster`).
     void follow(ClusterNode master) {
-        ClusterMap map = cluster.map();
-        if (map.myself().isMaster()) {
-            map.settleAll();
-        }
-        map.myself().follow(master);
-        map.myself().shardId = master.shardId;
-        cluster.around().follow(master.ip, master.port);
+        cluster.map().openSlots().forEach(cluster.map()::close);
+        cluster.myself().follow(master);
+        cluster.myself().setShardId(master.shardId());
+        connectToMaster();
         manual.reset();
-        cluster.changed();
     }
 
-    /// Takes the place of its master: all slots are served here from now on (Redis: `clusterFailoverReplaceYourMaster`).
+    /// Points replication at the master's current address, if that is known.
+    void connectToMaster() {
+        cluster.myself().master().filter(master -> !master.ip().isEmpty())
+                .ifPresent(master -> cluster.host().follow(master.ip(), master.ports().port()));
+    }
+
+    /// Takes over the master's slots and broadcasts the claim (Redis: `clusterFailoverReplaceYourMaster`).
     void replaceMaster() {
-        ClusterMap map = cluster.map();
-        ClusterNode old = map.myself().master().orElseThrow();
-        map.myself().promote();
-        cluster.around().promote();
-        cluster.assign(old.served(), map.myself());
+        ClusterNode old = cluster.myself().master().orElseThrow();
+        cluster.myself().promote();
+        cluster.host().promote();
+        cluster.assign(old.slots(), cluster.myself());
         manual.reset();
-        cluster.changed();
+        sender.broadcastPong(_ -> true);
     }
 }

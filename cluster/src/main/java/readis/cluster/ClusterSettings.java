@@ -6,31 +6,28 @@ import readis.protocol.command.Directive;
 
 /// The settings whose names begin with `cluster-`.
 ///
-/// @param isEnabled whether this server belongs to a cluster
-/// @param file where it keeps who else does
-/// @param needsAllSlots whether nothing is served when a slot is not
-/// @param readsWhenDown whether reads are served all the same
-/// @param messagesWhenDown the same for messages in shard channels
-/// @param becomesReplica whether a master that has given away its last slot becomes a replica
-/// @param nodeTimeout how long a node may be silent, in ms
-/// @param endpoint what clients are told of a node: `ip`, `hostname` or `unknown-endpoint`
-/// @param busPort the port on which nodes talk; 0 for 10000 above that of the clients
-/// @param staysReplica whether it tells the others that it never wants to take over
-/// @param pingInterval how often each node is asked whether it is there, in ms; 0 for half of `nodeTimeout`
-/// @param linkLimit how many bytes may wait to leave for another node; 0 for any number
-/// @param migrationBarrier how many replicas a master keeps when others have none
-/// @param validityFactor for how many times `nodeTimeout` a replica may have been without its master, and still replace it;
-///         0 for ever
-record ClusterSettings(Directive<Boolean> isEnabled, Directive<String> file, Directive<Boolean> needsAllSlots,
-        Directive<Boolean> readsWhenDown, Directive<Boolean> messagesWhenDown, Directive<Boolean> becomesReplica,
-        Directive<Long> nodeTimeout, Directive<String> endpoint, Directive<Long> busPort, Directive<Boolean> staysReplica,
-        Directive<Long> pingInterval, Directive<Long> linkLimit, Directive<Long> migrationBarrier,
-        Directive<Long> validityFactor, Announced announced) {
+/// @param file the name of `nodes.conf`
+/// @param requireFullCoverage whether one unserved slot stops the whole cluster
+/// @param allowPubSubWhenDown whether shard channels work while the cluster is down
+/// @param allowReplicaMigration whether a replica, or a master that lost its last slot, may move to another shard
+/// @param nodeTimeout how long a PING may go unanswered, in ms
+/// @param endpoint how redirections name a node: `ip`, `hostname` or `unknown-endpoint`
+/// @param busPort 0 means the client port plus 10000
+/// @param noFailover whether this replica never starts an election by itself
+/// @param pingInterval in ms; 0 means half of `nodeTimeout`
+/// @param linkLimit the most unsent bytes per link; 0 means no limit
+/// @param migrationBarrier how many replicas a master keeps when another master has none
+/// @param validityFactor for how many node timeouts a replica may be disconnected from its master and still replace it; 0
+///         means no limit
+record ClusterSettings(Directive<Boolean> isEnabled, Directive<String> file, Directive<Boolean> requireFullCoverage,
+        Directive<Boolean> allowReadsWhenDown, Directive<Boolean> allowPubSubWhenDown,
+        Directive<Boolean> allowReplicaMigration, Directive<Long> nodeTimeout, Directive<String> endpoint,
+        Directive<Long> busPort, Directive<Boolean> noFailover, Directive<Long> pingInterval, Directive<Long> linkLimit,
+        Directive<Long> migrationBarrier, Directive<Long> validityFactor, Announced announced) {
 
-    static final int HIGHEST_PORT = 65_535;
     private static final int LONGEST_HOST_NAME = 255;
 
-    /// What a node says of itself, where others would see something else, as behind a NAT; 0 or empty for the truth.
+    /// The address and names that a node advertises, for example behind NAT. 0 or empty means no override.
     record Announced(Directive<String> ip, Directive<Long> port, Directive<Long> tlsPort, Directive<Long> busPort,
             Directive<String> hostName, Directive<String> nickname) {
     }
@@ -52,18 +49,35 @@ record ClusterSettings(Directive<Boolean> isEnabled, Directive<String> file, Dir
                 Directive.integer("cluster-migration-barrier", 1, 0, Integer.MAX_VALUE),
                 Directive.integer("cluster-replica-validity-factor", 10, 0, Integer.MAX_VALUE)
                         .formerly("cluster-slave-validity-factor"),
-                new Announced(Directive.text("cluster-announce-ip", ""), port("cluster-announce-port"),
+                new Announced(name("cluster-announce-ip", ClusterSettings::checkedIp), port("cluster-announce-port"),
                         port("cluster-announce-tls-port"), port("cluster-announce-bus-port"),
                         name("cluster-announce-hostname", ClusterSettings::checkedHostName),
                         name("cluster-announce-human-nodename", ClusterSettings::checkedNickname)));
     }
 
     private static Directive<Long> port(String name) {
-        return Directive.integer(name, 0, 0, HIGHEST_PORT);
+        return Directive.integer(name, 0, 0, Ports.HIGHEST);
     }
 
     private static Directive<String> name(String name, UnaryOperator<String> checked) {
         return Directive.form(name, "", checked, UnaryOperator.identity());
+    }
+
+    /// The name under which clients are told to reach `node`.
+    String endpointOf(ClusterNode node) {
+        return switch (endpoint.value()) {
+            case "ip" -> node.ip();
+            case "hostname" -> node.hostName().isEmpty() ? "?" : node.hostName();
+            default -> "";
+        };
+    }
+
+    /// A separator in the address would make `nodes.conf` unreadable at the next start.
+    private static String checkedIp(String ip) {
+        if (!ip.matches("[^,=\\s]*")) {
+            throw new IllegalArgumentException("The announced address must not contain spaces, commas or equals signs");
+        }
+        return ip;
     }
 
     private static String checkedHostName(String name) {
@@ -76,7 +90,7 @@ record ClusterSettings(Directive<Boolean> isEnabled, Directive<String> file, Dir
         return name;
     }
 
-    /// It is kept in a file of words, which these signs would divide.
+    /// Excludes the characters that `nodes.conf` reserves.
     private static String checkedNickname(String name) {
         if (!name.matches("[^!#$%&()*+:;<>?@\\[\\]^{|}~,=\\s]*")) {
             throw new IllegalArgumentException("Announced human node name contained invalid character");
@@ -85,8 +99,8 @@ record ClusterSettings(Directive<Boolean> isEnabled, Directive<String> file, Dir
     }
 
     List<Directive<?>> all() {
-        return List.of(isEnabled, file, needsAllSlots, readsWhenDown, messagesWhenDown, becomesReplica, nodeTimeout,
-                endpoint, busPort, staysReplica, announced.ip(), announced.port(), announced.tlsPort(),
+        return List.of(isEnabled, file, requireFullCoverage, allowReadsWhenDown, allowPubSubWhenDown, allowReplicaMigration,
+                nodeTimeout, endpoint, busPort, noFailover, announced.ip(), announced.port(), announced.tlsPort(),
                 announced.busPort(), announced.hostName(), announced.nickname(),
                 linkLimit, migrationBarrier, validityFactor, pingInterval);
     }

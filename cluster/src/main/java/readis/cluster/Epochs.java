@@ -1,29 +1,52 @@
 package readis.cluster;
 
-import java.util.OptionalLong;
+/// The cluster's logical clock and this node's last vote: the counterparts of Raft's `currentTerm` and `votedFor`.
+///
+/// Both are durable, and only CLUSTER RESET HARD lowers them. No other class writes them.
+final class Epochs {
 
-/// The epochs of a cluster: of two masters that claim a slot, the one with the later epoch has it.
-record Epochs(ClusterMap map) {
+    private final Runnable onChange;
+    private long current;
+    private long lastVote;
 
-    /// Gives this node a later epoch than all others, without asking them (Redis:
-    /// `clusterBumpConfigEpochWithoutConsensus`). False when it has the latest already.
-    boolean claimLatest() {
-        ClusterNode myself = map.myself();
-        if (myself.configEpoch != 0 && myself.configEpoch == map.latestEpoch()) {
-            return false;
-        }
-        myself.configEpoch = ++map.currentEpoch;
-        return true;
+    Epochs(Runnable onChange) {
+        this.onChange = onChange;
     }
 
-    /// Two masters with the same epoch could quarrel for ever: the one with the smaller id takes a new one. Returns that, if
-    /// it is this node (Redis: `clusterHandleConfigEpochCollision`).
-    OptionalLong separate(ClusterNode other) {
-        ClusterNode myself = map.myself();
-        if (other.configEpoch != myself.configEpoch || other.id.compareTo(myself.id) <= 0) {
-            return OptionalLong.empty();
+    /// The highest epoch that this node has seen.
+    long current() {
+        return current;
+    }
+
+    /// The latest epoch in which this node voted.
+    long lastVote() {
+        return lastVote;
+    }
+
+    /// Catches up with an epoch seen elsewhere.
+    void observe(long epoch) {
+        if (epoch > current) {
+            set(epoch, lastVote);
         }
-        myself.configEpoch = ++map.currentEpoch;
-        return OptionalLong.of(myself.configEpoch);
+    }
+
+    /// Starts a new epoch and returns it. At the largest `long`, the clock stops instead of overflowing.
+    long increment() {
+        observe(current + 1);
+        return current;
+    }
+
+    void recordVote(long epoch) {
+        set(current, epoch);
+    }
+
+    void reset() {
+        set(0, 0);
+    }
+
+    private void set(long newCurrent, long newLastVote) {
+        current = newCurrent;
+        lastVote = newLastVote;
+        onChange.run();
     }
 }

@@ -2,115 +2,86 @@ package readis.cluster;
 
 import readis.cluster.ClusterMessage.Failure;
 
-/// Finds out who is down. A node that does not answer *perhaps* is: only when most masters say the same, all act on it.
+/// Decides which nodes are down. A node that does not answer is *suspected* (PFAIL), which is one node's opinion. It has
+/// *failed* (FAIL) once a majority of the masters suspect it, and only that starts an election.
 ///
-/// Owned by the command thread.
-final class FailureDetector {
+///     reachable --no PONG for a timeout--> PFAIL --majority of masters, or a FAIL message--> FAIL
+record FailureDetector(ClusterContext cluster, MessageSender sender) {
 
-    /// How many timeouts a report counts, and how many a master stays down in the others' eyes that nobody has replaced.
-    private static final int TIMEOUTS = 2;
+    /// How many node timeouts a failure report stays valid.
+    private static final int REPORT_VALIDITY = 2;
+    /// How many node timeouts a master with slots stays FAIL, so that an election in progress can finish.
+    private static final int UNDO_DELAY = 2;
 
-    private final Cluster cluster;
-    private final MessageSender sender;
-
-    FailureDetector(Cluster cluster, MessageSender sender) {
-        this.cluster = cluster;
-        this.sender = sender;
-    }
-
-    private long timeout() {
-        return cluster.settings().nodeTimeout().value();
-    }
-
-    /// How many masters say that they cannot reach `node`.
+    /// How many other masters have recently reported `node` as unreachable.
     int reports(ClusterNode node) {
-        node.failureReports.values().removeIf(said -> cluster.now() - said > timeout() * TIMEOUTS);
+        node.failureReports.values().removeIf(time -> cluster.now() - time > cluster.nodeTimeout() * REPORT_VALIDITY);
         return node.failureReports.size();
     }
 
-    /// The master `reporter` cannot reach `node`.
-    void report(ClusterNode node, ClusterNode reporter) {
+    void addReport(ClusterNode node, ClusterNode reporter) {
         if (node.failureReports.put(reporter, cluster.now()) == null) {
-            tell(reporter, node, "as not reachable.");
+            cluster.notices().verbose("Node %s reported node %s as not reachable.".formatted(reporter, node));
         }
-        checkAgreement(node);
+        failIfAgreed(node);
     }
 
-    /// The master `reporter` can reach `node`.
-    void withdraw(ClusterNode node, ClusterNode reporter) {
+    void removeReport(ClusterNode node, ClusterNode reporter) {
         if (node.failureReports.remove(reporter) != null) {
-            tell(reporter, node, "is back online.");
+            cluster.notices().verbose("Node %s reported node %s is back online.".formatted(reporter, node));
         }
     }
 
-    private void tell(ClusterNode reporter, ClusterNode node, String news) {
-        cluster.notices().verbose("Node %s (%s) reported node %s (%s) %s"
-                .formatted(reporter.id, reporter.nickname, node.id, node.nickname, news));
-    }
-
-    /// Nothing has come from `node` for too long.
+    /// Handles a PING that timed out. A sole master cannot wait for reports, so it decides at once.
     void suspect(ClusterNode node) {
-        if (node.seemsWell()) {
-            node.flags.add(NodeFlag.PERHAPS_FAILED);
-            cluster.changed();
-            if (cluster.map().myself().isMaster() && ClusterHealth.voters(cluster.map()).size() == 1) {
-                checkAgreement(node);
+        if (node.isReachable()) {
+            node.set(NodeFlag.PFAIL, true);
+            if (cluster.myself().isMaster() && cluster.map().voters().size() == 1) {
+                failIfAgreed(node);
             }
         }
     }
 
-    private void checkAgreement(ClusterNode node) {
-        if (!node.is(NodeFlag.PERHAPS_FAILED)) {
-            return;
-        }
-        int votes = reports(node) + (cluster.map().myself().isMaster() ? 1 : 0);
-        if (votes >= ClusterHealth.majority(cluster.map())) {
-            cluster.notices().notice("Marking node %s (%s) as failing (quorum reached).".formatted(node.id, node.nickname));
+    private void failIfAgreed(ClusterNode node) {
+        int own = cluster.myself().isMaster() ? 1 : 0;
+        if (node.is(NodeFlag.PFAIL) && reports(node) + own >= cluster.map().majority()) {
+            cluster.notices().notice("Marking node %s as failing (quorum reached).".formatted(node));
             markFailed(node);
-            sender.fail(node);
+            sender.broadcastFail(node);
         }
     }
 
     private void markFailed(ClusterNode node) {
-        node.flags.remove(NodeFlag.PERHAPS_FAILED);
-        node.flags.add(NodeFlag.FAILED);
+        node.set(NodeFlag.PFAIL, false);
+        node.set(NodeFlag.FAIL, true);
         node.failedSince = cluster.now();
-        cluster.changed();
     }
 
-    /// Another node has seen the masters agree.
-    void hear(ClusterNode reporter, Failure failure) {
-        cluster.map().node(failure.id()).filter(node -> !node.is(NodeFlag.FAILED) && !node.is(NodeFlag.MYSELF))
+    /// Handles FAIL: the reporter has seen a majority agree.
+    void onFail(ClusterNode reporter, Failure failure) {
+        cluster.map().node(failure.id()).filter(node -> !node.is(NodeFlag.FAIL) && node != cluster.myself())
                 .ifPresent(node -> {
-                    cluster.notices().notice("FAIL message received from %s (%s) about %s (%s)"
-                            .formatted(reporter.id, reporter.nickname, node.id, node.nickname));
+                    cluster.notices().notice("FAIL message received from %s about %s".formatted(reporter, node));
                     markFailed(node);
                 });
     }
 
-    /// The node has answered.
-    void answered(ClusterNode node) {
+    void onPong(ClusterNode node) {
         node.lastPong = cluster.now();
-        node.pingedSince = 0;
-        if (node.flags.remove(NodeFlag.PERHAPS_FAILED)) {
-            cluster.changed();
-        } else if (node.is(NodeFlag.FAILED)) {
-            clear(node);
+        node.pingSent = 0;
+        node.set(NodeFlag.PFAIL, false);
+        if (!node.is(NodeFlag.FAIL)) {
+            return;
+        }
+        if (!node.isVoter()) {
+            clearFail(node, (node.isReplica() ? "replica" : "master without slots") + " is reachable again.");
+        } else if (cluster.now() - node.failedSince > cluster.nodeTimeout() * UNDO_DELAY) {
+            clearFail(node, "is reachable again and nobody is serving its slots after some time.");
         }
     }
 
-    /// A master that has slots may just be losing them to a replica: it stays down until that would have happened.
-    private void clear(ClusterNode node) {
-        String reason;
-        if (node.isReplica() || node.slots() == 0) {
-            reason = "%s is reachable again.".formatted(node.isReplica() ? "replica" : "master without slots");
-        } else if (cluster.now() - node.failedSince > timeout() * TIMEOUTS) {
-            reason = "is reachable again and nobody is serving its slots after some time.";
-        } else {
-            return;
-        }
-        cluster.notices().notice("Clear FAIL state for node %s (%s): %s".formatted(node.id, node.nickname, reason));
-        node.flags.remove(NodeFlag.FAILED);
-        cluster.changed();
+    private void clearFail(ClusterNode node, String reason) {
+        cluster.notices().notice("Clear FAIL state for node %s: %s".formatted(node, reason));
+        node.set(NodeFlag.FAIL, false);
     }
 }

@@ -5,19 +5,17 @@ import java.util.List;
 import java.util.Map;
 import readis.cluster.ClusterMessage.ForgottenNode;
 
-/// Nodes that have been removed. Others would tell of them again, so for a minute nobody adds them (Redis:
+/// The nodes removed by CLUSTER FORGET. Each is banned for a minute, or gossip would add it again (Redis:
 /// `nodes_black_list`).
-///
-/// Owned by the command thread.
 final class ForgottenNodes {
 
-    private static final long USUAL_SECONDS = 60;
+    private static final long BAN_SECONDS = 60;
     private static final long SECOND_MS = 1000;
 
     private final Map<String, Long> ends = new HashMap<>();
 
     void add(String id, long now) {
-        add(new ForgottenNode(id, USUAL_SECONDS), now);
+        add(new ForgottenNode(id, BAN_SECONDS), now);
     }
 
     void add(ForgottenNode node, long now) {
@@ -28,7 +26,7 @@ final class ForgottenNodes {
         return ends.getOrDefault(id, 0L) > now;
     }
 
-    /// What other nodes are told.
+    /// The bans that have not expired, which heartbeats spread.
     List<ForgottenNode> all(long now) {
         ends.values().removeIf(end -> end <= now);
         return ends.entrySet().stream()

@@ -1,94 +1,103 @@
 package readis.cluster;
 
 import java.util.Optional;
-import java.util.OptionalLong;
 
-/// What is known of a change of masters that somebody has asked for with CLUSTER FAILOVER.
+/// The state of a CLUSTER FAILOVER, on the replica and on its master (Redis: `clusterHandleManualFailover`).
 ///
-/// The replica asks its master to stand still. The master stops all writes, and says in its next message how far its data
-/// set is. When the replica has all that, it asks for votes: nothing gets lost. If it does not get that far in time,
-/// everything goes on as before.
+/// The master pauses writes and reports its replication offset. The replica starts its election only when it has reached
+/// that offset, so no write is lost. Both sides give up after five seconds.
 ///
-/// Owned by the command thread.
+///     replica:  Inactive --> AwaitingOffset --> CatchingUp --> Ready        (FORCE starts at Ready)
+///     master:   Inactive --> Paused
 final class ManualFailover {
 
-    /// How long it may take, in ms. The master stands still for twice as long at most, should it hear nothing more.
-    static final long LONGEST_MS = 5000;
+    private static final long TIMEOUT_MS = 5000;
 
-    private final Cluster cluster;
-    private long end;
-    private Optional<ClusterNode> successor = Optional.empty();
-    private OptionalLong masterOffset = OptionalLong.empty();
-    private boolean canStart;
+    private sealed interface State {
+    }
 
-    ManualFailover(Cluster cluster) {
+    private record Inactive() implements State {
+    }
+
+    private record AwaitingOffset() implements State {
+    }
+
+    private record CatchingUp(long masterOffset) implements State {
+    }
+
+    private record Ready() implements State {
+    }
+
+    private record Paused(ClusterNode successor) implements State {
+    }
+
+    private final ClusterContext cluster;
+    private State state = new Inactive();
+    private long deadline;
+
+    ManualFailover(ClusterContext cluster) {
         this.cluster = cluster;
     }
 
-    /// Whether there is one: on the replica, and on its master.
-    boolean isOn() {
-        return end != 0;
+    boolean isActive() {
+        return !(state instanceof Inactive);
     }
 
-    /// Whether this replica may ask for votes although its master is well.
-    boolean canStart() {
-        return isOn() && canStart;
+    /// Whether this replica may request votes although its master is up.
+    boolean isReady() {
+        return state instanceof Ready;
     }
 
-    /// The replica for which this master stands still.
+    /// The replica for which this master has paused.
     Optional<ClusterNode> successor() {
-        return successor;
+        return state instanceof Paused(ClusterNode successor) ? Optional.of(successor) : Optional.empty();
     }
 
-    /// This replica is to replace its master.
+    /// Starts on the replica.
     ///
-    /// @param isForced whether it does so without asking the master
+    /// @param isForced whether to skip the agreement with the master
     void begin(boolean isForced) {
-        reset();
-        end = cluster.now() + LONGEST_MS;
-        canStart = isForced;
+        restart(isForced ? new Ready() : new AwaitingOffset());
     }
 
-    /// This master is to be replaced by `replica`: it stands still.
-    void standStill(ClusterNode replica) {
-        reset();
-        end = cluster.now() + LONGEST_MS;
-        successor = Optional.of(replica);
-        cluster.around().holdWrites(true);
+    /// Starts on the master, which has received MFSTART from `replica`.
+    void pauseFor(ClusterNode replica) {
+        restart(new Paused(replica));
+        cluster.host().holdWrites(true);
     }
 
-    /// The master stands still, and has said how far its data set is.
-    void hear(long offset) {
-        if (isOn() && masterOffset.isEmpty()) {
-            masterOffset = OptionalLong.of(offset);
+    private void restart(State first) {
+        reset();
+        state = first;
+        deadline = cluster.now() + TIMEOUT_MS;
+    }
+
+    void onMasterPaused(long offset) {
+        if (state instanceof AwaitingOffset) {
+            state = new CatchingUp(offset);
             cluster.notices().notice("Received replication offset for paused master manual failover: " + offset);
         }
     }
 
-    /// Looks whether this replica has all that its master had.
-    void goOn() {
-        if (isOn() && !canStart && masterOffset.isPresent() && masterOffset.getAsLong() == cluster.around().offset()) {
-            canStart = true;
+    void advance() {
+        if (state instanceof CatchingUp(long masterOffset) && masterOffset == cluster.host().offset()) {
+            state = new Ready();
             cluster.notices().notice("All master replication stream processed, manual failover can start.");
         }
     }
 
-    /// Gives up when it takes too long.
-    void checkTime() {
-        if (isOn() && end < cluster.now()) {
+    void checkTimeout() {
+        if (isActive() && deadline < cluster.now()) {
             cluster.notices().warning("Manual failover timed out.");
             reset();
         }
     }
 
-    /// It is over, however it ended.
+    /// Ends the failover, whether it succeeded or not.
     void reset() {
-        if (successor.isPresent()) {
-            cluster.around().holdWrites(false);
+        if (state instanceof Paused) {
+            cluster.host().holdWrites(false);
         }
-        end = 0;
-        successor = Optional.empty();
-        masterOffset = OptionalLong.empty();
-        canStart = false;
+        state = new Inactive();
     }
 }

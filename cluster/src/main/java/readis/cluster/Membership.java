@@ -1,20 +1,15 @@
 package readis.cluster;
 
-import java.util.List;
-import java.util.Set;
 import readis.cluster.ClusterMessage.ForgottenNode;
-import readis.cluster.ClusterMessage.Ports;
 
-/// Who belongs to the cluster: how nodes come into the map, and how they leave it.
-///
-/// Owned by the command thread.
+/// Adds, readdresses and removes nodes, and keeps their links in step with the map.
 final class Membership {
 
-    private final Cluster cluster;
+    private final ClusterContext cluster;
     private final ClusterLinks links;
     private final ForgottenNodes forgotten = new ForgottenNodes();
 
-    Membership(Cluster cluster, ClusterLinks links) {
+    Membership(ClusterContext cluster, ClusterLinks links) {
         this.cluster = cluster;
         this.links = links;
     }
@@ -23,56 +18,68 @@ final class Membership {
         return forgotten;
     }
 
-    /// Begins to introduce this node to another one, whose id it will learn by that. False when it is doing so already.
-    boolean meet(String ip, Ports ports) {
-        boolean isUnderway = cluster.map().nodes().stream().anyMatch(node -> node.is(NodeFlag.HANDSHAKE)
-                && node.ip.equalsIgnoreCase(ip) && node.port == ports.port() && node.busPort == ports.busPort());
-        if (!isUnderway) {
-            add(cluster.newId(), Set.of(NodeFlag.HANDSHAKE, NodeFlag.MEET), ip, ports);
+    /// CLUSTER MEET: a handshake that also asks the other node to add this one.
+    void meet(String ip, Ports ports) {
+        startHandshake(ip, ports).set(NodeFlag.MEET, true);
+    }
+
+    /// Adds an address under a temporary ID, unless a handshake with it is in progress (Redis: `clusterStartHandshake`).
+    ClusterNode startHandshake(String ip, Ports ports) {
+        ClusterNode node = cluster.map().nodes().stream()
+                .filter(known -> known.is(NodeFlag.HANDSHAKE) && isAt(known, ip, ports)).findFirst()
+                .orElseGet(() -> add(cluster.newId(), ip, ports));
+        node.set(NodeFlag.HANDSHAKE, true);
+        return node;
+    }
+
+    ClusterNode add(String id, String ip, Ports ports) {
+        ClusterNode node = cluster.map().add(id, cluster.newId());
+        node.createdAt = cluster.now();
+        node.setAddress(ip, ports);
+        return node;
+    }
+
+    private static boolean isAt(ClusterNode node, String ip, Ports ports) {
+        return node.ip().equalsIgnoreCase(ip) && node.ports().equals(ports);
+    }
+
+    /// If the address is new, also closes the link to the old one (Redis: `nodeUpdateAddressIfNeeded`).
+    void updateAddress(ClusterNode node, String ip, Ports ports) {
+        if (!ip.isEmpty() && !isAt(node, ip, ports)) {
+            node.setAddress(ip, ports);
+            node.set(NodeFlag.NO_ADDRESS, false);
+            links.to(node).ifPresent(links::close);
+            cluster.notices().notice("Address updated for node %s, now %s:%d".formatted(node, ip, ports.port()));
         }
-        return !isUnderway;
     }
 
-    void add(String id, Set<NodeFlag> flags, String ip, Ports ports) {
-        ClusterNode node = new ClusterNode(id, cluster.newId());
-        node.since = cluster.now();
-        node.flags.addAll(flags);
-        node.move(ip, ports);
-        cluster.map().add(node);
-    }
-
-    /// A node has been removed by people: nobody shall add it again at once.
+    /// CLUSTER FORGET.
     void forget(ClusterNode node) {
-        forgotten.add(node.id, cluster.now());
+        forgotten.add(node.id(), cluster.now());
         remove(node);
     }
 
-    /// Another node says that one has been removed.
-    void forget(ForgottenNode told) {
-        ClusterMap map = cluster.map();
-        map.node(told.id()).filter(node -> node != map.myself() && !map.myself().isReplicaOf(node)).ifPresent(node -> {
-            forgotten.add(told, cluster.now());
+    /// Applies a CLUSTER FORGET that another node has received. A node never forgets itself or its master.
+    void forget(ForgottenNode ban) {
+        ClusterNode myself = cluster.myself();
+        cluster.map().node(ban.id()).filter(node -> node != myself && !myself.isReplicaOf(node)).ifPresent(node -> {
+            forgotten.add(ban, cluster.now());
             remove(node);
-            cluster.changed();
         });
     }
 
-    /// Takes `node` out of the map, with all that refers to it.
+    /// Redis: `clusterDelNode`.
     void remove(ClusterNode node) {
-        ClusterMap map = cluster.map();
-        cluster.release(node.served());
-        for (int slot = 0; slot < HashSlot.COUNT; slot++) {
-            if (map.source(slot).filter(known -> known == node).isPresent()) {
-                map.setSource(slot, null);
-            }
-            if (map.target(slot).filter(known -> known == node).isPresent()) {
-                map.setTarget(slot, null);
-            }
-        }
-        map.nodes().forEach(other -> other.failureReports.remove(node));
-        List.copyOf(node.replicas()).forEach(ClusterNode::leaveMaster);
-        node.leaveMaster();
-        links.closeAll(node);
-        map.remove(node);
+        cluster.release(node.slots());
+        links.with(node).forEach(links::close);
+        cluster.map().remove(node);
+    }
+
+    /// Leaves this node alone in its map, without slots.
+    void leaveCluster() {
+        cluster.map().nodes().stream().filter(node -> node != cluster.myself()).toList().forEach(this::remove);
+        cluster.map().openSlots().forEach(cluster.map()::close);
+        cluster.release(cluster.myself().slots());
+        forgotten.clear();
     }
 }

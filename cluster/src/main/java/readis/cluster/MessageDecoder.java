@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import readis.cluster.ClusterMessage.Claim;
 import readis.cluster.ClusterMessage.Content;
-import readis.cluster.ClusterMessage.Details;
+import readis.cluster.ClusterMessage.Extensions;
 import readis.cluster.ClusterMessage.Failure;
 import readis.cluster.ClusterMessage.ForgottenNode;
 import readis.cluster.ClusterMessage.Gossip;
@@ -19,21 +19,19 @@ import readis.cluster.ClusterMessage.GossipEntry;
 import readis.cluster.ClusterMessage.Header;
 import readis.cluster.ClusterMessage.ModuleMessage;
 import readis.cluster.ClusterMessage.Nothing;
-import readis.cluster.ClusterMessage.Ports;
 import readis.cluster.ClusterMessage.Publication;
 import readis.cluster.MessageFormat.Extension;
 import readis.protocol.Bytes;
 
-/// Reads what a [MessageEncoder], or another server, has written.
+/// Parses a bus message. The format is in `package-info`.
 ///
-/// What it reads ends up in `nodes.conf`, a file of words: a name that would break a line of it makes the whole message
+/// Names from a message end up in `nodes.conf`, so a name that contains one of that file's separators makes the message
 /// invalid.
 final class MessageDecoder {
 
     private static final int TYPE_AT = 12;
     private static final int EXTENSIONS_AT = 2214;
     private static final int MARKS_AT = 2253;
-    /// Those of a line of `nodes.conf`.
     private static final String SEPARATORS = " \t\n\u000b\f\r,=";
 
     private final ByteBuffer input;
@@ -44,15 +42,14 @@ final class MessageDecoder {
         length = input.remaining();
     }
 
-    /// What the message is for, if this version of the protocol knows it.
+    /// The message's type; empty if it is unknown.
     static Optional<MessageType> type(ByteBuffer message) {
         return MessageType.of(Short.toUnsignedInt(message.getShort(TYPE_AT)));
     }
 
-    /// The message; nothing when it is not of this version of the protocol.
+    /// Returns the message, or empty if it has another protocol version.
     ///
-    /// @param type that it [has][#type]
-    /// @throws IllegalArgumentException when its parts are not as long as they say
+    /// @throws IllegalArgumentException if a length or a name is invalid
     static Optional<ClusterMessage> decode(MessageType type, ByteBuffer message) {
         return new MessageDecoder(message.slice()).message(type);
     }
@@ -105,7 +102,7 @@ final class MessageDecoder {
         return switch (type) {
             case PING, PONG, MEET -> {
                 need(type, (long) entries * MessageFormat.GOSSIP_ENTRY);
-                yield new Gossip(entries(entries), details(type, extensions));
+                yield new Gossip(entries(entries), extensions(type, extensions));
             }
             case FAIL -> {
                 need(type, MessageFormat.NAME);
@@ -129,7 +126,7 @@ final class MessageDecoder {
         };
     }
 
-    /// So many bytes have to follow.
+    /// Throws unless that many bytes remain.
     private void need(MessageType type, long bytes) {
         if (input.remaining() < bytes) {
             throw invalid(type, length - input.remaining() + bytes);
@@ -148,19 +145,19 @@ final class MessageDecoder {
         List<GossipEntry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             String id = word(MessageFormat.NAME);
-            long pingedSince = Integer.toUnsignedLong(input.getInt());
+            long pingSent = Integer.toUnsignedLong(input.getInt());
             long lastPong = Integer.toUnsignedLong(input.getInt());
             String ip = word(MessageFormat.ADDRESS);
             int port = number();
             int busPort = number();
             Set<NodeFlag> flags = NodeFlag.fromBits(number());
-            entries.add(new GossipEntry(id, pingedSince, lastPong, ip, new Ports(port, number(), busPort), flags));
+            entries.add(new GossipEntry(id, pingSent, lastPong, ip, new Ports(port, number(), busPort), flags));
             input.getShort();
         }
         return entries;
     }
 
-    private Details details(MessageType type, int count) {
+    private Extensions extensions(MessageType type, int count) {
         Map<Extension, List<ByteBuffer>> parts = new EnumMap<>(Extension.class);
         for (int i = 0; i < count; i++) {
             need(type, MessageFormat.EXTENSION_HEADER);
@@ -176,7 +173,7 @@ final class MessageDecoder {
             Extension.of(kind).ifPresent(known -> parts.computeIfAbsent(known, _ -> new ArrayList<>()).add(part));
             input.position(input.position() + size);
         }
-        return new Details(last(parts, Extension.HOST_NAME), last(parts, Extension.NICKNAME),
+        return new Extensions(last(parts, Extension.HOST_NAME), last(parts, Extension.NICKNAME),
                 parts.getOrDefault(Extension.FORGOTTEN_NODE, List.of()).stream().map(MessageDecoder::forgotten).toList(),
                 last(parts, Extension.SHARD_ID));
     }

@@ -6,9 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import readis.cluster.ClusterMessage.Claim;
 import readis.cluster.ClusterMessage.Content;
-import readis.cluster.ClusterMessage.Details;
+import readis.cluster.ClusterMessage.Extensions;
 import readis.cluster.ClusterMessage.Failure;
 import readis.cluster.ClusterMessage.Gossip;
 import readis.cluster.ClusterMessage.GossipEntry;
@@ -17,6 +18,7 @@ import readis.cluster.ClusterMessage.ModuleMessage;
 import readis.cluster.ClusterMessage.Nothing;
 import readis.cluster.ClusterMessage.Publication;
 import readis.cluster.MessageFormat.Extension;
+import readis.protocol.Bytes;
 
 /// Writes messages as Redis 7.2 does, byte for byte. `package-info` has the format.
 final class MessageEncoder {
@@ -36,22 +38,23 @@ final class MessageEncoder {
 
     private static int length(Content content) {
         return switch (content) {
-            case Gossip(var entries, Details details) -> entries.size() * MessageFormat.GOSSIP_ENTRY + length(details);
+            case Gossip(List<GossipEntry> entries, Extensions extensions) ->
+                    entries.size() * MessageFormat.GOSSIP_ENTRY + length(extensions);
             case Failure _ -> MessageFormat.NAME;
-            case Publication(var channel, var message) -> 2 * Integer.BYTES + channel.length() + message.length();
-            case ModuleMessage(long _, int _, var message) -> MessageFormat.MODULE_HEADER + message.length();
+            case Publication(Bytes channel, Bytes message) -> 2 * Integer.BYTES + channel.length() + message.length();
+            case ModuleMessage(long _, int _, Bytes message) -> MessageFormat.MODULE_HEADER + message.length();
             case Claim _ -> MessageFormat.CLAIM;
             case Nothing() -> 0;
         };
     }
 
-    private static int length(Details details) {
-        return length(details.hostName()) + length(details.nickname())
-                + details.forgotten().size() * (MessageFormat.EXTENSION_HEADER + MessageFormat.NAME + Long.BYTES)
-                + (details.shardId().isEmpty() ? 0 : MessageFormat.EXTENSION_HEADER + MessageFormat.NAME);
+    private static int length(Extensions extensions) {
+        return length(extensions.hostName()) + length(extensions.nickname())
+                + extensions.forgotten().size() * (MessageFormat.EXTENSION_HEADER + MessageFormat.NAME + Long.BYTES)
+                + (extensions.shardId().isEmpty() ? 0 : MessageFormat.EXTENSION_HEADER + MessageFormat.NAME);
     }
 
-    /// A text ends with a zero.
+    /// Strings are NUL-terminated.
     private static int length(String text) {
         return text.isEmpty() ? 0
                 : MessageFormat.EXTENSION_HEADER + padded(text.getBytes(StandardCharsets.UTF_8).length + 1);
@@ -67,7 +70,7 @@ final class MessageEncoder {
         slots(header.slots());
         text(header.master(), MessageFormat.NAME);
         text(header.ip(), MessageFormat.ADDRESS);
-        int extensions = message.content() instanceof Gossip gossip ? count(gossip.details()) : 0;
+        int extensions = message.content() instanceof Gossip gossip ? count(gossip.extensions()) : 0;
         output.putShort((short) extensions).put(new byte[MessageFormat.RESERVED])
                 .putShort((short) header.ports().tlsPort()).putShort((short) header.ports().busPort())
                 .putShort((short) NodeFlag.bits(header.flags())).put((byte) (header.isUp() ? 0 : 1))
@@ -77,9 +80,9 @@ final class MessageEncoder {
                 .putShort((short) 0);
     }
 
-    private static int count(Details details) {
-        return (details.hostName().isEmpty() ? 0 : 1) + (details.nickname().isEmpty() ? 0 : 1)
-                + details.forgotten().size() + (details.shardId().isEmpty() ? 0 : 1);
+    private static int count(Extensions extensions) {
+        return (extensions.hostName().isEmpty() ? 0 : 1) + (extensions.nickname().isEmpty() ? 0 : 1)
+                + extensions.forgotten().size() + (extensions.shardId().isEmpty() ? 0 : 1);
     }
 
     private void text(String text, int length) {
@@ -92,14 +95,14 @@ final class MessageEncoder {
 
     private void content(Content content) {
         switch (content) {
-            case Gossip(var entries, Details details) -> {
+            case Gossip(List<GossipEntry> entries, Extensions extensions) -> {
                 entries.forEach(this::entry);
-                details(details);
+                extensions(extensions);
             }
             case Failure(String id) -> text(id, MessageFormat.NAME);
-            case Publication(var channel, var message) ->
+            case Publication(Bytes channel, Bytes message) ->
                     output.putInt(channel.length()).putInt(message.length()).put(channel.toArray()).put(message.toArray());
-            case ModuleMessage(long module, int kind, var message) ->
+            case ModuleMessage(long module, int kind, Bytes message) ->
                     output.putLong(module).putInt(message.length()).put((byte) kind).put(message.toArray());
             case Claim(String id, long configEpoch, BitSet slots) -> {
                 output.putLong(configEpoch);
@@ -112,24 +115,24 @@ final class MessageEncoder {
 
     private void entry(GossipEntry entry) {
         text(entry.id(), MessageFormat.NAME);
-        output.putInt((int) entry.pingedSince()).putInt((int) entry.lastPong());
+        output.putInt((int) entry.pingSent()).putInt((int) entry.lastPong());
         text(entry.ip(), MessageFormat.ADDRESS);
         output.putShort((short) entry.ports().port()).putShort((short) entry.ports().busPort())
                 .putShort((short) NodeFlag.bits(entry.flags())).putShort((short) entry.ports().tlsPort())
                 .putShort((short) 0);
     }
 
-    private void details(Details details) {
-        name(Extension.HOST_NAME, details.hostName());
-        name(Extension.NICKNAME, details.nickname());
-        details.forgotten().forEach(node -> {
+    private void extensions(Extensions extensions) {
+        name(Extension.HOST_NAME, extensions.hostName());
+        name(Extension.NICKNAME, extensions.nickname());
+        extensions.forgotten().forEach(node -> {
             extension(Extension.FORGOTTEN_NODE, MessageFormat.NAME + Long.BYTES);
             text(node.id(), MessageFormat.NAME);
             output.putLong(node.seconds());
         });
-        if (!details.shardId().isEmpty()) {
+        if (!extensions.shardId().isEmpty()) {
             extension(Extension.SHARD_ID, MessageFormat.NAME);
-            text(details.shardId(), MessageFormat.NAME);
+            text(extensions.shardId(), MessageFormat.NAME);
         }
     }
 

@@ -3,7 +3,7 @@ package readis.cluster;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// How long the parts of a [ClusterMessage] are, in bytes.
+/// The constants of the wire format. Sizes are in bytes.
 final class MessageFormat {
 
     static final int SIGNATURE = 'R' << 24 | 'C' << 16 | 'm' << 8 | 'b';
@@ -15,9 +15,9 @@ final class MessageFormat {
     static final int RESERVED = 30;
     static final int GOSSIP_ENTRY = 104;
     static final int CLAIM = Long.BYTES + NAME + SLOTS;
-    /// Number of the module, length and kind.
+    /// The module's number, the length and the kind.
     static final int MODULE_HEADER = Long.BYTES + Integer.BYTES + 1;
-    /// What stands before each extension.
+    /// The length, the kind and two reserved bytes.
     static final int EXTENSION_HEADER = 8;
 
     static final int PAUSED = 1;
@@ -49,7 +49,7 @@ final class MessageFormat {
     private MessageFormat() {
     }
 
-    /// How long a part of `size` bytes is with what fills it up to a multiple of 8.
+    /// Rounds up to a multiple of 8.
     static int padded(int size) {
         return (size + Long.BYTES - 1) / Long.BYTES * Long.BYTES;
     }

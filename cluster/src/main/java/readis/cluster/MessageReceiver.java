@@ -8,111 +8,80 @@ import readis.cluster.ClusterMessage.Header;
 import readis.cluster.ClusterMessage.ModuleMessage;
 import readis.cluster.ClusterMessage.Nothing;
 import readis.cluster.ClusterMessage.Publication;
+import readis.protocol.Bytes;
 
-/// Takes in what other nodes say (Redis: `clusterProcessPacket`).
-///
-/// Owned by the command thread.
-final class MessageReceiver {
+/// Identifies the sender of a message, applies its header, and dispatches on its type (Redis: `clusterProcessPacket`).
+record MessageReceiver(ClusterContext cluster, ClusterLinks links, MessageSender sender, HeartbeatHandler heartbeats,
+        FailureDetector detector, SlotClaims claims, ManualFailover manual, ReplicaElection election, VoteGranting votes) {
 
-    private final Cluster cluster;
-    private final ClusterLinks links;
-    private final MessageSender sender;
-    private final GreetingListener greetings;
-    private final FailureDetector detector;
-    private final SlotClaims claims;
-    private final ManualFailover manual;
-    private final VoteGranting votes;
-    private final ReplicaElection election;
-
-    MessageReceiver(Cluster cluster, ClusterLinks links, MessageSender sender, GreetingListener greetings,
-            FailureDetector detector, SlotClaims claims, ManualFailover manual, ReplicaElection election) {
-        this.cluster = cluster;
-        this.links = links;
-        this.sender = sender;
-        this.greetings = greetings;
-        this.detector = detector;
-        this.claims = claims;
-        this.manual = manual;
-        this.election = election;
-        votes = new VoteGranting(cluster, sender);
-    }
-
-    void take(ClusterLink link, ClusterMessage message) {
+    void process(ClusterLink link, ClusterMessage message) {
         Header header = message.header();
-        Optional<ClusterNode> from = sender(link, header);
-        from.ifPresent(node -> node.lastData = cluster.now());
-        from.filter(node -> !node.is(NodeFlag.HANDSHAKE)).ifPresent(node -> takeHeader(node, header));
-        if (message.content() instanceof Gossip gossip) {
-            from.filter(_ -> !gossip.details().shardId().isEmpty()).ifPresent(node -> node.flags.add(NodeFlag.EXTENDS));
-            greetings.take(link, from, message.type(), header, gossip);
-        } else {
-            from.ifPresent(node -> takeNews(link, node, message));
+        if (message.type() == MessageType.PONG && link.node.filter(node -> node.is(NodeFlag.HANDSHAKE)).isPresent()) {
+            heartbeats.finishHandshake(link, header);
+            return;
         }
+        Optional<ClusterNode> peer = identify(link, header);
+        peer.ifPresent(node -> applyHeader(node, header));
+        if (!link.isClosed() && (message.type() == MessageType.PING || message.type() == MessageType.MEET)) {
+            heartbeats.answer(link, message.type(), header);
+        }
+        peer.ifPresent(node -> dispatch(link, node, message));
     }
 
-    /// Who has sent this. Over a connection that came from elsewhere, the first message tells.
-    private Optional<ClusterNode> sender(ClusterLink link, Header header) {
-        if (link.node.filter(node -> !node.is(NodeFlag.HANDSHAKE)).isPresent()) {
-            return link.node;
-        }
-        Optional<ClusterNode> known = cluster.map().node(header.id());
+    /// The member that sent the message. The first message from a member binds an inbound link to it.
+    private Optional<ClusterNode> identify(ClusterLink link, Header header) {
         if (link.node.isEmpty()) {
-            known.ifPresent(node -> links.attach(link, node));
+            cluster.map().node(header.id()).filter(this::isPeer).ifPresent(node -> links.attach(link, node));
         }
-        return known;
+        Optional<ClusterNode> expected = link.node.filter(this::isPeer);
+        if (expected.isEmpty() || expected.get().id().equals(header.id())) {
+            return expected;
+        }
+        if (!link.isInbound) {
+            // A different node listens at that address now.
+            expected.get().set(NodeFlag.NO_ADDRESS, true);
+            expected.get().setAddress("", Ports.NONE);
+        }
+        links.close(link);
+        return Optional.empty();
     }
 
-    private void takeHeader(ClusterNode node, Header header) {
-        ClusterMap map = cluster.map();
-        map.currentEpoch = Math.max(map.currentEpoch, header.currentEpoch());
-        if (header.configEpoch() > node.configEpoch) {
-            node.configEpoch = header.configEpoch();
-            cluster.changed();
-        }
-        node.offset = header.offset();
-        if (header.isPaused() && map.myself().isReplicaOf(node)) {
-            manual.hear(header.offset());
+    private boolean isPeer(ClusterNode node) {
+        return node != cluster.myself() && !node.is(NodeFlag.HANDSHAKE);
+    }
+
+    private void applyHeader(ClusterNode peer, Header header) {
+        cluster.map().epochs().observe(header.currentEpoch());
+        peer.setConfigEpoch(Math.max(peer.configEpoch(), header.configEpoch()));
+        peer.lastData = cluster.now();
+        peer.offset = header.offset();
+        if (header.isPaused() && cluster.myself().isReplicaOf(peer)) {
+            manual.onMasterPaused(header.offset());
         }
     }
 
-    private void takeNews(ClusterLink link, ClusterNode from, ClusterMessage message) {
+    private void dispatch(ClusterLink link, ClusterNode peer, ClusterMessage message) {
+        MessageType type = message.type();
+        Header header = message.header();
         switch (message.content()) {
-            case Failure failure -> detector.hear(from, failure);
-            case Publication(var channel, var text) ->
-                    cluster.around().publish(message.type() == MessageType.PUBLISH_SHARD, channel, text);
-            case ModuleMessage(long module, int _, var text) -> cluster.around().receivedForModule(module, text);
-            case Claim claim -> takeClaim(claim);
-            case Nothing() -> {
-                switch (message.type()) {
-                    case AUTH_REQUEST -> votes.answer(from, message.header());
-                    case AUTH_ACK -> election.hearVote(from, message.header().currentEpoch());
-                    case MFSTART -> standStill(link, from);
-                    default -> { }
-                }
-            }
-            case Gossip _ -> throw new IllegalArgumentException("greetings are taken elsewhere");
+            case Gossip gossip -> heartbeats.process(link, peer, type, header, gossip);
+            case Failure failure -> detector.onFail(peer, failure);
+            case Claim claim -> claims.onUpdate(claim);
+            case Publication(Bytes channel, Bytes text) ->
+                    cluster.host().publish(type == MessageType.PUBLISH_SHARD, channel, text);
+            case ModuleMessage(long module, int _, Bytes text) -> cluster.host().receivedForModule(module, text);
+            case Nothing _ when type == MessageType.AUTH_REQUEST -> votes.onRequest(peer, header);
+            case Nothing _ when type == MessageType.AUTH_ACK -> election.onVote(peer, header.currentEpoch());
+            case Nothing _ -> onManualFailoverStart(link, peer);
         }
     }
 
-    /// Another node has noticed that this one does not know the owner of some slots.
-    private void takeClaim(Claim claim) {
-        cluster.map().node(claim.id()).filter(node -> node.configEpoch < claim.configEpoch()).ifPresent(node -> {
-            if (node.isReplica()) {
-                node.promote();
-            }
-            node.configEpoch = claim.configEpoch();
-            cluster.changed();
-            claims.take(node, claim.configEpoch(), claim.slots());
-        });
-    }
-
-    /// A replica of this master is to replace it. It learns at once how far the data set is.
-    private void standStill(ClusterLink link, ClusterNode replica) {
-        if (replica.isReplicaOf(cluster.map().myself())) {
-            manual.standStill(replica);
-            cluster.notices().notice("Manual failover requested by replica %s (%s)."
-                    .formatted(replica.id, replica.nickname));
-            sender.greet(link, MessageType.PING);
+    /// The immediate PING carries the offset at which this master has paused.
+    private void onManualFailoverStart(ClusterLink link, ClusterNode replica) {
+        if (replica.isReplicaOf(cluster.myself())) {
+            manual.pauseFor(replica);
+            cluster.notices().notice("Manual failover requested by replica %s.".formatted(replica));
+            sender.sendHeartbeat(link, MessageType.PING);
         }
     }
 }

@@ -3,22 +3,22 @@ package readis.cluster;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What a [ClusterMessage] is for, with the number that it has on the wire.
+/// The type of a [ClusterMessage], with its number on the wire.
 enum MessageType {
     PING(0, "ping"),
     PONG(1, "pong"),
-    /// A ping from a node that wants to belong to the same cluster.
+    /// A PING that asks the receiver to add the sender to its cluster.
     MEET(2, "meet"),
     FAIL(3, "fail"),
     PUBLISH(4, "publish"),
-    /// A replica wants to replace its master.
+    /// A replica requests a vote.
     AUTH_REQUEST(5, "auth-req"),
-    /// It has this master's vote.
+    /// A master grants its vote.
     AUTH_ACK(6, "auth-ack"),
     UPDATE(7, "update"),
-    /// A replica wants its master to stand still, since it is to take over.
+    /// A replica asks its master to pause writes for a manual failover.
     MFSTART(8, "mfstart"),
-    /// Of Redis's modules, which Readis does not have.
+    /// A message between the instances of a module.
     MODULE(9, "module"),
     PUBLISH_SHARD(10, "publishshard");
 
@@ -38,7 +38,7 @@ enum MessageType {
         return number;
     }
 
-    /// As CLUSTER INFO has it.
+    /// The name in CLUSTER INFO.
     @Override
     public String toString() {
         return word;

@@ -6,7 +6,6 @@ import static readis.protocol.command.CommandFlag.BEYOND_DATABASE;
 import static readis.protocol.command.CommandFlag.WRITE;
 
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,11 +25,9 @@ import readis.storage.Value;
 
 /// MIGRATE: moves keys to another server (Redis: `migrateCommand`).
 ///
-/// Both servers serve no client meanwhile. So a key is never on both, as long as both live: it goes here when the other one
-/// has said that it has it. When this server dies between the two, or the other one refuses what modules know of the key,
-/// the key is on both, and MIGRATE with REPLACE settles it.
-///
-/// Owned by the command thread.
+/// The source blocks until the target has acknowledged, and only then deletes the key, so no client can change it in
+/// between. If the acknowledgement is lost, or the target refuses the key's module data, the key exists on both servers
+/// until a MIGRATE with REPLACE succeeds.
 final class MigrateCommand {
 
     private static final long UNKNOWN = -1;
@@ -38,15 +35,11 @@ final class MigrateCommand {
     private static final String KEY_FLAGS = "RW access delete";
 
     private final Keyspace keyspace;
-    private final InstantSource clock;
-    private final Cluster cluster;
-    private final Cluster.Surroundings around;
+    private final ClusterContext cluster;
 
-    MigrateCommand(Cluster cluster, Keyspace keyspace, InstantSource clock, Cluster.Surroundings around) {
+    MigrateCommand(ClusterContext cluster) {
         this.cluster = cluster;
-        this.keyspace = keyspace;
-        this.clock = clock;
-        this.around = around;
+        keyspace = cluster.keyspace();
     }
 
     Command row() {
@@ -75,57 +68,59 @@ final class MigrateCommand {
         if (values.isEmpty()) {
             return Reply.simple("NOKEY");
         }
-        List<Request> orders = new ArrayList<>();
-        values.forEach((key, value) -> orders.add(order(options, database, key, value)));
-        KeyTransfer.Result result = transfer(request, options, orders);
-        List<Bytes> accepted = result.accepted().stream().map(order -> order.word(1)).toList();
-        Optional<Reply.Error> failure = bringData(request, options, database, accepted);
-        if (!options.keeps() && failure.isEmpty()) {
+        List<Request> commands = new ArrayList<>();
+        values.forEach((key, value) -> commands.add(restore(options, database, key, value)));
+        KeyTransfer.Result result = transfer(request, options, commands);
+        List<Bytes> accepted = result.accepted().stream().map(command -> command.word(1)).toList();
+        Optional<Reply.Error> failure = transferModuleData(request, options, database, accepted);
+        if (!options.copies() && failure.isEmpty()) {
             remove(session, accepted);
         }
         return result.error().or(() -> failure).<Reply>map(error -> error).orElse(Reply.OK);
     }
 
-    /// What modules keep about the keys goes after them. A server that does not know these modules has the keys alone; when
-    /// it refuses for another reason, the keys stay here as well.
-    private Optional<Reply.Error> bringData(Request request, MigrateOptions options, Database database, List<Bytes> keys) {
-        List<Request> orders = new ArrayList<>();
+    /// Sends what modules store about the keys. A target without those modules keeps the bare keys; any other refusal leaves
+    /// the keys on the source too.
+    private Optional<Reply.Error> transferModuleData(Request request, MigrateOptions options, Database database,
+            List<Bytes> keys) {
+        List<Request> commands = new ArrayList<>();
         for (Bytes key : keys) {
-            for (Request order : around.dataOfModules(database, key)) {
+            for (Request command : cluster.host().dataOfModules(database, key)) {
                 if (cluster.isOn()) {
-                    orders.add(Request.of("ASKING"));
+                    commands.add(Request.of("ASKING"));
                 }
-                orders.add(order);
+                commands.add(command);
             }
         }
-        if (orders.isEmpty()) {
+        if (commands.isEmpty()) {
             return Optional.empty();
         }
-        return transfer(request, options, orders).errors().stream()
+        return transfer(request, options, commands).errors().stream()
                 .filter(error -> !error.text().toLatin1().startsWith(UNKNOWN_THERE)).findFirst();
     }
 
-    private Request order(MigrateOptions options, Database database, Bytes key, Value value) {
+    private Request restore(MigrateOptions options, Database database, Bytes key, Value value) {
         long deadline = database.contents().deadline(key);
-        long lifetime = deadline == Value.NEVER ? 0 : Math.max(1, deadline - clock.millis());
+        long lifetime = deadline == Value.NEVER ? 0 : Math.max(1, deadline - cluster.now());
         List<Bytes> words = new ArrayList<>(List.of(Bytes.of(cluster.isOn() ? "RESTORE-ASKING" : "RESTORE"), key,
-                Bytes.of(lifetime), around.payload(value)));
+                Bytes.of(lifetime), cluster.host().payload(value)));
         if (options.replaces()) {
             words.add(Bytes.of("REPLACE"));
         }
         return Request.of(words);
     }
 
-    /// A line that was kept may have been closed by the other side meanwhile: then a new one is tried, once.
-    private KeyTransfer.Result transfer(Request request, MigrateOptions options, List<Request> orders) {
+    /// Retries once, because the target may have closed a cached connection.
+    private KeyTransfer.Result transfer(Request request, MigrateOptions options, List<Request> commands) {
         for (int attempt = 0; attempt < 2; attempt++) {
             try {
-                Courier.Line line = around.courier().line(request.word(1).toString(), port(request), options.timeout());
-                KeyTransfer.Result result = new KeyTransfer(preamble(options, line), orders).over(line);
+                Courier.Line line = cluster.host().courier()
+                        .line(request.word(1).toString(), port(request), options.timeout());
+                KeyTransfer.Result result = new KeyTransfer(preamble(options, line), commands).over(line);
                 line.selected(result.error().isEmpty() ? options.database() : UNKNOWN);
                 return result;
             } catch (KeyTransfer.StaleLineException closed) {
-                // and once more
+                // Retry on a new connection.
             } catch (Courier.RefusedException refused) {
                 return failed("writing to target instance");
             } catch (IOException unreachable) {

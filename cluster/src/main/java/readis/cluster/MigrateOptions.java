@@ -8,21 +8,19 @@ import readis.protocol.Request;
 import readis.protocol.command.CommandException;
 import readis.protocol.command.Errors;
 
-/// What a MIGRATE wants: `MIGRATE host port key|"" database timeout [COPY] [REPLACE] [AUTH password | AUTH2 user password]
-/// [KEYS key ...]`.
+/// The arguments of `MIGRATE host port key|"" database timeout [COPY] [REPLACE] [AUTH password | AUTH2 user password] [KEYS
+/// key ...]`.
 ///
-/// @param keeps whether the keys stay here as well
-/// @param replaces whether they take the place of what the other server has under the same names
-/// @param login the AUTH to begin with
-record MigrateOptions(List<Bytes> keys, long database, int timeout, boolean keeps, boolean replaces,
+/// @param login the AUTH command to send first
+record MigrateOptions(List<Bytes> keys, long database, int timeout, boolean copies, boolean replaces,
         Optional<Request> login) {
 
     private static final int KEY = 3;
     private static final int FIRST_OPTION = 6;
-    private static final int USUAL_TIMEOUT = 1000;
+    private static final int DEFAULT_TIMEOUT = 1000;
 
     static MigrateOptions parse(Request request) {
-        boolean keeps = false;
+        boolean copies = false;
         boolean replaces = false;
         Optional<Request> login = Optional.empty();
         List<Bytes> keys = List.of(request.word(KEY));
@@ -31,7 +29,7 @@ record MigrateOptions(List<Bytes> keys, long database, int timeout, boolean keep
             String option = request.word(position).toLowerCase().toLatin1();
             int words = 1;
             switch (option) {
-                case "copy" -> keeps = true;
+                case "copy" -> copies = true;
                 case "replace" -> replaces = true;
                 case "auth", "auth2" -> {
                     words = option.equals("auth") ? 2 : 3;
@@ -48,7 +46,7 @@ record MigrateOptions(List<Bytes> keys, long database, int timeout, boolean keep
         }
         int timeout = (int) Math.min(NodeChanges.integer(request.word(5)), Integer.MAX_VALUE);
         long database = NodeChanges.integer(request.word(4));
-        return new MigrateOptions(keys, database, timeout <= 0 ? USUAL_TIMEOUT : timeout, keeps, replaces, login);
+        return new MigrateOptions(keys, database, timeout <= 0 ? DEFAULT_TIMEOUT : timeout, copies, replaces, login);
     }
 
     private static Request login(Request request, int position, int words) {

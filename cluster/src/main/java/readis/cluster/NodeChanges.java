@@ -11,13 +11,15 @@ import readis.protocol.Request;
 import readis.protocol.command.CommandException;
 import readis.protocol.command.Errors;
 
-/// What people can ask and order about nodes and the keys of a slot.
+/// The CLUSTER subcommands that change membership, roles and epochs, or look up one node or slot.
 final class NodeChanges {
 
-    private final Cluster cluster;
+    private final ClusterContext cluster;
+    private final ClusterBus bus;
 
-    NodeChanges(Cluster cluster) {
+    NodeChanges(ClusterContext cluster, ClusterBus bus) {
         this.cluster = cluster;
+        this.bus = bus;
     }
 
     /// The master that a request names by its id.
@@ -57,7 +59,8 @@ final class NodeChanges {
     /// SAVECONFIG.
     Reply save() {
         try {
-            cluster.save();
+            cluster.updateHealth();
+            bus.save();
             return Reply.OK;
         } catch (IOException failed) {
             throw SlotChanges.error("error saving the cluster node config: " + failed.getMessage());
@@ -65,10 +68,9 @@ final class NodeChanges {
     }
 
     /// BUMPEPOCH.
-    Reply claimLatestEpoch() {
-        boolean isNew = new Epochs(cluster.map()).claimLatest();
-        cluster.changed();
-        return Reply.simple((isNew ? "BUMPED " : "STILL ") + cluster.map().myself().configEpoch);
+    Reply bumpEpoch() {
+        boolean isNew = cluster.map().bumpConfigEpoch();
+        return Reply.simple((isNew ? "BUMPED " : "STILL ") + cluster.myself().configEpoch());
     }
 
     /// SET-CONFIG-EPOCH, with which tools give each node of a new cluster an epoch of its own.
@@ -81,41 +83,45 @@ final class NodeChanges {
         if (map.nodes().size() > 1) {
             throw SlotChanges.error("The user can assign a config epoch only when the node does not know any other node.");
         }
-        if (map.myself().configEpoch != 0) {
+        if (map.myself().configEpoch() != 0) {
             throw SlotChanges.error("Node config epoch is already non-zero");
         }
-        map.myself().configEpoch = epoch;
-        map.currentEpoch = Math.max(map.currentEpoch, epoch);
-        cluster.changed();
+        map.myself().setConfigEpoch(epoch);
+        map.epochs().observe(epoch);
         return Reply.OK;
     }
 
-    /// RESET: the node forgets all others, and its slots; a hard reset also makes it a new one.
+    /// RESET: forgets all other nodes and all slots. HARD also takes a new ID and clears the epochs.
     Reply reset(Request request) {
+        requireAtMost(3, request);
         boolean isHard = request.size() > 2 && request.word(2).equalsIgnoreCase("hard");
         if (request.size() > 2 && !isHard && !request.word(2).equalsIgnoreCase("soft")) {
             throw new CommandException(Errors.SYNTAX);
         }
-        ClusterMap old = cluster.map();
-        boolean wasReplica = old.myself().isReplica();
-        if (!wasReplica && cluster.keyspace().databases().getFirst().size() > 0) {
+        ClusterNode myself = cluster.myself();
+        if (myself.isMaster() && cluster.database().size() > 0) {
             throw SlotChanges.error("CLUSTER RESET can't be called with master nodes containing keys");
         }
-        cluster.around().endShardSubscriptions(_ -> true);
-        cluster.bus().leave();
-        ClusterNode myself = isHard ? new ClusterNode(cluster.newId(), cluster.newId())
-                : new ClusterNode(old.myself().id, old.myself().shardId);
-        myself.ip = old.myself().ip;
-        myself.configEpoch = isHard ? 0 : old.myself().configEpoch;
-        ClusterMap fresh = ClusterMap.alone(myself);
-        fresh.currentEpoch = isHard ? 0 : old.currentEpoch;
-        fresh.lastVoteEpoch = isHard ? 0 : old.lastVoteEpoch;
-        cluster.replace(fresh);
-        if (wasReplica) {
-            cluster.around().promote();
+        bus.manualFailover().reset();
+        bus.members().leaveCluster();
+        if (isHard) {
+            cluster.map().epochs().reset();
+            cluster.map().rename(myself, cluster.newId());
+            myself.setShardId(cluster.newId());
+            myself.setConfigEpoch(0);
+        }
+        if (myself.isReplica()) {
+            myself.promote();
+            cluster.host().promote();
             cluster.keyspace().clear();
         }
         return Reply.OK;
+    }
+
+    private static void requireAtMost(int words, Request request) {
+        if (request.size() > words) {
+            throw new CommandException(Errors.badSubcommandCall("cluster", request));
+        }
     }
 
     /// The node that a request names by its id.
@@ -124,16 +130,17 @@ final class NodeChanges {
         return cluster.map().node(id).orElseThrow(() -> SlotChanges.error("Unknown node " + id));
     }
 
-    /// MEET: this node and another one shall belong to the same cluster.
+    /// MEET: starts a handshake that joins the other node's cluster with this one.
     Reply meet(Request request) {
+        requireAtMost(5, request);
         String ip = request.word(2).toString();
         long port = port(request.word(3), "base");
-        long busPort = request.size() > 4 ? port(request.word(4), "bus") : port + Cluster.BUS_PORT_DISTANCE;
-        Optional<String> address = cluster.bus().normalized(ip);
+        long busPort = request.size() > 4 ? port(request.word(4), "bus") : port + Ports.BUS_OFFSET;
+        Optional<String> address = bus.normalized(ip);
         if (address.isEmpty() || !isPort(port) || !isPort(busPort)) {
             throw SlotChanges.error("Invalid node address specified: %s:%s".formatted(ip, request.word(3)));
         }
-        cluster.bus().members().meet(address.get(), new ClusterMessage.Ports((int) port, 0, (int) busPort));
+        bus.members().meet(address.get(), new Ports((int) port, 0, (int) busPort));
         return Reply.OK;
     }
 
@@ -143,14 +150,14 @@ final class NodeChanges {
     }
 
     private static boolean isPort(long number) {
-        return number > 0 && number <= ClusterSettings.HIGHEST_PORT;
+        return number > 0 && number <= Ports.HIGHEST;
     }
 
-    /// FORGET. The others have to be told as well, within a minute.
+    /// FORGET. Heartbeats spread the removal for one minute.
     Reply forget(Request request) {
         ClusterMap map = cluster.map();
         if (map.node(request.word(2).toString()).isEmpty()
-                && cluster.bus().members().forgotten().has(request.word(2).toString(), cluster.now())) {
+                && bus.members().forgotten().has(request.word(2).toString(), cluster.now())) {
             return Reply.OK;
         }
         ClusterNode node = named(request);
@@ -160,14 +167,13 @@ final class NodeChanges {
         if (map.myself().isReplicaOf(node)) {
             throw SlotChanges.error("Can't forget my master!");
         }
-        cluster.bus().members().forget(node);
-        cluster.changed();
+        bus.members().forget(node);
         return Reply.OK;
     }
 
     /// REPLICATE: this node becomes a replica of another one.
     Reply replicate(Request request) {
-        ClusterNode myself = cluster.map().myself();
+        ClusterNode myself = cluster.myself();
         ClusterNode node = named(request);
         if (node == myself) {
             throw SlotChanges.error("Can't replicate myself");
@@ -175,34 +181,54 @@ final class NodeChanges {
         if (node.isReplica()) {
             throw SlotChanges.error("I can only replicate a master, not a replica.");
         }
-        if (myself.isMaster() && (myself.slots() != 0 || cluster.keyspace().databases().getFirst().size() != 0)) {
+        if (myself.isMaster() && (myself.slotCount() != 0 || cluster.database().size() != 0)) {
             throw SlotChanges.error("To set a master the node must be empty and without assigned slots.");
         }
-        cluster.bus().roles().follow(node);
+        bus.roles().follow(node);
         return Reply.OK;
     }
 
     /// COUNT-FAILURE-REPORTS.
     Reply countReports(Request request) {
-        return Reply.integer(cluster.bus().detector().reports(named(request)));
+        return Reply.integer(bus.detector().reports(named(request)));
     }
 
-    /// FAILOVER: this replica takes the place of its master. With FORCE it does not ask the master, with TAKEOVER nobody.
+    /// FAILOVER: replaces this replica's master. FORCE skips the agreement with the master, TAKEOVER also the election.
     Reply failOver(Request request) {
+        requireAtMost(3, request);
         String option = request.size() > 2 ? request.word(2).toLowerCase().toString() : "";
         if (request.size() > 2 && !option.equals("force") && !option.equals("takeover")) {
             throw new CommandException(Errors.SYNTAX);
         }
-        ClusterNode myself = cluster.map().myself();
+        ClusterNode myself = cluster.myself();
         if (myself.isMaster()) {
             throw SlotChanges.error("You should send CLUSTER FAILOVER to a replica");
         }
         ClusterNode master = myself.master()
                 .orElseThrow(() -> SlotChanges.error("I'm a replica but my master is unknown to me"));
-        if (option.isEmpty() && (master.is(NodeFlag.FAILED) || master.link.isEmpty())) {
+        if (option.isEmpty() && (master.is(NodeFlag.FAIL) || !bus.links().isConnected(master))) {
             throw SlotChanges.error("Master is down or failed, please use CLUSTER FAILOVER FORCE");
         }
-        cluster.bus().failOver(master, option);
+        startFailover(master, option);
         return Reply.OK;
+    }
+
+    private void startFailover(ClusterNode master, String option) {
+        switch (option) {
+            case "takeover" -> {
+                cluster.notices().notice("Taking over the master (user request).");
+                cluster.map().bumpConfigEpoch();
+                bus.roles().replaceMaster();
+            }
+            case "force" -> {
+                cluster.notices().notice("Forced failover user request accepted.");
+                bus.manualFailover().begin(true);
+            }
+            default -> {
+                cluster.notices().notice("Manual failover user request accepted.");
+                bus.manualFailover().begin(false);
+                bus.sender().send(MessageType.MFSTART, master);
+            }
+        }
     }
 }

@@ -5,27 +5,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// What a node is, and how it is, in the words of `CLUSTER NODES`.
+/// A node's role and condition, with the name in CLUSTER NODES and the bit on the wire.
 enum NodeFlag {
     MYSELF("myself", 4),
     MASTER("master", 0),
     REPLICA("slave", 1),
-    /// This node cannot reach it.
-    PERHAPS_FAILED("fail?", 2),
-    /// The masters agree that it is down.
-    FAILED("fail", 3),
-    /// It has not introduced itself yet.
+    /// Possible failure: this node cannot reach it.
+    PFAIL("fail?", 2),
+    /// A majority of the masters cannot reach it.
+    FAIL("fail", 3),
+    /// It has not answered yet, so its ID is temporary.
     HANDSHAKE("handshake", 5),
-    /// Nobody knows where it is.
+    /// Its address is unknown.
     NO_ADDRESS("noaddr", 6),
-    /// It does not want to take over.
+    /// It has `cluster-replica-no-failover yes`.
     NO_FAILOVER("nofailover", 9),
-    /// It will be asked to join.
+    /// The first message to it will be MEET instead of PING.
     MEET("", 7),
-    /// A master that should have replicas, since it had some, or since others have.
+    /// A master to which a spare replica may migrate.
     MIGRATE_TO("", 8),
-    /// It sends extensions with its messages, and understands them.
-    EXTENDS("", 10);
+    /// It supports heartbeat extensions.
+    EXTENSIONS("", 10);
 
     private static final List<NodeFlag> ALL = List.of(values());
 
@@ -41,12 +41,16 @@ enum NodeFlag {
         return ALL.stream().filter(flag -> flag.isShown() && flag.word.equalsIgnoreCase(word)).findFirst();
     }
 
-    /// Whether people see it.
+    /// The one role that the flags of a message stand for.
+    static NodeFlag role(Set<NodeFlag> flags) {
+        return flags.contains(REPLICA) ? REPLICA : MASTER;
+    }
+
+    /// Whether it appears in CLUSTER NODES and `nodes.conf`.
     boolean isShown() {
         return !word.isEmpty();
     }
 
-    /// The flags as messages have them.
     static int bits(Set<NodeFlag> flags) {
         int bits = 0;
         for (NodeFlag flag : flags) {
@@ -55,7 +59,6 @@ enum NodeFlag {
         return bits;
     }
 
-    /// The flags that a message has.
     static Set<NodeFlag> fromBits(int bits) {
         Set<NodeFlag> flags = EnumSet.noneOf(NodeFlag.class);
         for (NodeFlag flag : ALL) {

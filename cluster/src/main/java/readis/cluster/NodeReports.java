@@ -1,32 +1,27 @@
 package readis.cluster;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 
-/// How a node tells clients who is there: the replies to CLUSTER INFO, NODES, SLOTS and SHARDS.
+/// The replies to CLUSTER INFO, NODES, REPLICAS, SLOTS, SHARDS and LINKS.
 final class NodeReports {
 
     private static final Bytes TEXT = Bytes.of("txt");
 
-    private final Cluster cluster;
+    private final ClusterContext cluster;
+    private final ClusterBus bus;
 
-    NodeReports(Cluster cluster) {
+    NodeReports(ClusterContext cluster, ClusterBus bus) {
         this.cluster = cluster;
-    }
-
-    /// By which name clients reach `node`.
-    static String endpoint(ClusterSettings settings, ClusterNode node) {
-        return switch (settings.endpoint().value()) {
-            case "ip" -> node.ip;
-            case "hostname" -> node.hostName.isEmpty() ? "?" : node.hostName;
-            default -> "";
-        };
+        this.bus = bus;
     }
 
     private static Reply text(String text) {
@@ -35,15 +30,16 @@ final class NodeReports {
 
     Reply info() {
         ClusterMap map = cluster.map();
-        int failed = slotsOf(map, NodeFlag.FAILED);
-        int perhaps = slotsOf(map, NodeFlag.PERHAPS_FAILED);
-        int assigned = map.nodes().stream().mapToInt(ClusterNode::slots).sum();
+        int failed = slotsOf(map, NodeFlag.FAIL);
+        int suspected = slotsOf(map, NodeFlag.PFAIL);
+        int assigned = map.nodes().stream().mapToInt(ClusterNode::slotCount).sum();
         List<String> lines = new ArrayList<>(List.of("cluster_state:" + (cluster.health().isUp() ? "ok" : "fail"),
-                "cluster_slots_assigned:" + assigned, "cluster_slots_ok:" + (assigned - failed - perhaps),
-                "cluster_slots_pfail:" + perhaps, "cluster_slots_fail:" + failed,
-                "cluster_known_nodes:" + map.nodes().size(), "cluster_size:" + ClusterHealth.voters(map).size(),
-                "cluster_current_epoch:" + map.currentEpoch, "cluster_my_epoch:" + map.myself().epochOfShard()));
-        ClusterLinks links = cluster.bus().links();
+                "cluster_slots_assigned:" + assigned, "cluster_slots_ok:" + (assigned - failed - suspected),
+                "cluster_slots_pfail:" + suspected, "cluster_slots_fail:" + failed,
+                "cluster_known_nodes:" + map.nodes().size(), "cluster_size:" + map.voters().size(),
+                "cluster_current_epoch:" + map.epochs().current(),
+                "cluster_my_epoch:" + map.myself().masterOrSelf().configEpoch()));
+        ClusterLinks links = bus.links();
         count(lines, links.sent(), "sent");
         count(lines, links.received(), "received");
         lines.add("total_cluster_links_buffer_limit_exceeded:" + links.overLimit());
@@ -57,71 +53,76 @@ final class NodeReports {
     }
 
     private static int slotsOf(ClusterMap map, NodeFlag flag) {
-        return map.nodes().stream().filter(node -> node.is(flag)).mapToInt(ClusterNode::slots).sum();
+        return map.nodes().stream().filter(node -> node.is(flag)).mapToInt(ClusterNode::slotCount).sum();
     }
 
     Reply nodes() {
-        ClusterMap map = cluster.map();
-        return text(map.nodes().stream().map(node -> NodesFile.line(map, node) + "\n").collect(Collectors.joining()));
+        return text(cluster.map().nodes().stream().map(node -> line(node) + "\n").collect(Collectors.joining()));
     }
 
     Reply replicasOf(ClusterNode master) {
-        ClusterMap map = cluster.map();
-        return new Reply.Array(master.replicas().stream()
-                .<Reply>map(node -> Reply.bulk(NodesFile.line(map, node))).toList());
+        return new Reply.Array(master.replicas().stream().<Reply>map(node -> Reply.bulk(line(node))).toList());
+    }
+
+    private String line(ClusterNode node) {
+        return NodesFile.line(cluster.map(), node, bus.links().isConnected(node));
     }
 
     Reply slots() {
-        ClusterMap map = cluster.map();
+        Map<ClusterMap.Range, ClusterNode> owners = new TreeMap<>(Comparator.comparingInt(ClusterMap.Range::first));
+        cluster.map().nodes().forEach(node -> ClusterMap.rangesOf(node).forEach(range -> owners.put(range, node)));
         List<Reply> ranges = new ArrayList<>();
-        map.ranges().forEach((range, owner) -> {
-            List<Reply> facts = new ArrayList<>(List.of(Reply.integer(range.first()), Reply.integer(range.last()),
+        owners.forEach((range, owner) -> {
+            List<Reply> fields = new ArrayList<>(List.of(Reply.integer(range.first()), Reply.integer(range.last()),
                     address(owner)));
-            owner.replicas().stream().filter(node -> !node.is(NodeFlag.FAILED) && offset(node) != 0).map(this::address)
-                    .forEach(facts::add);
-            ranges.add(new Reply.Array(facts));
+            owner.replicas().stream().filter(node -> !node.is(NodeFlag.FAIL) && offset(node) != 0).map(this::address)
+                    .forEach(fields::add);
+            ranges.add(new Reply.Array(fields));
         });
         return new Reply.Array(ranges);
     }
 
-    /// The endpoint, and beside it what else is known of the address.
+    /// The preferred endpoint, followed by the node's other addresses.
     private Reply address(ClusterNode node) {
         String kind = cluster.settings().endpoint().value();
         List<Reply.Entry> others = new ArrayList<>();
         if (!kind.equals("ip")) {
-            others.add(Reply.entry("ip", Reply.bulk(node.ip)));
+            others.add(Reply.entry("ip", Reply.bulk(node.ip())));
         }
-        if (!kind.equals("hostname") && !node.hostName.isEmpty()) {
-            others.add(Reply.entry("hostname", Reply.bulk(node.hostName)));
+        if (!kind.equals("hostname") && !node.hostName().isEmpty()) {
+            others.add(Reply.entry("hostname", Reply.bulk(node.hostName())));
         }
         return Reply.array(kind.equals("unknown-endpoint") ? Reply.NULL
-                : Reply.bulk(endpoint(cluster.settings(), node)), Reply.integer(node.port), Reply.bulk(node.id),
+                : Reply.bulk(cluster.settings().endpointOf(node)), Reply.integer(node.ports().port()), Reply.bulk(node.id()),
                 new Reply.Map(others));
     }
 
-    /// LINKS: the connections with other nodes.
     Reply links() {
         return new Reply.Array(cluster.map().nodes().stream()
-                .flatMap(node -> Stream.concat(node.link.stream(), node.inboundLink.stream())).map(this::link).toList());
+                .flatMap(node -> bus.links().with(node).stream()).map(this::link).toList());
     }
 
     private Reply link(ClusterLink link) {
-        long waiting = cluster.bus().links().waiting(link);
+        long waiting = bus.links().waiting(link);
         return new Reply.Map(List.of(
                 Reply.entry("direction", Reply.bulk(link.isInbound ? "from" : "to")),
-                Reply.entry("node", Reply.bulk(link.node.orElseThrow().id)),
-                Reply.entry("create-time", Reply.integer(link.since)),
+                Reply.entry("node", Reply.bulk(link.node.orElseThrow().id())),
+                Reply.entry("create-time", Reply.integer(link.createdAt)),
                 Reply.entry("events", Reply.bulk(waiting == 0 ? "r" : "rw")),
                 Reply.entry("send-buffer-allocated", Reply.integer(waiting)),
                 Reply.entry("send-buffer-used", Reply.integer(waiting))));
     }
 
     Reply shards() {
-        return new Reply.Array(cluster.map().shards().stream().map(this::shard).toList());
+        Map<String, List<ClusterNode>> shards = cluster.map().nodes().stream().filter(node -> !node.is(NodeFlag.HANDSHAKE))
+                .collect(Collectors.groupingBy(ClusterNode::shardId, LinkedHashMap::new, Collectors.toList()));
+        return new Reply.Array(shards.values().stream().map(this::shard).toList());
     }
 
     private Reply shard(List<ClusterNode> members) {
-        ClusterNode master = members.getFirst().master().orElse(members.getFirst());
+        // After a failover, a shard also lists its failed master, which has no slots.
+        ClusterNode master = members.stream().map(ClusterNode::masterOrSelf)
+                .max(Comparator.comparingInt(ClusterNode::slotCount)).orElseThrow();
         List<Reply> ends = new ArrayList<>();
         for (ClusterMap.Range range : ClusterMap.rangesOf(master)) {
             ends.add(Reply.integer(range.first()));
@@ -131,26 +132,26 @@ final class NodeReports {
                 Reply.entry("nodes", new Reply.Array(members.stream().map(this::member).toList()))));
     }
 
-    /// How far the data set of `node` is; 0 when it has none yet.
+    /// The replication offset; 0 for a replica that has not synced yet.
     private long offset(ClusterNode node) {
-        return node == cluster.map().myself() ? cluster.around().offset() : node.offset;
+        return node == cluster.myself() ? cluster.host().offset() : node.offset;
     }
 
     private Reply member(ClusterNode node) {
         long offset = offset(node);
-        String health = node.is(NodeFlag.FAILED) ? "fail" : node.isReplica() && offset == 0 ? "loading" : "online";
-        List<Reply.Entry> facts = new ArrayList<>(List.of(
-                Reply.entry("id", Reply.bulk(node.id)), Reply.entry("port", Reply.integer(node.port))));
-        if (node.tlsPort != 0) {
-            facts.add(Reply.entry("tls-port", Reply.integer(node.tlsPort)));
+        String health = node.is(NodeFlag.FAIL) ? "fail" : node.isReplica() && offset == 0 ? "loading" : "online";
+        List<Reply.Entry> fields = new ArrayList<>(List.of(
+                Reply.entry("id", Reply.bulk(node.id())), Reply.entry("port", Reply.integer(node.ports().port()))));
+        if (node.ports().tlsPort() != 0) {
+            fields.add(Reply.entry("tls-port", Reply.integer(node.ports().tlsPort())));
         }
-        facts.add(Reply.entry("ip", Reply.bulk(node.ip)));
-        facts.add(Reply.entry("endpoint", Reply.bulk(endpoint(cluster.settings(), node))));
-        Optional.of(node.hostName).filter(name -> !name.isEmpty())
-                .ifPresent(name -> facts.add(Reply.entry("hostname", Reply.bulk(name))));
-        facts.add(Reply.entry("role", Reply.bulk(node.isReplica() ? "replica" : "master")));
-        facts.add(Reply.entry("replication-offset", Reply.integer(offset)));
-        facts.add(Reply.entry("health", Reply.bulk(health)));
-        return new Reply.Map(facts);
+        fields.add(Reply.entry("ip", Reply.bulk(node.ip())));
+        fields.add(Reply.entry("endpoint", Reply.bulk(cluster.settings().endpointOf(node))));
+        Optional.of(node.hostName()).filter(name -> !name.isEmpty())
+                .ifPresent(name -> fields.add(Reply.entry("hostname", Reply.bulk(name))));
+        fields.add(Reply.entry("role", Reply.bulk(node.isReplica() ? "replica" : "master")));
+        fields.add(Reply.entry("replication-offset", Reply.integer(offset)));
+        fields.add(Reply.entry("health", Reply.bulk(health)));
+        return new Reply.Map(fields);
     }
 }

@@ -1,121 +1,125 @@
 package readis.cluster;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 /// Reads the text of a [NodesFile] (Redis: `clusterLoadConfig`).
 final class NodesReader {
 
     private static final int FIRST_SLOT = 8;
 
-    private final ClusterMap map = new ClusterMap();
+    private final ClusterMap map;
     private final long now;
 
-    private NodesReader(long now) {
+    private NodesReader(ClusterMap map, long now) {
+        this.map = map;
         this.now = now;
     }
 
-    /// The map that `text` tells of.
+    /// Fills an empty map from `text`.
     ///
     /// @param now in Unix ms
-    /// @throws IllegalArgumentException whose message is the line that makes no sense
-    static ClusterMap read(String text, long now) {
-        NodesReader reader = new NodesReader(now);
+    /// @throws IllegalArgumentException whose message is the corrupt line
+    static void read(String text, ClusterMap map, long now) {
+        NodesReader reader = new NodesReader(map, now);
         text.lines().filter(line -> !line.isBlank()).forEach(line -> {
             try {
-                reader.take(Arrays.asList(line.strip().split("\\s+", -1)));
+                reader.readLine(Arrays.asList(line.strip().split("\\s+", -1)));
             } catch (IllegalArgumentException | IndexOutOfBoundsException corrupt) {
                 throw new IllegalArgumentException(line, corrupt);
             }
         });
-        if (reader.map.myself() == null) {
+        if (!map.hasMyself()) {
             throw new IllegalArgumentException("no node is marked as myself");
         }
-        reader.map.nodes().forEach(node -> node.master().ifPresent(master -> node.shardId = master.shardId));
-        reader.map.currentEpoch = reader.map.latestEpoch();
-        return reader.map;
+        map.nodes().forEach(node -> node.setShardId(node.masterOrSelf().shardId()));
+        map.epochs().observe(map.maxEpoch());
     }
 
-    private void take(List<String> words) {
+    private void readLine(List<String> words) {
         if (words.getFirst().equalsIgnoreCase("vars")) {
-            takeVariables(words);
+            readVariables(words);
             return;
         }
         ClusterNode node = node(words.getFirst());
-        takeAddress(node, words.get(1));
+        readAddress(node, words.get(1));
         for (String flag : words.get(2).split(",", -1)) {
             if (!flag.equalsIgnoreCase("noflags")) {
-                node.flags.add(NodeFlag.of(flag).orElseThrow(() -> new IllegalArgumentException(flag)));
+                node.set(NodeFlag.of(flag).orElseThrow(() -> new IllegalArgumentException(flag)), true);
             }
         }
         if (node.is(NodeFlag.MYSELF)) {
+            if (map.hasMyself()) {
+                throw new IllegalArgumentException("a second node is marked as myself");
+            }
             map.setMyself(node);
         }
         if (!words.get(3).equals("-")) {
             node.follow(node(words.get(3)));
         }
-        node.failedSince = node.is(NodeFlag.FAILED) ? now : 0;
-        node.pingedSince = words.get(4).equals("0") ? 0 : now;
+        node.failedSince = node.is(NodeFlag.FAIL) ? now : 0;
+        node.pingSent = words.get(4).equals("0") ? 0 : now;
         node.lastPong = words.get(5).equals("0") ? 0 : now;
-        node.configEpoch = node.isReplica() ? 0 : Long.parseLong(words.get(6));
-        words.subList(FIRST_SLOT, words.size()).forEach(slots -> takeSlots(node, slots));
+        node.setConfigEpoch(node.master().isPresent() ? 0 : Long.parseLong(words.get(6)));
+        words.subList(FIRST_SLOT, words.size()).forEach(slots -> readSlots(node, slots));
     }
 
-    /// Other variables may come from later versions.
-    private void takeVariables(List<String> words) {
+    /// Ignores unknown variables, which later versions may write.
+    private void readVariables(List<String> words) {
         for (int i = 1; i < words.size(); i += 2) {
             long value = Long.parseLong(words.get(i + 1));
             switch (words.get(i)) {
-                case "currentEpoch" -> map.currentEpoch = value;
-                case "lastVoteEpoch" -> map.lastVoteEpoch = value;
+                case "currentEpoch" -> map.epochs().observe(value);
+                case "lastVoteEpoch" -> map.epochs().recordVote(value);
                 default -> { }
             }
         }
     }
 
-    /// The node of that id, which may be named before its own line comes.
+    /// Finds or creates the node: a line may refer to a node that is defined further down.
     private ClusterNode node(String id) {
         if (!NodesFile.isId(id)) {
             throw new IllegalArgumentException(id);
         }
-        return map.node(id).orElseGet(() -> {
-            ClusterNode node = new ClusterNode(id, id);
-            map.add(node);
-            return node;
-        });
+        return map.node(id).orElseGet(() -> map.add(id, id));
     }
 
-    /// `ip:port@bus-port,host,name=value,...`; older versions leave away all but the first two.
-    private static void takeAddress(ClusterNode node, String text) {
+    /// `ip:port@bus-port,host,name=value,...`; older versions write only `ip:port`.
+    private static void readAddress(ClusterNode node, String text) {
         String[] parts = text.split(",", -1);
         int colon = parts[0].lastIndexOf(':');
         String[] ports = parts[0].substring(colon + 1).split("@", -1);
-        node.ip = parts[0].substring(0, colon);
-        node.port = Integer.parseInt(ports[0]);
-        node.busPort = ports.length > 1 ? Integer.parseInt(ports[1]) : node.port + Cluster.BUS_PORT_DISTANCE;
-        node.hostName = parts.length > 1 ? parts[1] : "";
-        for (String hidden : Arrays.asList(parts).subList(Math.min(2, parts.length), parts.length)) {
-            String value = hidden.substring(hidden.indexOf('=') + 1);
-            switch (hidden.substring(0, hidden.indexOf('='))) {
-                case "shard-id" -> node.shardId = value;
-                case "nodename" -> node.nickname = value;
-                case "tcp-port" -> node.port = Integer.parseInt(value);
-                case "tls-port" -> node.tlsPort = Integer.parseInt(value);
-                default -> throw new IllegalArgumentException(hidden);
-            }
+        Map<String, String> fields = new HashMap<>();
+        for (int i = 2; i < parts.length; i++) {
+            String[] field = parts[i].split("=", 2);
+            fields.put(field[0], field[1]);
         }
+        if (!Set.of("shard-id", "nodename", "tcp-port", "tls-port").containsAll(fields.keySet())) {
+            throw new IllegalArgumentException(text);
+        }
+        // A node with tls-cluster writes its TLS port first, and the plain port as a field.
+        int port = Integer.parseInt(fields.getOrDefault("tcp-port", ports[0]));
+        int tlsPort = Integer.parseInt(fields.getOrDefault("tls-port", fields.containsKey("tcp-port") ? ports[0] : "0"));
+        int busPort = ports.length > 1 ? Integer.parseInt(ports[1]) : port + Ports.BUS_OFFSET;
+        node.setAddress(parts[0].substring(0, colon), new Ports(port, tlsPort, busPort));
+        node.setNames(parts.length > 1 ? parts[1] : "", fields.getOrDefault("nodename", ""));
+        node.setShardId(fields.getOrDefault("shard-id", node.shardId()));
     }
 
-    /// `7`, `0-5460`, `[93->-id]` (on its way to that node) or `[77-<-id]`.
-    private void takeSlots(ClusterNode node, String text) {
+    /// `7`, `0-5460`, `[93->-id]` (migrating to that node) or `[77-<-id]` (importing from it).
+    private void readSlots(ClusterNode node, String text) {
         if (text.startsWith("[")) {
             int dash = text.indexOf('-');
-            int slot = Integer.parseInt(text.substring(1, dash));
+            int slot = Objects.checkIndex(Integer.parseInt(text.substring(1, dash)), HashSlot.COUNT);
             ClusterNode other = node(text.substring(dash + 3, text.length() - 1));
             if (text.charAt(dash + 1) == '>') {
-                map.setTarget(slot, other);
+                map.startMigrating(slot, other);
             } else {
-                map.setSource(slot, other);
+                map.startImporting(slot, other);
             }
             return;
         }

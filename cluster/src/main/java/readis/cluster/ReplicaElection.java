@@ -1,147 +1,134 @@
 package readis.cluster;
 
-import java.util.random.RandomGenerator;
+import readis.cluster.ElectionLog.Reason;
+import readis.cluster.ElectionState.Attempt;
+import readis.cluster.ElectionState.Candidate;
+import readis.cluster.ElectionState.Idle;
+import readis.cluster.ElectionState.Scheduled;
 
-/// How a replica replaces its master when that is down: it asks the other masters for their votes, and with most of them it
-/// takes over (Redis: `clusterHandleSlaveFailover`).
+/// The candidate's side of an election: a replica whose master has failed requests votes in a new epoch, and takes over
+/// with a majority of the masters (Redis: `clusterHandleSlaveFailover`). [VoteGranting] is the other side.
 ///
-/// The replica that has the most data asks first. It waits a moment before that, so that all have heard that the master is
-/// down; another replica waits a second more for each one that is ahead of it.
+/// Voters do not compare replication offsets. Instead, replicas with less data wait longer before they ask, so the most
+/// up-to-date one usually wins.
 ///
-/// Owned by the command thread.
+/// Unlike Redis 7.2, an attempt ends when the replica wins or changes masters, so its votes are never used again.
 final class ReplicaElection {
 
-    private static final long SHORTEST_TIMEOUT_MS = 2000;
-    private static final int TIMEOUTS = 2;
+    private static final long MIN_TIMEOUT_MS = 2000;
+    /// Lets the FAIL message reach the voters. A random delay of up to the same length makes split votes unlikely.
     private static final long DELAY_MS = 500;
-    private static final long DELAY_BY_RANK_MS = 1000;
+    private static final long DELAY_PER_RANK_MS = 1000;
 
-    private final Cluster cluster;
+    private final ClusterContext cluster;
     private final MessageSender sender;
     private final ManualFailover manual;
     private final ClusterRoles roles;
-    private final FailoverObstacles obstacles;
-    private final RandomGenerator random;
-    private long start;
-    private int rank;
-    private boolean hasAsked;
-    private int votes;
-    private long epoch;
+    private final ElectionLog log;
+    private ElectionState state = new Idle();
 
-    ReplicaElection(Cluster cluster, MessageSender sender, ManualFailover manual, ClusterRoles roles,
-            RandomGenerator random) {
+    ReplicaElection(ClusterContext cluster, MessageSender sender, ManualFailover manual, ClusterRoles roles) {
         this.cluster = cluster;
         this.sender = sender;
         this.manual = manual;
         this.roles = roles;
-        this.random = random;
-        obstacles = new FailoverObstacles(cluster);
+        log = new ElectionLog(cluster);
     }
 
-    /// Another master has voted for this replica.
-    void hearVote(ClusterNode voter, long atEpoch) {
-        if (voter.isMaster() && voter.slots() > 0 && atEpoch >= epoch) {
-            votes++;
-            goOn();
+    ElectionState state() {
+        return state;
+    }
+
+    /// Counts an AUTH_ACK, unless it is left over from an earlier election.
+    void onVote(ClusterNode voter, long epoch) {
+        if (state instanceof Candidate candidate && voter.isVoter() && epoch >= candidate.epoch()) {
+            state = candidate.withVote(voter.id());
         }
     }
 
-    /// Does the next step, if there is a reason to take over and it is time.
-    void goOn() {
-        if (!isWanted()) {
-            obstacles.none();
-            return;
+    /// Makes the next transition if it is due.
+    void advance() {
+        if (state instanceof Attempt attempt && !cluster.myself().isReplicaOf(attempt.master())) {
+            state = new Idle();
         }
-        if (!manual.canStart() && isDataTooOld()) {
-            obstacles.met(FailoverObstacles.Reason.DATA_AGE, votes);
-            return;
-        }
-        long timeout = Math.max(cluster.settings().nodeTimeout().value() * TIMEOUTS, SHORTEST_TIMEOUT_MS);
-        long age = cluster.now() - start;
-        if (age > timeout * 2) {
-            schedule();
-            return;
-        }
-        waitForBetterOnes();
-        if (cluster.now() < start) {
-            obstacles.met(FailoverObstacles.Reason.WAITING_DELAY, votes);
-        } else if (age > timeout) {
-            obstacles.met(FailoverObstacles.Reason.EXPIRED, votes);
-        } else if (!hasAsked) {
-            ask();
-        } else if (votes >= ClusterHealth.majority(cluster.map())) {
-            win();
+        if (!isFailoverNeeded()) {
+            log.clear();
+        } else if (!manual.isReady() && isDataTooOld()) {
+            log.stalled(Reason.DATA_AGE, state);
         } else {
-            obstacles.met(FailoverObstacles.Reason.WAITING_VOTES, votes);
+            state = next();
         }
     }
 
-    private boolean isWanted() {
-        ClusterNode myself = cluster.map().myself();
-        return myself.master().filter(master -> master.slots() > 0 && (manual.canStart()
-                || master.is(NodeFlag.FAILED) && !cluster.settings().staysReplica().value())).isPresent();
+    private ElectionState next() {
+        long timeout = Math.max(2 * cluster.nodeTimeout(), MIN_TIMEOUT_MS);
+        long now = cluster.now();
+        return switch (state) {
+            case Idle _ -> schedule();
+            case Attempt attempt when now - attempt.start() > 2 * timeout -> schedule();
+            case Attempt attempt when now - attempt.start() > timeout -> stay(Reason.EXPIRED);
+            case Scheduled scheduled when rank() > scheduled.rank() -> postpone(scheduled);
+            case Scheduled scheduled when now < scheduled.start() -> stay(Reason.WAITING_DELAY);
+            case Scheduled scheduled -> requestVotes(scheduled);
+            case Candidate candidate when candidate.votes().size() >= cluster.map().majority() -> win(candidate);
+            case Candidate _ -> stay(Reason.WAITING_VOTES);
+        };
     }
 
-    /// The time that it took to notice the failure does not count.
+    private ElectionState stay(Reason reason) {
+        log.stalled(reason, state);
+        return state;
+    }
+
+    private boolean isFailoverNeeded() {
+        return cluster.myself().master().filter(master -> master.slotCount() > 0 && (manual.isReady()
+                || master.is(NodeFlag.FAIL) && !cluster.settings().noFailover().value())).isPresent();
+    }
+
+    /// The time that it took to detect the failure does not count.
     private boolean isDataTooOld() {
-        long timeout = cluster.settings().nodeTimeout().value();
-        long silence = cluster.around().masterSilence();
-        long age = silence > timeout ? silence - timeout : silence;
+        long timeout = cluster.nodeTimeout();
         long factor = cluster.settings().validityFactor().value();
-        return factor != 0 && age > cluster.around().masterPingPeriod() + timeout * factor;
+        long age = cluster.host().masterSilence() - timeout;
+        return factor != 0 && age > cluster.host().masterPingPeriod() + timeout * factor;
     }
 
-    /// Plans the next election. Other replicas hear how far this one is, and may come first.
-    private void schedule() {
-        rank = manual.isOn() ? 0 : rank();
-        long delay = manual.isOn() ? 0 : DELAY_MS + random.nextLong(DELAY_MS) + rank * DELAY_BY_RANK_MS;
-        start = cluster.now() + delay;
-        votes = 0;
-        hasAsked = false;
+    /// Also sends this replica's offset to its siblings, so that they can correct their ranks.
+    private Scheduled schedule() {
+        int rank = rank();
+        long delay = manual.isActive() ? 0 : DELAY_MS + cluster.random().nextLong(DELAY_MS) + rank * DELAY_PER_RANK_MS;
         cluster.notices().notice("Start of election delayed for %d milliseconds (rank #%d, offset %d)."
-                .formatted(delay, rank, cluster.around().offset()));
-        ClusterNode master = cluster.map().myself().master().orElseThrow();
-        sender.announce(node -> node.isReplicaOf(master));
+                .formatted(delay, rank, cluster.host().offset()));
+        ClusterNode master = cluster.myself().master().orElseThrow();
+        sender.broadcastPong(node -> node.isReplicaOf(master));
+        return new Scheduled(master, cluster.now() + delay, rank);
     }
 
-    /// How many replicas of the same master have more data.
+    /// In a manual failover, the chosen replica goes first.
     private int rank() {
-        ClusterNode myself = cluster.map().myself();
-        return Math.toIntExact(myself.master().orElseThrow().replicas().stream().filter(node -> node != myself
-                && !node.is(NodeFlag.NO_FAILOVER) && node.offset > cluster.around().offset()).count());
+        return manual.isActive() ? 0 : (int) cluster.myself().master().orElseThrow().replicas().stream()
+                .filter(node -> !node.is(NodeFlag.NO_FAILOVER) && node.offset > cluster.host().offset()).count();
     }
 
-    private void waitForBetterOnes() {
-        int current = rank();
-        if (!hasAsked && !manual.isOn() && current > rank) {
-            long delay = (current - rank) * DELAY_BY_RANK_MS;
-            start += delay;
-            rank = current;
-            cluster.notices().notice("Replica rank updated to #%d, added %d milliseconds of delay.".formatted(rank, delay));
-        }
+    private Scheduled postpone(Scheduled scheduled) {
+        int rank = rank();
+        long delay = (rank - scheduled.rank()) * DELAY_PER_RANK_MS;
+        cluster.notices().notice("Replica rank updated to #%d, added %d milliseconds of delay.".formatted(rank, delay));
+        return scheduled.postponed(delay, rank);
     }
 
-    private void ask() {
-        epoch = ++cluster.map().currentEpoch;
+    private Candidate requestVotes(Scheduled scheduled) {
+        long epoch = cluster.map().epochs().increment();
         cluster.notices().notice("Starting a failover election for epoch %d.".formatted(epoch));
-        hasAsked = true;
-        cluster.changed();
         sender.requestVotes();
+        return scheduled.requestingVotes(epoch);
     }
 
-    private void win() {
+    private Idle win(Candidate candidate) {
         cluster.notices().notice("Failover election won: I'm the new master.");
-        ClusterNode myself = cluster.map().myself();
-        if (myself.configEpoch < epoch) {
-            myself.configEpoch = epoch;
-            cluster.notices().notice("configEpoch set to %d after successful failover".formatted(epoch));
-        }
-        takeOver();
-    }
-
-    /// Takes the place of the master, and tells everybody.
-    void takeOver() {
+        cluster.myself().setConfigEpoch(Math.max(cluster.myself().configEpoch(), candidate.epoch()));
+        cluster.notices().notice("configEpoch set to " + cluster.myself().configEpoch() + " after successful failover");
         roles.replaceMaster();
-        sender.announce(_ -> true);
+        return new Idle();
     }
 }

@@ -1,36 +1,37 @@
 package readis.cluster;
 
+import static readis.protocol.command.CommandFlag.WRITE;
+
 import java.util.List;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.KeySpec;
 import readis.storage.Database;
-import readis.storage.Keyspace;
 
-/// The slot of all the keys that one request, or one transaction, names; and, when that slot is just being moved, how many
-/// of the keys are here.
+/// Summarizes the keys of a request or transaction: their slot and, only while that slot is migrating or importing, which of
+/// them exist on this node.
 final class RequestedSlot {
 
     static final int NONE = -1;
 
-    private final ClusterMap map;
-    private final Keyspace keyspace;
+    private final ClusterContext cluster;
     private int slot = NONE;
     private Bytes first = Bytes.EMPTY;
-    private boolean isMoving;
-    private boolean isCrossed;
+    private boolean isOpen;
+    private boolean isCrossSlot;
     private boolean hasSeveral;
+    private boolean isWrite;
     private int present;
     private int missing;
 
-    RequestedSlot(ClusterMap map, Keyspace keyspace) {
-        this.map = map;
-        this.keyspace = keyspace;
+    RequestedSlot(ClusterContext cluster) {
+        this.cluster = cluster;
     }
 
-    /// Adds the keys of `request`. One key in a fixed place is by far the most frequent case, and costs no list.
+    /// Adds the keys of `request`. The most common case, one key at a fixed position, avoids building a list.
     void add(Command command, Request request) {
+        isWrite |= command.flags(request).contains(WRITE);
         if (command.onlyKey() > 0) {
             add(request.word(command.onlyKey()), command.keys().getFirst(), request);
             return;
@@ -40,7 +41,7 @@ final class RequestedSlot {
         }
     }
 
-    /// What the request does to the key is asked only where it matters, for SET needs a look at all its options to tell.
+    /// A shard channel has a slot but is never missing. `isNoKeyIn` is evaluated last because it may scan all options.
     private void add(Bytes key, KeySpec keys, Request request) {
         if (key.isEmpty() && !keys.isNoKey() && keys.isNoKeyIn(request)) {
             return;
@@ -49,12 +50,12 @@ final class RequestedSlot {
         if (slot == NONE) {
             slot = own;
             first = key;
-            isMoving = map.isMoving(own);
+            isOpen = cluster.map().isOpen(own);
         }
-        isCrossed |= own != slot;
-        if (isMoving && !keys.isNoKeyIn(request)) {
+        isCrossSlot |= own != slot;
+        if (isOpen && !keys.isNoKeyIn(request)) {
             hasSeveral |= !key.equals(first);
-            Database database = keyspace.databases().getFirst();
+            Database database = cluster.database();
             boolean isHere = database.contents().value(key).isPresent() && !database.isDead(key);
             present += isHere ? 1 : 0;
             missing += isHere ? 0 : 1;
@@ -66,9 +67,9 @@ final class RequestedSlot {
         return slot;
     }
 
-    /// Whether not all keys have it.
-    boolean isCrossed() {
-        return isCrossed;
+    /// Whether the keys belong to more than one slot.
+    boolean isCrossSlot() {
+        return isCrossSlot;
     }
 
     boolean hasPresent() {
@@ -79,8 +80,13 @@ final class RequestedSlot {
         return missing > 0;
     }
 
-    /// Whether there are different keys, some of which are not here.
-    boolean isTorn() {
-        return hasSeveral && missing > 0;
+    /// Whether the request names at least two different keys.
+    boolean hasSeveral() {
+        return hasSeveral;
+    }
+
+    /// Whether any of the commands writes.
+    boolean isWrite() {
+        return isWrite;
     }
 }

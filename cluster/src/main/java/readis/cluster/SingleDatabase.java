@@ -1,5 +1,6 @@
 package readis.cluster;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import readis.protocol.Bytes;
@@ -8,8 +9,8 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 
-/// What a node of a cluster refuses because a cluster has only database 0, keys on other nodes, and masters that it appoints
-/// itself. The commands know nothing of it.
+/// Refuses the commands that make no sense in a cluster, which has only database 0, spreads its keys over nodes and assigns
+/// roles itself. This keeps cluster checks out of the commands.
 final class SingleDatabase {
 
     private static final int OPTIONS = 2;
@@ -40,20 +41,16 @@ final class SingleDatabase {
         return number.isPresent() && number.getAsLong() != 0;
     }
 
-    private static Optional<Bytes> option(Request request, String name) {
-        for (int i = OPTIONS; i < request.size() - 1; i++) {
-            if (request.word(i).equalsIgnoreCase(name)) {
-                return Optional.of(request.word(i + 1));
+    /// A pattern can name keys in any slot.
+    private static Optional<Reply.Error> sorting(Request request) {
+        int position = OPTIONS;
+        while (position + 1 < request.size()) {
+            String option = request.word(position).toLowerCase().toLatin1();
+            if (option.equals("get") || option.equals("by") && request.word(position + 1).toLatin1().contains("*")) {
+                return error(option.toUpperCase(Locale.ROOT) + " option of SORT denied in Cluster mode.");
             }
+            position += option.equals("by") || option.equals("store") ? 2 : 1;
         }
         return Optional.empty();
-    }
-
-    /// A pattern leads to keys that may be anywhere.
-    private static Optional<Reply.Error> sorting(Request request) {
-        if (option(request, "by").filter(pattern -> pattern.toLatin1().contains("*")).isPresent()) {
-            return error("BY option of SORT denied in Cluster mode.");
-        }
-        return option(request, "get").isPresent() ? error("GET option of SORT denied in Cluster mode.") : Optional.empty();
     }
 }

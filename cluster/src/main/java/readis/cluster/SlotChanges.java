@@ -11,18 +11,20 @@ import readis.protocol.Request;
 import readis.protocol.command.CommandException;
 import readis.protocol.command.Errors;
 
-/// What people can order about slots: ADDSLOTS, DELSLOTS, SETSLOT and their kin. An order with a mistake changes nothing.
+/// CLUSTER ADDSLOTS, DELSLOTS, SETSLOT and related subcommands. An invalid call changes nothing.
 final class SlotChanges {
 
     private static final int FIRST = 2;
 
-    private final Cluster cluster;
+    private final ClusterContext cluster;
+    private final ClusterBus bus;
 
-    SlotChanges(Cluster cluster) {
+    SlotChanges(ClusterContext cluster, ClusterBus bus) {
         this.cluster = cluster;
+        this.bus = bus;
     }
 
-    /// The slot that `word` spells.
+    /// Parses a slot number.
     static int slot(Bytes word) {
         OptionalLong number = Integers.parse(word);
         if (number.isEmpty() || number.getAsLong() < 0 || number.getAsLong() >= HashSlot.COUNT) {
@@ -36,18 +38,18 @@ final class SlotChanges {
     }
 
     /// ADDSLOTS and DELSLOTS.
-    Reply each(Request request, boolean isServed) {
+    Reply changeSlots(Request request, boolean isAdd) {
         List<ClusterMap.Range> ranges = new ArrayList<>();
         for (Bytes word : request.words().subList(FIRST, request.size())) {
             ranges.add(new ClusterMap.Range(slot(word), slot(word)));
         }
-        return change(ranges, isServed);
+        return change(ranges, isAdd);
     }
 
     /// ADDSLOTSRANGE and DELSLOTSRANGE.
-    Reply ranges(Request request, boolean isServed) {
+    Reply changeRanges(Request request, boolean isAdd) {
         if (request.size() % 2 != 0) {
-            throw new CommandException(Errors.wrongArity(isServed ? "cluster|addslotsrange" : "cluster|delslotsrange"));
+            throw new CommandException(Errors.wrongArity(isAdd ? "cluster|addslotsrange" : "cluster|delslotsrange"));
         }
         List<ClusterMap.Range> ranges = new ArrayList<>();
         for (int i = FIRST; i < request.size(); i += 2) {
@@ -58,16 +60,16 @@ final class SlotChanges {
             }
             ranges.add(range);
         }
-        return change(ranges, isServed);
+        return change(ranges, isAdd);
     }
 
-    private Reply change(List<ClusterMap.Range> ranges, boolean isServed) {
+    private Reply change(List<ClusterMap.Range> ranges, boolean isAdd) {
         ClusterMap map = cluster.map();
         BitSet slots = new BitSet();
         for (ClusterMap.Range range : ranges) {
             for (int slot = range.first(); slot <= range.last(); slot++) {
-                if (map.owner(slot).isPresent() == isServed) {
-                    throw error("Slot %d is already %s".formatted(slot, isServed ? "busy" : "unassigned"));
+                if (map.owner(slot).isPresent() == isAdd) {
+                    throw error("Slot %d is already %s".formatted(slot, isAdd ? "busy" : "unassigned"));
                 }
                 if (slots.get(slot)) {
                     throw error("Slot %d specified multiple times".formatted(slot));
@@ -75,28 +77,26 @@ final class SlotChanges {
                 slots.set(slot);
             }
         }
-        slots.stream().forEach(slot -> map.setSource(slot, null));
-        if (isServed) {
+        slots.stream().forEach(map::stopImporting);
+        if (isAdd) {
             slots.stream().forEach(slot -> map.assign(slot, map.myself()));
         } else {
             cluster.release(slots);
         }
-        cluster.changed();
         return Reply.OK;
     }
 
     /// FLUSHSLOTS.
     Reply flush() {
-        if (cluster.keyspace().databases().getFirst().size() > 0) {
+        if (cluster.database().size() > 0) {
             throw error("DB must be empty to perform CLUSTER FLUSHSLOTS.");
         }
-        cluster.release(cluster.map().myself().served());
-        cluster.changed();
+        cluster.release(cluster.myself().slots());
         return Reply.OK;
     }
 
-    /// SETSLOT: a slot moves in three steps. The target is told that it comes, the source that it goes; when all keys have
-    /// moved, both are told whose it is.
+    /// SETSLOT. A migration sends IMPORTING to the target and MIGRATING to the source, moves the keys, then sends NODE to
+    /// both.
     Reply set(Request request) {
         ClusterMap map = cluster.map();
         if (map.myself().isReplica()) {
@@ -106,56 +106,57 @@ final class SlotChanges {
         String action = request.word(FIRST + 1).toLowerCase().toLatin1() + "/" + request.size();
         switch (action) {
             case "migrating/5" -> {
-                if (map.owner(slot).filter(owner -> owner == map.myself()).isEmpty()) {
+                if (!map.isMine(slot)) {
                     throw error("I'm not the owner of hash slot " + slot);
                 }
-                map.setTarget(slot, master("I don't know about node ", request));
+                map.startMigrating(slot, master("I don't know about node ", request));
             }
             case "importing/5" -> {
-                if (map.owner(slot).filter(owner -> owner == map.myself()).isPresent()) {
+                if (map.isMine(slot)) {
                     throw error("I'm already the owner of hash slot " + slot);
                 }
-                map.setSource(slot, master("I don't know about node ", request));
+                map.startImporting(slot, master("I don't know about node ", request));
             }
-            case "stable/4" -> map.settle(slot);
-            case "node/5" -> give(slot, master("Unknown node ", request));
+            case "stable/4" -> map.close(slot);
+            case "node/5" -> setOwner(slot, master("Unknown node ", request));
             default -> throw error("Invalid CLUSTER SETSLOT action or number of arguments. Try CLUSTER HELP");
         }
-        cluster.changed();
         return Reply.OK;
     }
 
-    private ClusterNode master(String complaint, Request request) {
+    private ClusterNode master(String unknownPrefix, Request request) {
         String id = request.word(FIRST + 2).toString();
-        ClusterNode node = cluster.map().node(id).orElseThrow(() -> error(complaint + id));
+        ClusterNode node = cluster.map().node(id).orElseThrow(() -> error(unknownPrefix + id));
         if (node.isReplica()) {
             throw error("Target node is not a master");
         }
         return node;
     }
 
-    private void give(int slot, ClusterNode owner) {
+    private void setOwner(int slot, ClusterNode owner) {
         ClusterMap map = cluster.map();
-        boolean wasMine = map.owner(slot).filter(node -> node == map.myself()).isPresent();
+        boolean wasMine = map.isMine(slot);
         boolean isEmpty = cluster.index().keys(slot).isEmpty();
         if (wasMine && owner != map.myself() && !isEmpty) {
             throw error("Can't assign hashslot %d to a different node while I still hold keys for this hash slot."
                     .formatted(slot));
         }
         if (isEmpty) {
-            map.setTarget(slot, null);
+            map.stopMigrating(slot);
         }
         BitSet changed = new BitSet();
         changed.set(slot);
         cluster.assign(changed, owner);
-        if (wasMine && owner != map.myself() && map.myself().slots() == 0
-                && cluster.settings().becomesReplica().value()) {
-            cluster.bus().roles().follow(owner);
+        if (wasMine && owner != map.myself() && map.myself().slotCount() == 0
+                && cluster.settings().allowReplicaMigration().value()) {
+            bus.roles().follow(owner);
         }
-        if (owner == map.myself() && map.source(slot).isPresent()) {
-            new Epochs(map).claimLatest();
-            map.setSource(slot, null);
-            cluster.bus().sender().announce(_ -> true);
+        if (owner == map.myself() && map.importingFrom(slot).isPresent()) {
+            if (map.bumpConfigEpoch()) {
+                cluster.notices().notice("configEpoch updated after importing slot " + slot);
+            }
+            map.stopImporting(slot);
+            bus.sender().broadcastPong(_ -> true);
         }
     }
 }

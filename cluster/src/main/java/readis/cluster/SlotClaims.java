@@ -1,66 +1,92 @@
 package readis.cluster;
 
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
+import readis.cluster.ClusterMessage.Claim;
+import readis.cluster.ClusterMessage.Header;
+import readis.protocol.Bytes;
+import readis.protocol.Request;
+import readis.storage.Database;
+import readis.storage.KeyspaceEvent;
 
-/// What happens when a master says which slots it serves: of two that claim a slot, the one with the later epoch has it
-/// (Redis: `clusterUpdateSlotsConfigWith`).
-///
-/// Owned by the command thread.
-final class SlotClaims {
+/// Resolves conflicting claims to a slot: the higher config epoch wins (Redis: `clusterUpdateSlotsConfigWith`).
+record SlotClaims(ClusterContext cluster, MessageSender sender, ClusterRoles roles) {
 
-    private final Cluster cluster;
-    private final ClusterRoles roles;
-
-    SlotClaims(Cluster cluster, ClusterRoles roles) {
-        this.cluster = cluster;
-        this.roles = roles;
-    }
-
-    /// The master `claimant` says that it serves `claimed`, and no others.
-    void take(ClusterNode claimant, long epoch, BitSet claimed) {
+    /// Processes the slots in a heartbeat. A peer that advertises a stale claim gets an UPDATE.
+    void onHeartbeat(ClusterNode peer, Header header) {
         ClusterMap map = cluster.map();
-        ClusterNode myself = map.myself();
-        if (claimant == myself) {
-            return;
+        if (!map.claimedBy(peer.masterOrSelf()).equals(header.slots())) {
+            if (peer.isMaster()) {
+                apply(peer, header.configEpoch(), header.slots());
+            }
+            header.slots().stream().filter(slot -> map.claimEpoch(slot) > header.configEpoch()).mapToObj(map::owner)
+                    .flatMap(Optional::stream).filter(owner -> owner != peer).findFirst()
+                    .ifPresent(owner -> sender.sendUpdate(peer, owner));
         }
-        map.setClaimed(claimant, claimed);
+        resolveCollision(peer);
+    }
+
+    /// Processes an UPDATE: the claim of a third node that this one has missed.
+    void onUpdate(Claim claim) {
+        cluster.map().node(claim.id()).filter(node -> node != cluster.myself() && node.configEpoch() < claim.configEpoch())
+                .ifPresent(node -> {
+                    node.promote();
+                    node.setConfigEpoch(claim.configEpoch());
+                    apply(node, claim.configEpoch(), claim.slots());
+                });
+    }
+
+    private void apply(ClusterNode claimant, long epoch, BitSet claimed) {
+        cluster.map().setClaimed(claimant, claimed);
         BitSet won = won(claimant, epoch, claimed);
-        Optional<ClusterNode> master = myself.isMaster() ? Optional.of(myself) : myself.master();
-        BitSet ours = master.map(node -> (BitSet) node.served().clone()).orElse(new BitSet());
-        ours.and(won);
-        boolean wasMine = myself.isMaster() && !ours.isEmpty();
-        if (!won.isEmpty()) {
-            cluster.assign(won, claimant);
-        }
-        boolean hasLostAll = !ours.isEmpty() && master.orElseThrow().slots() == 0;
-        if (hasLostAll && (cluster.settings().becomesReplica().value() || ours.cardinality() == claimed.cardinality())) {
-            follow(claimant, "Configuration change detected. Reconfiguring myself as a replica of ");
-        } else if (isSubReplica(myself)) {
-            follow(myself.master().flatMap(ClusterNode::master).orElseThrow(),
-                    "I'm a sub-replica! Reconfiguring myself as a replica of grandmaster ");
-        } else if (wasMine) {
-            ours.stream().forEach(cluster::deleteKeys);
+        ClusterNode master = cluster.myself().masterOrSelf();
+        BitSet lost = master.slots();
+        lost.and(won);
+        cluster.assign(won, claimant);
+        boolean hasLostAll = !lost.isEmpty() && master.slotCount() == 0;
+        boolean isFailover = lost.equals(claimed);
+        if (hasLostAll && (isFailover || cluster.settings().allowReplicaMigration().value())) {
+            cluster.notices().notice("Configuration change detected. Reconfiguring myself as a replica of " + claimant);
+            roles.follow(claimant);
+        } else if (cluster.myself().isMaster()) {
+            lost.stream().forEach(this::deleteKeys);
+        } else {
+            master.master().filter(above -> above != cluster.myself()).ifPresent(above -> {
+                cluster.notices().notice("I'm a sub-replica! Reconfiguring myself as a replica of grandmaster " + above);
+                roles.follow(above);
+            });
         }
     }
 
-    /// Those of the claimed slots that change hands. One whose keys are coming here changes only when people say so.
+    /// The claimed slots that change owner. A slot that this node is importing changes only through CLUSTER SETSLOT.
     private BitSet won(ClusterNode claimant, long epoch, BitSet claimed) {
         ClusterMap map = cluster.map();
-        BitSet won = (BitSet) claimed.clone();
-        won.andNot(claimant.served());
-        won.stream().filter(slot -> map.source(slot).isPresent()
-                || !map.isUnclaimed(slot) && map.owner(slot).orElseThrow().configEpoch >= epoch).forEach(won::clear);
+        BitSet won = new BitSet();
+        claimed.stream().filter(slot -> map.claimEpoch(slot) < epoch && map.importingFrom(slot).isEmpty()).forEach(won::set);
+        won.andNot(claimant.slots());
         return won;
     }
 
-    private void follow(ClusterNode master, String reason) {
-        cluster.notices().notice(reason + "%s (%s)".formatted(master.id, master.nickname));
-        roles.follow(master);
+    private void deleteKeys(int slot) {
+        Database database = cluster.database();
+        for (Bytes key : List.copyOf(cluster.index().keys(slot))) {
+            database.erase(key);
+            cluster.keyspace().effects().also(database.index(), Request.of(List.of(Bytes.of("DEL"), key)));
+            database.changed(KeyspaceEvent.Kind.GENERIC, "del", key);
+            cluster.keyspace().effects().handOut();
+        }
     }
 
-    /// Whether the master of this replica has become a replica itself, and not one of this node.
-    private static boolean isSubReplica(ClusterNode myself) {
-        return myself.master().flatMap(ClusterNode::master).filter(above -> above != myself).isPresent();
+    /// Claims with equal epochs could never be resolved, so the master with the smaller ID takes a new epoch (Redis:
+    /// `clusterHandleConfigEpochCollision`).
+    private void resolveCollision(ClusterNode peer) {
+        ClusterNode myself = cluster.myself();
+        if (myself.isMaster() && peer.isMaster() && peer.configEpoch() == myself.configEpoch()
+                && myself.id().compareTo(peer.id()) < 0) {
+            myself.setConfigEpoch(cluster.map().epochs().increment());
+            cluster.notices().notice("configEpoch collision with node %s. configEpoch set to %d"
+                    .formatted(peer, myself.configEpoch()));
+        }
     }
 }

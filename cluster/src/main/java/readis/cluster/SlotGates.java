@@ -1,5 +1,6 @@
 package readis.cluster;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import readis.cluster.SlotRouter.Route;
@@ -10,41 +11,56 @@ import readis.protocol.command.Command;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
 
-/// What a node asks of each request before it runs: does it belong here?
-///
-/// Owned by the command thread.
+/// The gates that keep a command from running on the wrong node, one per origin of a command.
 public final class SlotGates {
 
-    private final Cluster cluster;
+    private final ClusterContext cluster;
     private final SlotRouter router;
-    private final Cluster.Surroundings around;
 
-    SlotGates(Cluster cluster, SlotRouter router, Cluster.Surroundings around) {
+    SlotGates(ClusterContext cluster) {
         this.cluster = cluster;
-        this.router = router;
-        this.around = around;
+        router = new SlotRouter(cluster);
     }
 
-    /// The gate for the requests of clients: those that belong elsewhere are sent there.
+    /// The gate for a client's requests: it answers with a redirection if another node serves the keys.
     public Gate.Verdict check(Session session, Command command, Request request) {
         if (!cluster.isOn() || session.isReplay()) {
             return Gate.Verdict.PASS;
         }
         ClusterClient client = ClusterClient.of(session);
-        client.begin(() -> around.isInTransaction(session) || !session.mayBlock());
-        Optional<Reply.Error> refusal = SingleDatabase.refusal(command, request);
-        if (refusal.isPresent() && !around.isInTransaction(session)) {
-            return new Gate.Verdict.Answer(refusal.get());
+        // XRAY counts as one request with the command that it runs, during which the client may not block.
+        if (session.mayBlock() || !client.isAsking()) {
+            client.begin(request, client.isAsking() && cluster.host().isInTransaction(session));
         }
+        Gate.Verdict verdict = route(session, command, request);
+        return verdict instanceof Gate.Verdict.Pass && !cluster.host().isInTransaction(session)
+                ? checkDatabase(session, command, request) : verdict;
+    }
+
+    /// The gate for a blocked command that runs again: its key may have migrated while it waited.
+    public Gate.Verdict checkUnblocked(Session session, Command command, Request request) {
+        if (!cluster.isOn()) {
+            return Gate.Verdict.PASS;
+        }
+        ClusterClient.of(session).begin(request, true);
+        return route(session, command, request);
+    }
+
+    private Gate.Verdict route(Session session, Command command, Request request) {
         if (command.keys().isEmpty() && !command.fullName().equals("exec")) {
             return Gate.Verdict.PASS;
         }
-        Route route = router.route(cluster.map(), session, command, request);
-        client.setSlot(route.slot());
-        return route.obstacle().isEmpty() ? Gate.Verdict.PASS : new Gate.Verdict.Answer(reply(route));
+        Route route = router.route(session, command, request);
+        ClusterClient.of(session).setSlot(route.slot());
+        return route.error().isEmpty() ? Gate.Verdict.PASS : new Gate.Verdict.Answer(reply(route));
     }
 
-    /// The gate for what runs inside transactions and scripts: a cluster has only one database.
+    /// Reports a refused request. It uses up a preceding ASKING even if it never reached [#check].
+    public static void refused(Session session) {
+        ClusterClient.of(session).setAsksNext(false);
+    }
+
+    /// Refuses the commands that a cluster does not support. Also the gate inside transactions, scripts and modules.
     public Gate.Verdict checkDatabase(Session session, Command command, Request request) {
         if (!cluster.isOn() || session.isReplay()) {
             return Gate.Verdict.PASS;
@@ -53,15 +69,15 @@ public final class SlotGates {
                 .orElse(Gate.Verdict.PASS);
     }
 
-    /// The gate for the commands of a script: nobody can be sent elsewhere in the middle of one.
+    /// The gate for a script's commands. A script cannot be redirected halfway, so it gets an error.
     public Gate.Verdict checkScript(Session session, Command command, Request request) {
         if (!cluster.isOn() || session.isReplay() || command.keys().isEmpty()) {
             return Gate.Verdict.PASS;
         }
-        Route route = router.route(cluster.map(), session, command, request);
+        Route route = router.route(session, command, request);
         ClusterClient client = ClusterClient.of(session);
-        if (route.obstacle().isPresent()) {
-            return error(switch (route.obstacle().get()) {
+        if (route.error().isPresent()) {
+            return error(switch (route.error().get()) {
                 case READ_ONLY ->
                         "Script attempted to execute a write command while the cluster is down and readonly";
                 case DOWN -> "Script attempted to execute a command while the cluster is down";
@@ -71,15 +87,15 @@ public final class SlotGates {
         if (client.slot() == RequestedSlot.NONE) {
             client.setSlot(route.slot());
         }
-        return route.slot() == RequestedSlot.NONE || route.slot() == client.slot() || around.mayScriptCrossSlots()
+        return route.slot() == RequestedSlot.NONE || route.slot() == client.slot() || cluster.host().mayScriptCrossSlots()
                 ? Gate.Verdict.PASS : error("Script attempted to access keys that do not hash to the same slot");
     }
 
-    /// The gate for the commands of a module: it can only change what is here.
+    /// The gate for a module's commands, which may access only local keys.
     public Gate.Verdict checkModule(Session session, Command command, Request request) {
         boolean isLocal = !cluster.isOn() || session.isReplay() || command.keys().isEmpty()
                 || command.keyPositions(request).orElse(List.of()).stream()
-                        .allMatch(key -> whileBlocked(session, request.word(key)).isEmpty());
+                        .allMatch(key -> errorUnlessLocal(session, request.word(key)).isEmpty());
         return isLocal ? Gate.Verdict.PASS : error("Attempted to access a non local key in a cluster node");
     }
 
@@ -87,34 +103,42 @@ public final class SlotGates {
         return new Gate.Verdict.Answer(Reply.error("ERR " + text));
     }
 
-    /// What a client is told that waits for `key`, if it waits in vain.
-    Optional<Reply> whileBlocked(Session session, Bytes key) {
+    /// Unblocks the clients that wait for a key that this node no longer serves (Redis:
+    /// `clusterRedirectBlockedClientIfNeeded`).
+    void redirectBlockedClients() {
+        new LinkedHashMap<>(cluster.keyspace().blockedClients().waiting()).forEach((session, wait) -> wait.keys().stream()
+                .findFirst().flatMap(key -> errorUnlessLocal(session, key))
+                .ifPresent(reply -> cluster.host().unblock(session, reply)));
+    }
+
+    private Optional<Reply> errorUnlessLocal(Session session, Bytes key) {
         ClusterMap map = cluster.map();
         int slot = HashSlot.of(key);
         if (!cluster.health().isUp()) {
-            return Optional.of(Reply.error(Obstacle.DOWN.text()));
+            return Optional.of(Reply.error(RoutingError.DOWN.text()));
         }
         Optional<ClusterNode> owner = map.owner(slot);
         if (owner.isEmpty()) {
-            return map.source(slot).isPresent() ? Optional.empty() : Optional.of(Reply.error(Obstacle.UNSERVED.text()));
+            return map.importingFrom(slot).isPresent() ? Optional.empty()
+                    : Optional.of(Reply.error(RoutingError.UNSERVED.text()));
         }
-        boolean isHere = owner.get() == map.myself() || map.source(slot).isPresent()
-                || ClusterClient.of(session).readsReplicas() && map.myself().master().equals(owner);
-        return isHere ? Optional.empty() : Optional.of(reply(new Route(slot, Optional.of(Obstacle.MOVED), owner)));
+        boolean isHere = owner.get() == map.myself() || map.importingFrom(slot).isPresent()
+                || ClusterClient.of(session).isReadOnly() && map.myself().master().equals(owner);
+        return isHere ? Optional.empty() : Optional.of(reply(Route.redirected(slot, RoutingError.MOVED, owner.get())));
     }
 
     private Reply.Error reply(Route route) {
-        Obstacle obstacle = route.obstacle().orElseThrow();
-        return Reply.error(!obstacle.isRedirection() ? obstacle.text() : "%s %d %s:%d".formatted(obstacle.text(),
-                route.slot(), NodeReports.endpoint(cluster.settings(), route.node().orElseThrow()),
-                route.node().orElseThrow().port));
+        RoutingError kind = route.error().orElseThrow();
+        return Reply.error(!kind.isRedirection() ? kind.text() : "%s %d %s:%d".formatted(kind.text(),
+                route.slot(), cluster.settings().endpointOf(route.node().orElseThrow()),
+                route.node().orElseThrow().ports().port()));
     }
 
-    /// Whether `error` sends a client elsewhere, or says that nobody serves it: it ends a transaction without more words.
+    /// Whether `error` is a routing error. EXEC returns those unchanged instead of EXECABORT.
     public static boolean isRedirection(Reply.Error error) {
         String text = error.text().toLatin1();
-        for (Obstacle obstacle : Obstacle.values()) {
-            if (text.startsWith(obstacle.text())) {
+        for (RoutingError kind : RoutingError.values()) {
+            if (text.startsWith(kind.text())) {
                 return true;
             }
         }

@@ -12,13 +12,11 @@ import readis.storage.KeyspaceListener;
 
 /// The keys of each slot. It observes the keyspace, so `storage` knows nothing of slots (Redis: `slotToKeyAddEntry`).
 ///
-/// Keys that are loaded from a file make no events. So the index may lack some, but never has one too many; and as long as
-/// it has as many keys as the database, it has the same ones. When it has fewer it is built again before it is read.
-///
-/// Owned by the command thread.
+/// Loading from a file publishes no events. The index can therefore miss keys, but never has extra ones, so comparing its
+/// size with the database's shows whether it must be rebuilt.
 final class SlotIndex implements KeyspaceListener {
 
-    /// What an entry takes in the Java heap, about: the key itself belongs to the database.
+    /// The approximate heap size of an entry, without the key, which the database owns.
     private static final long ENTRY_BYTES = 56;
 
     private final Keyspace keyspace;
@@ -46,7 +44,7 @@ final class SlotIndex implements KeyspaceListener {
         return count * ENTRY_BYTES;
     }
 
-    /// What a command for one type does to a key that was there changes nothing here.
+    /// Only the creation and removal of keys matter.
     @Override
     public boolean listens(KeyspaceEvent.Kind kind) {
         return switch (kind) {

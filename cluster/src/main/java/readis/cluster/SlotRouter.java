@@ -1,109 +1,93 @@
 package readis.cluster;
 
-import static readis.protocol.command.CommandFlag.ASKING;
-import static readis.protocol.command.CommandFlag.PUBSUB;
-import static readis.protocol.command.CommandFlag.WRITE;
-
 import java.util.Optional;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
+import readis.protocol.command.CommandFlag;
 import readis.protocol.command.Session;
-import readis.storage.Keyspace;
 
-/// Decides where a request is served (Redis: `getNodeByQuery`).
-///
-/// Owned by the command thread.
+/// Decides whether this node serves a request, redirects it or refuses it (Redis: `getNodeByQuery`).
 final class SlotRouter {
 
-    /// Where a request goes.
+    /// The decision.
     ///
-    /// @param slot of its keys; [RequestedSlot#NONE] when it has none
-    /// @param obstacle why not here; empty when here
-    /// @param node where else, if there is such a place
-    record Route(int slot, Optional<Obstacle> obstacle, Optional<ClusterNode> node) {
+    /// @param slot of the request's keys; [RequestedSlot#NONE] if it has none
+    /// @param error empty if this node serves the request
+    /// @param node the target of a redirection
+    record Route(int slot, Optional<RoutingError> error, Optional<ClusterNode> node) {
 
         static Route here(int slot) {
             return new Route(slot, Optional.empty(), Optional.empty());
         }
 
-        private static Route blocked(int slot, Obstacle obstacle) {
-            return new Route(slot, Optional.of(obstacle), Optional.empty());
+        static Route refused(int slot, RoutingError error) {
+            return new Route(slot, Optional.of(error), Optional.empty());
         }
 
-        private static Route away(int slot, Obstacle obstacle, ClusterNode node) {
-            return new Route(slot, Optional.of(obstacle), Optional.of(node));
+        static Route redirected(int slot, RoutingError error, ClusterNode node) {
+            return new Route(slot, Optional.of(error), Optional.of(node));
         }
     }
 
-    private final Cluster.Surroundings around;
-    private final Keyspace keyspace;
-    private final ClusterSettings settings;
-    private final ClusterHealth health;
+    private final ClusterContext cluster;
+    private final ClusterMap map;
 
-    SlotRouter(Cluster.Surroundings around, Keyspace keyspace, ClusterSettings settings, ClusterHealth health) {
-        this.around = around;
-        this.keyspace = keyspace;
-        this.settings = settings;
-        this.health = health;
+    SlotRouter(ClusterContext cluster) {
+        this.cluster = cluster;
+        map = cluster.map();
     }
 
-    /// Where `request` goes. An EXEC goes where all that it runs can go.
-    Route route(ClusterMap map, Session session, Command command, Request request) {
-        RequestedSlot slot = new RequestedSlot(map, keyspace);
-        boolean isExec = command.fullName().equals("exec");
-        if (isExec) {
-            around.forEachQueued(session, slot::add);
+    /// Routes a request. EXEC is routed by the keys of all queued commands.
+    Route route(Session session, Command command, Request request) {
+        RequestedSlot keys = new RequestedSlot(cluster);
+        if (command.fullName().equals("exec")) {
+            cluster.host().forEachQueued(session, keys::add);
         } else {
-            slot.add(command, request);
+            keys.add(command, request);
         }
-        if (slot.number() == RequestedSlot.NONE) {
-            return Route.here(RequestedSlot.NONE);
-        }
-        Optional<ClusterNode> owner = map.owner(slot.number());
-        if (owner.isEmpty()) {
-            return Route.blocked(slot.number(), Obstacle.UNSERVED);
-        }
-        Optional<Obstacle> general = slot.isCrossed() ? Optional.of(Obstacle.CROSS_SLOT) : whileDown(command, request);
-        return general.isPresent() ? Route.blocked(slot.number(), general.get())
-                : choose(map, owner.get(), session, command, request, slot);
-    }
-
-    private Optional<Obstacle> whileDown(Command command, Request request) {
-        if (health.isUp()) {
-            return Optional.empty();
-        }
-        if (command.has(PUBSUB)) {
-            return settings.messagesWhenDown().value() ? Optional.empty() : Optional.of(Obstacle.DOWN);
-        }
-        if (!settings.readsWhenDown().value()) {
-            return Optional.of(Obstacle.DOWN);
-        }
-        return command.flags(request).contains(WRITE) ? Optional.of(Obstacle.READ_ONLY) : Optional.empty();
-    }
-
-    /// The slot has an owner, and all keys have the slot: is it here, there, or on its way?
-    private Route choose(ClusterMap map, ClusterNode owner, Session session, Command command, Request request,
-            RequestedSlot keys) {
         int slot = keys.number();
-        boolean isMine = owner == map.myself();
-        if (isMine && !map.isMoving(slot)) {
+        if (slot == RequestedSlot.NONE) {
             return Route.here(slot);
         }
-        ClusterClient client = ClusterClient.of(session);
-        boolean isLeaving = isMine && map.target(slot).isPresent();
-        boolean isComing = !isLeaving && map.source(slot).isPresent();
-        if ((isLeaving || isComing) && command.fullName().equals("migrate")) {
+        Optional<ClusterNode> owner = map.owner(slot);
+        if (owner.isEmpty()) {
+            return Route.refused(slot, RoutingError.UNSERVED);
+        }
+        if (keys.isCrossSlot()) {
+            return Route.refused(slot, RoutingError.CROSS_SLOT);
+        }
+        Optional<RoutingError> down = cluster.health().isUp() ? Optional.empty() : whileDown(command, request);
+        return down.isPresent() ? Route.refused(slot, down.get())
+                : choose(owner.get(), ClusterClient.of(session), command, keys);
+    }
+
+    private Optional<RoutingError> whileDown(Command command, Request request) {
+        if (command.has(CommandFlag.PUBSUB)) {
+            return cluster.settings().allowPubSubWhenDown().value() ? Optional.empty() : Optional.of(RoutingError.DOWN);
+        }
+        if (!cluster.settings().allowReadsWhenDown().value()) {
+            return Optional.of(RoutingError.DOWN);
+        }
+        return command.flags(request).contains(CommandFlag.WRITE) ? Optional.of(RoutingError.READ_ONLY) : Optional.empty();
+    }
+
+    /// Routes a request whose keys all belong to one slot, which `owner` owns.
+    private Route choose(ClusterNode owner, ClusterClient client, Command command, RequestedSlot keys) {
+        int slot = keys.number();
+        boolean isMigrating = map.isMine(slot) && map.migratingTo(slot).isPresent();
+        boolean isImporting = !isMigrating && map.importingFrom(slot).isPresent();
+        if ((isMigrating || isImporting) && command.fullName().equals("migrate")) {
             return Route.here(slot);
         }
-        if (isLeaving && keys.hasMissing()) {
-            return keys.hasPresent() ? Route.blocked(slot, Obstacle.UNSTABLE)
-                    : Route.away(slot, Obstacle.ASK, map.target(slot).orElseThrow());
+        if (isMigrating && keys.hasMissing()) {
+            return keys.hasPresent() ? Route.refused(slot, RoutingError.TRY_AGAIN)
+                    : Route.redirected(slot, RoutingError.ASK, map.migratingTo(slot).orElseThrow());
         }
-        if (isComing && (client.isAsking() || command.has(ASKING))) {
-            return keys.isTorn() ? Route.blocked(slot, Obstacle.UNSTABLE) : Route.here(slot);
+        if (isImporting && (client.isAsking() || command.has(CommandFlag.ASKING))) {
+            return keys.hasSeveral() && keys.hasMissing() ? Route.refused(slot, RoutingError.TRY_AGAIN) : Route.here(slot);
         }
-        boolean isForReplica = (client.readsReplicas() || command.has(PUBSUB)) && !command.flags(request).contains(WRITE)
-                && map.myself().master().filter(master -> master == owner).isPresent();
-        return isMine || isForReplica ? Route.here(slot) : Route.away(slot, Obstacle.MOVED, owner);
+        boolean isReplicaRead = (client.isReadOnly() || command.has(CommandFlag.PUBSUB)) && !keys.isWrite()
+                && map.myself().isReplicaOf(owner);
+        return map.isMine(slot) || isReplicaRead ? Route.here(slot) : Route.redirected(slot, RoutingError.MOVED, owner);
     }
 }

@@ -9,41 +9,37 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import readis.persistence.Notices;
-import readis.protocol.Bytes;
 import readis.simulation.SimulatedConnection;
 import readis.simulation.SimulatedNetwork;
 import readis.storage.Keyspace;
 import readis.storage.SipHash;
-import readis.storage.Value;
 
-/// A node on a machine of a [SimulatedNetwork], with a disk of its own. Its data set is a number: how many writes it has
-/// seen.
+/// A real [Cluster] on a [SimulatedNetwork]. Its dataset is reduced to a replication offset.
 final class BusNode implements ServerWithoutClients, ClusterNetwork {
 
-    static final int PORT = 6379;
 
     private static final long TICK = 100;
 
     private final String host;
-    private final ClusterStory.Run world;
+    private final BusSimulation world;
     private final SimulatedNetwork network;
     private final Cluster cluster;
     private final Map<Long, SimulatedConnection> connections = new HashMap<>();
-    private final Map<Long, byte[]> kept = new HashMap<>();
+    private final Map<Long, byte[]> unsent = new HashMap<>();
     private long writes;
     private long lastCopy;
-    private boolean isTurnRunning;
+    private boolean isRoundRunning;
 
-    /// @param file what its disk has
-    BusNode(String host, String file, long writes, ClusterStory.Run world, Random random) {
+    /// @param file its `nodes.conf`
+    BusNode(String host, String file, long writes, BusSimulation world, Random random) {
         this.host = host;
         this.writes = writes;
         this.world = world;
         network = world.network();
         cluster = new Cluster(this, this, new Keyspace(new SipHash(1, 2), _ -> false),
                 () -> Instant.ofEpochMilli(network.now()), random, Notices.NONE);
-        cluster.settings().isEnabled().set("yes");
-        cluster.settings().nodeTimeout().set(String.valueOf(world.timeout()));
+        cluster.context().settings().isEnabled().set("yes");
+        cluster.context().settings().nodeTimeout().set(String.valueOf(world.timeout()));
         network.listen(host, this::accept);
         try {
             cluster.begin(file);
@@ -57,13 +53,12 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
         return cluster;
     }
 
-    long writes() {
-        return writes;
-    }
-
-    /// CLUSTER FAILOVER FORCE.
-    void force() {
-        cluster.map().myself().master().ifPresent(master -> happen(() -> cluster.bus().failOver(master, "force")));
+    /// CLUSTER FAILOVER FORCE, which only a replica accepts. The election is scheduled now and starts as the round ends.
+    void forceFailover() {
+        if (cluster.isReplica()) {
+            cluster.bus().manualFailover().begin(true);
+            happen(cluster::beforeSleep);
+        }
     }
 
     private void tick() {
@@ -74,31 +69,30 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
         });
     }
 
-    /// A master is written to all the time, and its replicas have nearly all of it.
+    /// A master takes one write per tick, and a replica catches up while it can reach its master.
     private void copyData() {
-        Optional<ClusterNode> master = cluster.map().myself().master();
+        Optional<ClusterNode> master = cluster.context().map().myself().master();
         if (master.isEmpty()) {
-            writes += cluster.health().isUp() ? 1 : 0;
+            writes += cluster.context().health().isUp() ? 1 : 0;
             return;
         }
-        world.reachable(host, master.get().ip).filter(other -> other.cluster.map().myself().isMaster()).ifPresent(other -> {
+        world.reachable(host, master.get().ip()).filter(other -> !other.cluster.isReplica()).ifPresent(other -> {
             writes = other.writes;
             lastCopy = network.now();
         });
     }
 
-    /// All that happens within a millisecond belongs to one turn of the server's loop: its file is written once.
+    /// Events within one millisecond share a round of the event loop, and therefore one save.
     private void happen(Runnable event) {
         event.run();
-        world.afterEvent(cluster);
-        if (!isTurnRunning) {
-            isTurnRunning = true;
-            network.schedule(host, 1, this::endTurn);
+        if (!isRoundRunning) {
+            isRoundRunning = true;
+            network.schedule(host, 1, this::endRound);
         }
     }
 
-    private void endTurn() {
-        isTurnRunning = false;
+    private void endRound() {
+        isRoundRunning = false;
         cluster.beforeSleep();
         cluster.flush();
     }
@@ -111,14 +105,14 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
     @Override
     public void send(long link, byte[] message) {
         world.count(message.length);
-        kept.merge(link, message, (first, second) -> ByteBuffer.allocate(first.length + second.length).put(first)
+        unsent.merge(link, message, (first, second) -> ByteBuffer.allocate(first.length + second.length).put(first)
                 .put(second).array());
     }
 
     @Override
     public void flush() {
-        List<Map.Entry<Long, byte[]>> leaving = List.copyOf(kept.entrySet());
-        kept.clear();
+        List<Map.Entry<Long, byte[]>> leaving = List.copyOf(unsent.entrySet());
+        unsent.clear();
         leaving.forEach(message -> Optional.ofNullable(connections.get(message.getKey()))
                 .ifPresent(connection -> connection.send(ByteBuffer.wrap(message.getValue()))));
     }
@@ -166,7 +160,6 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
         }
     }
 
-    /// The end of one that this node has begun.
     private final class Outbound extends Link {
 
         Outbound(long number) {
@@ -177,11 +170,6 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
         public void connected() {
             happen(() -> cluster.bus().connected(number, host));
         }
-    }
-
-    @Override
-    public int port() {
-        return PORT;
     }
 
     @Override
@@ -197,40 +185,5 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
     @Override
     public long masterSilence() {
         return network.now() - lastCopy;
-    }
-
-    @Override
-    public long masterPingPeriod() {
-        return TICK;
-    }
-
-    @Override
-    public Bytes payload(Value value) {
-        throw new IllegalStateException("no data move here");
-    }
-
-    @Override
-    public Courier courier() {
-        return IdleCourier.NOBODY;
-    }
-
-    /// No data move here.
-    private enum IdleCourier implements Courier {
-        NOBODY;
-
-        @Override
-        public Line line(String target, int port, int timeout) throws IOException {
-            throw new IOException("no data move here");
-        }
-
-        @Override
-        public void closeIdle() {
-            // there is nothing to close
-        }
-
-        @Override
-        public int count() {
-            return 0;
-        }
     }
 }

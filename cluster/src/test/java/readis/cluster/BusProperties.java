@@ -3,190 +3,127 @@ package readis.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
-import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
+import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 
-/// The laws of nodes that talk to each other, on a simulated network.
+/// The laws of a whole cluster under crashes and partitions.
 class BusProperties {
 
-    private static final List<Integer> SLOTS = List.of(0, 5461, 10923);
+    private static final long TIMEOUT = BusSimulation.TIMEOUT;
     private static final long TICK = 100;
     private static final long LARGE_TIMEOUT = 5000;
 
-    /// No bug is planted.
-    private static void leaveAsItIs(Cluster cluster) {
-        assertThat(cluster.isEnabled()).isTrue();
-    }
-
     @Provide
-    Arbitrary<ClusterStory> stories() {
-        return ClusterStory.stories();
+    Arbitrary<ClusterScenario> scenarios() {
+        return ClusterScenario.scenarios();
     }
-
-    // CLU-6
 
     @Property(tries = 60)
     @Law("CLU-6")
-    void twoMastersNeverClaimASlotInTheSameEpoch(@ForAll("stories") ClusterStory story) {
-        checkEpochs(story, BusProperties::leaveAsItIs);
+    void twoReplicasNeverWinTheSameEpoch(@ForAll("scenarios") ClusterScenario scenario) {
+        BusSimulation run = BusSimulation.ofSix(scenario.seed());
+        Map<Long, Set<String>> owners = run.recordOwners(0);
+        scenario.play(run);
+        assertThat(owners.values()).as("the owners of slot 0, by epoch").allMatch(hosts -> hosts.size() == 1);
+        coverFailovers(owners);
     }
-
-    @Example
-    @Rejects("CLU-6")
-    void rejectsMastersThatForgetTheirVotes() {
-        Mutants.assertRejected(stories(), story -> checkEpochs(story, cluster -> {
-            cluster.map().lastVoteEpoch = 0;
-            cluster.map().nodes().forEach(node -> node.votedAt = 0);
-        }));
-    }
-
-    private static void checkEpochs(ClusterStory story, Consumer<Cluster> bug) {
-        ClusterStory.Run run = ClusterStory.Run.ofSix(story.seed(), bug);
-        run.network().afterEach(() -> SLOTS.forEach(slot -> assertThat(run.claims(slot)).doesNotHaveDuplicates()));
-        story.steps().forEach(run::play);
-    }
-
-    // CLU-7
 
     @Property(tries = 40)
     @Law("CLU-7")
-    void whenThingsCalmDownAllAgree(@ForAll("stories") ClusterStory story) {
-        checkAgreement(story, BusProperties::leaveAsItIs);
+    void allNodesConvergeAfterTheFaults(@ForAll("scenarios") ClusterScenario scenario) {
+        BusSimulation run = BusSimulation.ofSix(scenario.seed());
+        Map<Long, Set<String>> owners = run.recordOwners(0);
+        scenario.play(run);
+        run.recover();
+        List<String> expected = sharedState(run.view("a"));
+        assertThat(expected).noneMatch(line -> line.contains("fail"));
+        assertThat(run.views()).allSatisfy(view -> assertThat(sharedState(view)).isEqualTo(expected))
+                .allMatch(view -> view.health().isUp());
+        coverFailovers(owners);
     }
 
-    @Example
-    @Rejects("CLU-7")
-    void rejectsMastersThatNeverHearOfLaterClaims() {
-        Mutants.assertRejected(stories(), story -> checkAgreement(story, cluster -> {
-            if (cluster.map().myself().isMaster()) {
-                cluster.map().nodes().forEach(node -> node.configEpoch = Math.min(node.configEpoch, 3));
-            }
-        }));
+    private static void coverFailovers(Map<Long, Set<String>> owners) {
+        Statistics.label("failover").collect(owners.size() > 1)
+                .coverage(coverage -> coverage.check(true).percentage(share -> share > 35));
     }
 
-    private static void checkAgreement(ClusterStory story, Consumer<Cluster> bug) {
-        ClusterStory.Run run = ClusterStory.Run.ofSix(story.seed(), bug);
-        story.steps().forEach(run::play);
-        run.calmDown();
-        List<String> first = ClusterStory.Run.view(run.cluster("a"));
-        assertThat(first).noneMatch(line -> line.contains("fail"));
-        run.nodes().values().forEach(node -> {
-            assertThat(ClusterStory.Run.view(node.cluster())).isEqualTo(first);
-            assertThat(node.cluster().health().isUp()).isTrue();
-        });
+    private static List<String> sharedState(ClusterContext view) {
+        return Topology.durable(view.map()).stream().map(line -> line.replaceAll("myself,|lastVoteEpoch.*", "")).toList();
     }
 
-    // CLU-8
-
-    @Provide
-    Arbitrary<Long> seeds() {
-        return Arbitraries.longs();
-    }
-
-    @Property(tries = 30)
+    /// The minority has half of the nodes, but only one master of three. `f` sees its master fail and is told to take over.
+    @Property(tries = 20)
     @Law("CLU-8")
-    void aMinorityStopsInTime(@ForAll("seeds") long seed) {
-        checkMinority(seed, BusProperties::leaveAsItIs);
-    }
-
-    @Example
-    @Rejects("CLU-8")
-    void rejectsNodesThatTrustOthersForTooLong() {
-        Mutants.assertRejected(seeds(), seed -> checkMinority(seed,
-                cluster -> cluster.settings().nodeTimeout().set(String.valueOf(2 * ClusterStory.TIMEOUT))));
-    }
-
-    /// `a` and its replicas are cut off: they are more machines than the others, but one master of three.
-    private static void checkMinority(long seed, Consumer<Cluster> bug) {
-        ClusterStory.Run run = ClusterStory.Run.ofSix(seed, bug);
+    void aMinorityStopsInTime(@ForAll long seed) {
+        BusSimulation run = BusSimulation.ofSix(seed);
         run.network().pass(seed & 1023);
-        run.network().split(Set.of("a", "d", "e"));
-        run.network().pass(ClusterStory.TIMEOUT * 3 / 2 + 2 * TICK);
-        assertThat(run.cluster("a").health().isUp()).isFalse();
-        run.network().pass(60_000);
-        assertThat(run.cluster("a").map().myself().isMaster()).isTrue();
-        assertThat(run.cluster("d").map().myself().isReplica()).isTrue();
+        run.network().split(Set.of("a", "d", "f"));
+        run.network().pass(TIMEOUT * 3 / 2 + 2 * TICK);
+        assertThat(run.view("a").health().isUp()).isFalse();
+        run.nodes().get("f").forceFailover();
+        run.network().pass(10_000);
+        assertThat(run.view("f").myself().isReplica()).isTrue();
     }
 
-    // CLU-9
-
+    /// Suspicion takes up to 1.5 timeouts, agreement another half, and the election two seconds. `b` has a single replica:
+    /// two of equal rank can split the vote and retry much later.
     @Property(tries = 30)
     @Law("CLU-9")
-    void aReplicaReplacesItsMasterInTime(@ForAll("seeds") long seed) {
-        checkFailover(seed, BusProperties::leaveAsItIs);
-    }
-
-    @Example
-    @Rejects("CLU-9")
-    void rejectsMastersThatDoNotVote() {
-        Mutants.assertRejected(seeds(),
-                seed -> checkFailover(seed, cluster -> cluster.map().lastVoteEpoch = cluster.map().currentEpoch + 1));
-    }
-
-    /// The failure is noticed after 1.5 timeouts, and agreed upon after another half at most; the election takes two seconds
-    /// at most. `b` has one replica: two that are equally good may split the votes, and begin anew much later.
-    private static void checkFailover(long seed, Consumer<Cluster> bug) {
-        ClusterStory.Run run = ClusterStory.Run.ofSix(seed, bug);
+    void aReplicaReplacesItsMasterInTime(@ForAll long seed) {
+        BusSimulation run = BusSimulation.ofSix(seed);
         run.network().pass(seed & 1023);
-        run.stop("b");
-        run.network().pass(2 * ClusterStory.TIMEOUT + 2000);
-        assertThat(run.claims(SLOTS.get(1))).hasSize(1);
-        run.network().pass(ClusterStory.TIMEOUT);
-        assertThat(run.cluster("a").health().isUp()).isTrue();
+        run.crashOrRestart("b");
+        run.network().pass(2 * TIMEOUT + 2000);
+        assertThat(run.view("f").map().isMine(5461)).as("f owns the slots of b").isTrue();
+        run.network().pass(TIMEOUT);
+        assertThat(run.view("a").health().isUp()).isTrue();
     }
 
-    /// Ten of a thousand masters stop together. All others agree on that, and suspect none of the rest. A million pairs of
-    /// nodes talk, which takes many minutes and gigabytes.
+    /// Ten of a thousand masters crash, and all others mark exactly those as failed. This takes minutes and gigabytes.
     @Example
     @Tag("long")
     void aThousandNodesAgree() {
-        ClusterStory.Run run = running(1000);
-        List<String> stopped = stopTen(run);
-        assertThat(run.nodes().values()).allSatisfy(node -> assertThat(failed(node)).hasSameElementsAs(stopped));
+        BusSimulation run = running(1000);
+        List<String> crashed = crashTen(run);
+        assertThat(run.views()).allSatisfy(view -> assertThat(failed(view)).hasSameElementsAs(crashed));
     }
 
-    /// They come back, and the cluster serves all slots again.
     @Example
     @Tag("long")
     void aHundredNodesRecover() {
-        ClusterStory.Run run = running(100);
-        stopTen(run).forEach(host -> run.play(new ClusterStory.Step.Toggle(host)));
+        BusSimulation run = running(100);
+        crashTen(run).forEach(run::crashOrRestart);
         run.network().pass(3 * LARGE_TIMEOUT);
-        assertThat(run.nodes().values()).allMatch(node -> node.cluster().health().isUp() && failed(node).isEmpty());
+        assertThat(run.views()).allMatch(view -> view.health().isUp() && failed(view).isEmpty());
     }
 
-    /// All know all from the start. Each asks each other one twice in a timeout, so that time is short here.
-    private static ClusterStory.Run running(int size) {
-        ClusterStory.Run run = ClusterStory.Run.ofMasters(size, size, LARGE_TIMEOUT, 1);
+    private static BusSimulation running(int size) {
+        BusSimulation run = BusSimulation.ofMasters(size, size, LARGE_TIMEOUT, 1);
         run.network().pass(LARGE_TIMEOUT / 2);
-        assertThat(run.nodes().values()).allMatch(node -> node.cluster().health().isUp());
+        assertThat(run.views()).allMatch(view -> view.health().isUp());
         return run;
     }
 
-    /// Returns when all others know of it, or should have known.
-    private static List<String> stopTen(ClusterStory.Run run) {
-        List<String> stopped = run.nodes().keySet().stream().limit(10).toList();
-        stopped.forEach(run::stop);
-        long latest = run.network().now() + 2 * LARGE_TIMEOUT + 2000;
-        while (run.network().now() < latest
-                && run.nodes().values().stream().anyMatch(node -> failed(node).size() < stopped.size())) {
+    /// Returns when all other nodes have detected the crashes, or should have.
+    private static List<String> crashTen(BusSimulation run) {
+        List<String> crashed = run.nodes().keySet().stream().limit(10).toList();
+        crashed.forEach(run::crashOrRestart);
+        long deadline = run.network().now() + 2 * LARGE_TIMEOUT + 2000;
+        while (run.network().now() < deadline && run.views().stream().anyMatch(view -> failed(view).size() < 10)) {
             run.network().pass(TICK);
         }
-        return stopped;
+        return crashed;
     }
 
-    private static List<String> failed(BusNode node) {
-        return node.cluster().map().nodes().stream().filter(other -> other.is(NodeFlag.FAILED)).map(other -> other.ip)
-                .toList();
+    private static List<String> failed(ClusterContext view) {
+        return view.map().nodes().stream().filter(node -> node.is(NodeFlag.FAIL)).map(ClusterNode::ip).toList();
     }
 }

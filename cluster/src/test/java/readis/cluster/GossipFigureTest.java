@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Test;
 import readis.expiration.Plot;
 import readis.seed.Seed;
 
-/// The picture of how much nodes say to each other: drawn anew with `-Dregenerate=true`, and otherwise compared with new
-/// clusters.
+/// Checks the figure of bus traffic against a simulation. `-Dregenerate=true` redraws it.
 class GossipFigureTest {
 
     private static final List<Integer> SIZES = List.of(3, 10, 20, 40, 70, 100);
@@ -27,7 +26,7 @@ class GossipFigureTest {
     }
 
     private static Traffic measured(int size) {
-        ClusterStory.Run run = ClusterStory.Run.ofMasters(size, size, (long) (TIMEOUT * 1000), Seed.random().nextLong());
+        BusSimulation run = BusSimulation.ofMasters(size, size, (long) (TIMEOUT * 1000), Seed.random().nextLong());
         run.network().pass(30_000);
         long messages = run.messages();
         long bytes = run.bytes();
@@ -36,7 +35,7 @@ class GossipFigureTest {
         return new Traffic((run.messages() - messages) * share, (run.bytes() - bytes) * share / 1000);
     }
 
-    /// Every node asks every other one twice in a timeout, and somebody once a second; and it answers as often.
+    /// Each node pings each peer twice per timeout and a random one every second, and answers as many PINGs.
     private static Traffic byFormula(int size) {
         double messages = 2 * (2 * (size - 1) / TIMEOUT + 1);
         int entries = Math.min(size - 2, Math.max(3, size / 10));

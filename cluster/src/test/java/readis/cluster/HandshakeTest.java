@@ -4,23 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import readis.cluster.ClusterMessage.Ports;
 
-/// How a node comes into a cluster, on a simulated network.
+/// CLUSTER MEET on a simulated network.
 class HandshakeTest {
 
     private static final long SHORT_TIMEOUT = 1000;
     private static final long LONG_START = 3500;
 
     /// Two masters that do not know of each other.
-    private final ClusterStory.Run run = ClusterStory.Run.ofMasters(2, 1, SHORT_TIMEOUT, 1);
+    private final BusSimulation run = BusSimulation.ofMasters(2, 1, SHORT_TIMEOUT, 1);
 
     private void meet() {
-        run.cluster("n0").bus().members().meet("n1", new Ports(BusNode.PORT, 0, BusNode.PORT + Cluster.BUS_PORT_DISTANCE));
+        run.nodes().get("n0").cluster().bus().members().meet("n1", Topology.PORTS);
     }
 
     private static int known(Cluster cluster) {
-        return (int) cluster.map().nodes().stream().filter(node -> !node.is(NodeFlag.HANDSHAKE)).count();
+        return (int) cluster.context().map().nodes().stream().filter(node -> !node.is(NodeFlag.HANDSHAKE))
+                .count();
     }
 
     @Test
@@ -30,9 +30,9 @@ class HandshakeTest {
         assertThat(run.nodes().values()).allMatch(node -> known(node.cluster()) == 2);
     }
 
-    /// `redis-cli --cluster create` says it once, and waits for ever.
+    /// `redis-cli --cluster create` sends MEET once and then waits indefinitely.
     @Test
-    void aNodeThatIsSlowToAnswerJoinsAllTheSame() {
+    void aNodeThatIsSlowToAnswerStillJoins() {
         run.network().split(Set.of("n1"));
         meet();
         run.network().pass(LONG_START);
@@ -42,10 +42,10 @@ class HandshakeTest {
     }
 
     @Test
-    void anAddressWithNobodyBehindItIsForgotten() {
+    void anUnansweredHandshakeIsDropped() {
         run.network().split(Set.of("n1"));
         meet();
         run.network().pass(2 * LONG_START);
-        assertThat(run.cluster("n0").map().nodes()).hasSize(1);
+        assertThat(run.view("n0").map().nodes()).hasSize(1);
     }
 }

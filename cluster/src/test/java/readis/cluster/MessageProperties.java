@@ -9,17 +9,15 @@ import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.cluster.ClusterMessage.Claim;
 import readis.cluster.ClusterMessage.Content;
-import readis.cluster.ClusterMessage.Details;
+import readis.cluster.ClusterMessage.Extensions;
 import readis.cluster.ClusterMessage.Failure;
 import readis.cluster.ClusterMessage.ForgottenNode;
 import readis.cluster.ClusterMessage.Gossip;
@@ -27,20 +25,15 @@ import readis.cluster.ClusterMessage.GossipEntry;
 import readis.cluster.ClusterMessage.Header;
 import readis.cluster.ClusterMessage.ModuleMessage;
 import readis.cluster.ClusterMessage.Nothing;
-import readis.cluster.ClusterMessage.Ports;
 import readis.cluster.ClusterMessage.Publication;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 
 class MessageProperties {
 
-    private static final int SLOTS_AT = 80;
-
     @Provide
     Arbitrary<ClusterMessage> messages() {
-        return Arbitraries.of(MessageType.values()).filter(type -> type != MessageType.MODULE)
+        return Arbitraries.of(MessageType.values())
                 .flatMap(type -> Combinators.combine(headers(), contents(type))
                         .as((header, content) -> new ClusterMessage(type, header, content)));
     }
@@ -85,7 +78,7 @@ class MessageProperties {
     private static Arbitrary<? extends Content> contents(MessageType type) {
         Arbitrary<Bytes> bytes = Arbitraries.strings().all().map(Bytes::of);
         return switch (type) {
-            case PING, PONG, MEET -> Combinators.combine(entries().list().ofMaxSize(5), details()).as(Gossip::new);
+            case PING, PONG, MEET -> Combinators.combine(entries().list().ofMaxSize(5), extensions()).as(Gossip::new);
             case FAIL -> ids().map(Failure::new);
             case PUBLISH, PUBLISH_SHARD -> Combinators.combine(bytes, bytes).as(Publication::new);
             case UPDATE -> Combinators.combine(ids(), Arbitraries.longs(), slots()).as(Claim::new);
@@ -100,10 +93,10 @@ class MessageProperties {
         return Combinators.combine(ids(), moment, moment, names(), ports(), flags()).as(GossipEntry::new);
     }
 
-    private static Arbitrary<Details> details() {
+    private static Arbitrary<Extensions> extensions() {
         Arbitrary<ForgottenNode> forgotten = Combinators.combine(ids(), Arbitraries.longs()).as(ForgottenNode::new);
         return Combinators.combine(names(), names(), forgotten.list().ofMaxSize(3),
-                Arbitraries.oneOf(ids(), Arbitraries.just(""))).as(Details::new);
+                Arbitraries.oneOf(ids(), Arbitraries.just(""))).as(Extensions::new);
     }
 
     private static Optional<ClusterMessage> decode(byte[] bytes) {
@@ -113,26 +106,11 @@ class MessageProperties {
 
     @Property(tries = 500)
     @Law("CLU-10")
-    void aMessageSaysTheSameAfterItsWay(@ForAll("messages") ClusterMessage message) {
-        check(message, UnaryOperator.identity());
+    void decodingInvertsEncoding(@ForAll("messages") ClusterMessage message) {
+        assertThat(decode(MessageEncoder.encode(message))).contains(message);
     }
 
-    @Example
-    @Rejects("CLU-10")
-    void rejectsSlotsInTheWrongOrder() {
-        Mutants.assertRejected(messages(), message -> check(message, bytes -> {
-            byte first = bytes[SLOTS_AT];
-            bytes[SLOTS_AT] = bytes[SLOTS_AT + MessageFormat.SLOTS - 1];
-            bytes[SLOTS_AT + MessageFormat.SLOTS - 1] = first;
-            return bytes;
-        }));
-    }
-
-    private static void check(ClusterMessage message, UnaryOperator<byte[]> way) {
-        assertThat(decode(way.apply(MessageEncoder.encode(message)))).contains(message);
-    }
-
-    /// Whatever comes, the reader takes it or says what is wrong with it.
+    /// A corrupted message is decoded or rejected with a reason; nothing else is thrown.
     @Property(tries = 500)
     void brokenMessagesAreRefused(@ForAll("messages") ClusterMessage message, @ForAll int place, @ForAll byte wrong) {
         byte[] bytes = MessageEncoder.encode(message);

@@ -1,5 +1,6 @@
 package readis.cluster;
 
+import java.io.IOException;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import readis.protocol.Bytes;
@@ -7,8 +8,9 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.Session;
+import readis.storage.Value;
 
-/// What a [Cluster] needs of a server around it, where no client is connected: nothing is queued, blocked or subscribed to.
+/// Defaults for a server without clients: nothing is queued, blocked or subscribed.
 interface ServerWithoutClients extends Cluster.Surroundings {
 
     @Override
@@ -41,7 +43,6 @@ interface ServerWithoutClients extends Cluster.Surroundings {
     default void publish(boolean isSharded, Bytes channel, Bytes text) {
     }
 
-    /// Whose replica it is stands in its map.
     @Override
     default void follow(String host, int port) {
     }
@@ -53,5 +54,45 @@ interface ServerWithoutClients extends Cluster.Surroundings {
     @Override
     default boolean isLoading() {
         return false;
+    }
+
+    @Override
+    default int port() {
+        return Topology.PORTS.port();
+    }
+
+    @Override
+    default long masterPingPeriod() {
+        return 100;
+    }
+
+    @Override
+    default Bytes payload(Value value) {
+        throw new IllegalStateException("this node migrates no keys");
+    }
+
+    @Override
+    default Courier courier() {
+        return IdleCourier.INSTANCE;
+    }
+
+    /// Fails every connection.
+    enum IdleCourier implements Courier {
+        INSTANCE;
+
+        @Override
+        public Line line(String target, int port, int timeout) throws IOException {
+            throw new IOException("this node migrates no keys");
+        }
+
+        @Override
+        public void closeIdle() {
+            // there is nothing to close
+        }
+
+        @Override
+        public int count() {
+            return 0;
+        }
     }
 }

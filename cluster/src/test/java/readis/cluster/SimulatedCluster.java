@@ -10,7 +10,7 @@ import readis.protocol.Request;
 import readis.protocol.command.Session;
 import readis.storage.HandClock;
 
-/// Three nodes that share all slots, in one thread, and a client that goes where it is sent.
+/// Three masters that share all slots, in one thread, and a client that follows redirections.
 final class SimulatedCluster {
 
     static final int SIZE = 3;
@@ -42,7 +42,7 @@ final class SimulatedCluster {
                 (node + 1) * HashSlot.COUNT / SIZE - 1)).collect(Collectors.joining("\n"));
     }
 
-    /// From now on nodes do not hear what others answer them, or do again.
+    /// Whether the replies that MIGRATE waits for are lost.
     void loseAnswers(boolean wanted) {
         losesAnswers = wanted;
     }
@@ -59,12 +59,12 @@ final class SimulatedCluster {
         return nodes;
     }
 
-    /// What a node says itself.
+    /// The reply of one node, which may be a redirection.
     Reply ask(int node, String... words) {
         return nodes.get(node).call(session, Request.of(words));
     }
 
-    /// What a client gets that begins at `node`, and goes wherever it is sent.
+    /// The reply after following all redirections from `node`.
     Reply follow(int node, String... words) {
         int next = node;
         for (int times = 0; times < MOST_REDIRECTIONS; times++) {

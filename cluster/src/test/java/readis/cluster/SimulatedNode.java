@@ -42,7 +42,7 @@ final class SimulatedNode implements ServerWithoutClients {
         Storage storage = new Storage(keyspace, clock, new SplittableRandom(port), () -> LONGEST_STRING, () -> { });
         persistence = new Persistence("7.2.4", keyspace, storage.encodings(), clock, FunctionLibraries.NONE);
         cluster = new Cluster(this, SilentNetwork.NOWHERE, keyspace, clock, new SplittableRandom(port), Notices.NONE);
-        cluster.settings().isEnabled().set("yes");
+        cluster.context().settings().isEnabled().set("yes");
         table = new CommandTable(Stream.of(storage.commands(), persistence.commands(), cluster.commands())
                 .flatMap(List::stream).toList());
     }
@@ -101,11 +101,6 @@ final class SimulatedNode implements ServerWithoutClients {
 
     @Override
     public long masterSilence() {
-        return 0;
-    }
-
-    @Override
-    public long masterPingPeriod() {
         return 0;
     }
 

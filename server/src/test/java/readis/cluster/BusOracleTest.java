@@ -19,10 +19,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import readis.cluster.ClusterMessage.Details;
+import readis.cluster.ClusterMessage.Extensions;
 import readis.cluster.ClusterMessage.Gossip;
 import readis.cluster.ClusterMessage.Header;
-import readis.cluster.ClusterMessage.Ports;
 import readis.server.Oracle;
 
 /// What a real node says is what Readis would say in its place, byte for byte.
@@ -52,7 +51,7 @@ class BusOracleTest {
             assertThat(message.header().id()).isEqualTo(MYSELF);
             assertThat(message.header().slots().cardinality()).isEqualTo(5461);
             assertThat(((Gossip) message.content()).entries()).hasSize(1);
-            assertThat(((Gossip) message.content()).details().hostName()).isEqualTo("red.example");
+            assertThat(((Gossip) message.content()).extensions().hostName()).isEqualTo("red.example");
             assertThat(MessageEncoder.encode(message)).isEqualTo(pong);
         }
     }
@@ -82,7 +81,7 @@ class BusOracleTest {
         Header other = new Header("b".repeat(40), 0, 0, 0, new BitSet(), "", "", new Ports(1, 0, 2),
                 Set.of(NodeFlag.MASTER), true, false, false);
         return MessageEncoder.encode(new ClusterMessage(MessageType.PING, other,
-                new Gossip(List.of(), new Details("", "", List.of(), "b".repeat(40)))));
+                new Gossip(List.of(), new Extensions("", "", List.of(), "b".repeat(40)))));
     }
 
     private static byte[] read(DataInputStream input) throws IOException {

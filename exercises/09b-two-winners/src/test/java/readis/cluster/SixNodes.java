@@ -2,8 +2,6 @@ package readis.cluster;
 
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// The stage for your tests: a cluster on a simulated network. It is here to be used, not to be changed.
@@ -13,33 +11,19 @@ final class SixNodes {
 
     private static final int SLOT_OF_A = 0;
 
-    private final ClusterStory.Run run;
-    private final SortedMap<Long, Set<String>> masters = new TreeMap<>();
+    private final BusSimulation run;
+    private final SortedMap<Long, Set<String>> masters;
 
     /// @param seed of all chance: above all, how long each message takes
     SixNodes(long seed) {
-        run = ClusterStory.Run.ofSix(seed, _ -> { });
-        run.network().afterEach(this::look);
-        look();
-    }
-
-    private void look() {
-        run.nodes().forEach((host, node) -> {
-            ClusterNode myself = node.cluster().map().myself();
-            if (myself.isMaster() && myself.served().get(SLOT_OF_A)) {
-                masters.computeIfAbsent(myself.configEpoch, _ -> new TreeSet<>()).add(host);
-            }
-        });
+        run = BusSimulation.ofSix(seed);
+        masters = run.recordOwners(SLOT_OF_A);
     }
 
     /// Each of these nodes gets CLUSTER FAILOVER FORCE, all in the same moment. A replica then asks for votes at once,
     /// whether its master is up or not. A master does nothing.
     void forceFailover(String... hosts) {
-        Stream.of(hosts).map(run::cluster).forEach(cluster -> cluster.map().myself().master().ifPresent(master -> {
-            cluster.bus().failOver(master, "force");
-            cluster.beforeSleep(); // plans the election
-            cluster.beforeSleep(); // begins it
-        }));
+        Stream.of(hosts).map(run.nodes()::get).forEach(BusNode::forceFailover);
     }
 
     /// From now on these nodes reach each other, but none of the others.

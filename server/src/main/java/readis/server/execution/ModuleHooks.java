@@ -18,6 +18,7 @@ public record ModuleHooks(Transactions transactions, PubSub pubSub, Observabilit
 
     @Override
     public Reply refused(Session session, Bytes name, Reply.Error error) {
+        SlotGates.refused(session);
         if (SlotGates.isRedirection(error)) {
             transactions.redirected(session, name);
             return error;

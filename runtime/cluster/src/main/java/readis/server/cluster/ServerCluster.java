@@ -177,6 +177,11 @@ public final class ServerCluster implements Cluster.Surroundings {
     }
 
     @Override
+    public int ticksPerSecond() {
+        return Math.toIntExact(settings.ticksPerSecond().value());
+    }
+
+    @Override
     public long offset() {
         return replication.condition().offset();
     }

@@ -1,12 +1,10 @@
 package readis.cluster;
 
-/// Says in the log why a replica does not replace its master, although that has been down for long: once, and again every
-/// ten seconds (Redis: `clusterLogCantFailover`).
-///
-/// Owned by the command thread.
-final class FailoverObstacles {
+/// Logs why an overdue failover has not happened: when the reason changes, and every ten seconds after that (Redis:
+/// `clusterLogCantFailover`).
+final class ElectionLog {
 
-    private static final long PATIENCE_MS = 5000;
+    private static final long GRACE_MS = 5000;
     private static final long REPETITION_MS = 10_000;
 
     enum Reason {
@@ -24,35 +22,35 @@ final class FailoverObstacles {
         }
     }
 
-    private final Cluster cluster;
+    private final ClusterContext cluster;
     private Reason last = Reason.NONE;
-    private long saidAt;
+    private long loggedAt;
 
-    FailoverObstacles(Cluster cluster) {
+    ElectionLog(ClusterContext cluster) {
         this.cluster = cluster;
     }
 
-    /// There is nothing to take over.
-    void none() {
+    void clear() {
         last = Reason.NONE;
     }
 
-    void met(Reason reason, int votes) {
+    void stalled(Reason reason, ElectionState state) {
         long now = cluster.now();
-        if (reason == last && now - saidAt < REPETITION_MS) {
+        if (reason == last && now - loggedAt < REPETITION_MS) {
             return;
         }
         last = reason;
-        boolean isRecent = cluster.map().myself().master().filter(master -> master.is(NodeFlag.FAILED)
-                && now - master.failedSince < cluster.settings().nodeTimeout().value() + PATIENCE_MS).isPresent();
+        boolean isRecent = cluster.myself().master().filter(master -> master.is(NodeFlag.FAIL)
+                && now - master.failedSince < cluster.nodeTimeout() + GRACE_MS).isPresent();
         if (isRecent) {
             return;
         }
-        saidAt = now;
+        loggedAt = now;
         cluster.notices().notice("Currently unable to failover: " + reason.text);
         if (reason == Reason.WAITING_VOTES || reason == Reason.EXPIRED) {
+            int votes = state instanceof ElectionState.Candidate candidate ? candidate.votes().size() : 0;
             cluster.notices().notice("Needed quorum: %d. Number of votes received so far: %d"
-                    .formatted(ClusterHealth.majority(cluster.map()), votes));
+                    .formatted(cluster.map().majority(), votes));
         }
     }
 }

@@ -1,25 +1,25 @@
 package readis.cluster;
 
-/// Why a node does not serve a request, in the words for clients.
-enum Obstacle {
+/// The errors with which a node refuses or redirects a request.
+enum RoutingError {
     CROSS_SLOT("CROSSSLOT Keys in request don't hash to the same slot"),
-    /// Some of its keys are here and some have moved.
-    UNSTABLE("TRYAGAIN Multiple keys request during rehashing of slot"),
+    /// A migration has split the request's keys between two nodes.
+    TRY_AGAIN("TRYAGAIN Multiple keys request during rehashing of slot"),
     DOWN("CLUSTERDOWN The cluster is down"),
     READ_ONLY("CLUSTERDOWN The cluster is down and only accepts read commands"),
     UNSERVED("CLUSTERDOWN Hash slot not served"),
-    /// The key is on its way to another node: for this request only, ask there.
+    /// The slot is migrating: send this one request to the target.
     ASK("ASK"),
     /// Another node serves the slot.
     MOVED("MOVED");
 
     private final String text;
 
-    Obstacle(String text) {
+    RoutingError(String text) {
         this.text = text;
     }
 
-    /// What a client is told; of the last two only the beginning.
+    /// The error text. Redirections append the slot and the address.
     String text() {
         return text;
     }

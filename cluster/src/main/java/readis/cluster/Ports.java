@@ -1,0 +1,14 @@
+package readis.cluster;
+
+/// The ports on which a node listens.
+///
+/// @param port for clients
+/// @param tlsPort for TLS clients; 0 if there is none
+/// @param busPort for other nodes
+record Ports(int port, int tlsPort, int busPort) {
+
+    static final Ports NONE = new Ports(0, 0, 0);
+    static final int HIGHEST = 65_535;
+    /// By default, the bus port is this far above the client port.
+    static final int BUS_OFFSET = 10_000;
+}
