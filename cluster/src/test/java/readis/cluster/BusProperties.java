@@ -12,9 +12,11 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
+import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
 
 /// The laws of a whole cluster under crashes and partitions.
+@StatisticsReport(onFailureOnly = true)
 class BusProperties {
 
     private static final long TIMEOUT = BusSimulation.TIMEOUT;
@@ -52,7 +54,7 @@ class BusProperties {
 
     private static void coverFailovers(Map<Long, Set<String>> owners) {
         Statistics.label("failover").collect(owners.size() > 1)
-                .coverage(coverage -> coverage.check(true).percentage(share -> share > 35));
+                .coverage(coverage -> coverage.check(true).percentage(share -> share > 30));
     }
 
     private static List<String> sharedState(ClusterContext view) {

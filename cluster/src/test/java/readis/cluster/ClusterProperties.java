@@ -147,7 +147,8 @@ class ClusterProperties {
             return;
         }
         String key = ((Reply.Bulk) keys.items().getFirst()).value().toString();
-        assertThat(cluster.ask(source, "MIGRATE", "127.0.0.1", String.valueOf(target), key, "0", "1000")).isEqualTo(Reply.OK);
+        assertThat(cluster.ask(source, "MIGRATE", "127.0.0.1", String.valueOf(target), key, "0", "1000"))
+                .isEqualTo(Reply.OK);
     }
 
     // CLU-5
@@ -185,7 +186,7 @@ class ClusterProperties {
     @Law("CLU-4")
     void loadingInvertsSaving(@ForAll("scenarios") List<Step> scenario) {
         SimulatedCluster cluster = new SimulatedCluster();
-        scenario.stream().filter(Step::isMove).forEach(step -> advanceMigration(cluster, step, List.of()));
+        scenario.stream().filter(Step::isMove).forEach(step -> advanceMigration(cluster, step));
         for (SimulatedNode node : cluster.nodes()) {
             ClusterMap read = new ClusterMap();
             NodesReader.read(node.file(), read, 0);

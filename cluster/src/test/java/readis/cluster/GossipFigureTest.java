@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.expiration.Plot;
 import readis.seed.Seed;
 
 /// Checks the figure of bus traffic against a simulation. `-Dregenerate=true` redraws it.
+@Tag("ci")
 class GossipFigureTest {
 
     private static final List<Integer> SIZES = List.of(3, 10, 20, 40, 70, 100);

@@ -78,6 +78,6 @@ final class SimulatedCluster {
                 ask(next, "ASKING");
             }
         }
-        throw new AssertionError("sent around in circles: " + String.join(" ", words));
+        throw new AssertionError("redirection loop: " + String.join(" ", words));
     }
 }

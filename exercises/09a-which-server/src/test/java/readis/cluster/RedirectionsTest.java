@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.protocol.Reply;
 
-/// Three nodes. `bob` belongs to node 1, and his slot moves to node 2.
+/// Three nodes. Node 1 owns the slot of `bob`, which migrates to node 2.
 @Task(2)
 class RedirectionsTest {
 

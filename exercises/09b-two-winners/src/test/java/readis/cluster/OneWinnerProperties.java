@@ -11,7 +11,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.kit.Task;
 
-/// Three masters vote, and there are one or two candidates. So one of them gets most votes: not both, and not none.
+/// With three voters and one or two candidates, exactly one candidate gets a majority.
 @Task(3)
 class OneWinnerProperties {
 

@@ -4,9 +4,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/// The stage for your tests: a cluster on a simulated network. It is here to be used, not to be changed.
+/// The fixture for your tests: a cluster on a simulated network. Do not change it.
 ///
-/// The masters are `a`, `b` and `c`, each with a third of the slots. `d` and `e` are replicas of `a`, and `f` is one of `b`.
+/// The masters `a`, `b` and `c` each own a third of the slots. `d` and `e` replicate `a`, and `f` replicates `b`.
 final class SixNodes {
 
     private static final int SLOT_OF_A = 0;
@@ -14,24 +14,23 @@ final class SixNodes {
     private final BusSimulation run;
     private final SortedMap<Long, Set<String>> masters;
 
-    /// @param seed of all chance: above all, how long each message takes
+    /// @param seed decides all randomness, such as the delay of each message
     SixNodes(long seed) {
         run = BusSimulation.ofSix(seed);
         masters = run.recordOwners(SLOT_OF_A);
     }
 
-    /// Each of these nodes gets CLUSTER FAILOVER FORCE, all in the same moment. A replica then asks for votes at once,
-    /// whether its master is up or not. A master does nothing.
+    /// Sends CLUSTER FAILOVER FORCE to these nodes simultaneously. A replica requests votes at once; a master ignores it.
     void forceFailover(String... hosts) {
         Stream.of(hosts).map(run.nodes()::get).forEach(BusNode::forceFailover);
     }
 
-    /// From now on these nodes reach each other, but none of the others.
+    /// Partitions these nodes from the others.
     void cutOff(String... hosts) {
         run.network().split(Set.of(hosts));
     }
 
-    /// So many milliseconds pass.
+    /// Advances the simulated time.
     void pass(long milliseconds) {
         run.network().pass(milliseconds);
     }
@@ -41,8 +40,7 @@ final class SixNodes {
         pass(10_000);
     }
 
-    /// Who has ever served the slots that were `a`'s at first, by the epoch in which that was: `{1=[a], 4=[d]}` when `d` has
-    /// taken over in epoch 4.
+    /// The nodes that have acquired the slots of `a`, by epoch: `{1=[a], 4=[d]}` after `d` has won epoch 4.
     SortedMap<Long, Set<String>> masters() {
         return masters;
     }

@@ -1,0 +1,117 @@
+package readis.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.BitSet;
+import java.util.List;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import readis.cluster.ClusterMessage.Claim;
+import readis.laws.Law;
+
+/// Conflicting claims to slots, and the role changes that follow from them.
+class ClaimProperties {
+
+    /// `a` owns the slots 0 and 1 in epoch 5, `b` owns 2 in epoch 7, and 3 is unassigned.
+    private static final Topology OWNERS = Topology.of("a master - 5 0-1", "b master - 7 2", "c master - 1", "d slave a 0");
+
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("CLU-15")
+    void theHigherConfigEpochWins(@ForAll @IntRange(min = 1, max = 15) int bitmap,
+            @ForAll @IntRange(min = 5, max = 8) int epoch, @ForAll boolean isMaster, @ForAll boolean byUpdate,
+            @ForAll boolean mayMigrate) {
+        ScriptedNode node = new ScriptedNode(isMaster ? "a" : "d", OWNERS).set("allow-replica-migration", mayMigrate);
+        BitSet claimed = BitSet.valueOf(new long[] {bitmap});
+        if (byUpdate) {
+            node.from("b").send(MessageType.UPDATE, new Claim(Topology.id("c"), epoch, claimed));
+        } else {
+            node.from("c").claiming(epoch, claimed.stream().toArray()).send(MessageType.PING);
+        }
+        List<Integer> epochs = List.of(5, 5, 7, 0);
+        for (int slot = 0; slot < 4; slot++) {
+            assertThat(node.map.owner(slot).map(ClusterNode::ip).orElse("-")).as("owner of %d", slot)
+                    .isEqualTo(claimed.get(slot) && epoch > epochs.get(slot) ? "c" : "aab-".substring(slot, slot + 1));
+        }
+        assertThat(node.node("c").configEpoch()).isEqualTo(epoch);
+        assertThat(node.calls.contains("follow c")).isEqualTo(epoch > 5 && (mayMigrate ? bitmap & 3 : bitmap) == 3);
+        assertThat(node.sent(MessageType.UPDATE)).extracting(sent -> sent.message().content())
+                .hasSize(!byUpdate && claimed.get(2) && epoch < 7 ? 1 : 0)
+                .allMatch(new Claim(Topology.id("b"), 7, PeerMessage.slots(2))::equals);
+    }
+
+    @Property
+    @Law("CLU-15")
+    void aSlotThatItsOwnerNoLongerClaimsIsFree(@ForAll boolean isReclaimed, @ForAll boolean isImporting) {
+        ScriptedNode node = new ScriptedNode("a", OWNERS);
+        node.call("CLUSTER SETSLOT 2 " + (isImporting ? "IMPORTING @b" : "STABLE"));
+        node.from("b").claiming(7).send(MessageType.PING);
+        if (isReclaimed) {
+            node.from("b").claiming(7, 2).send(MessageType.PING);
+        }
+        node.from("c").claiming(1, 2).send(MessageType.PING);
+        node.from("d").asMaster().claiming(0, 2).send(MessageType.PING);
+        assertThat(node.map.owner(2)).contains(node.node(isReclaimed || isImporting ? "b" : "c"));
+    }
+
+    @Property
+    @Law("CLU-15")
+    void anUpdateCountsOnlyIfItIsNews(@ForAll @IntRange(min = 4, max = 6) int epoch) {
+        ScriptedNode node = new ScriptedNode("b", OWNERS);
+        node.from("d").send(MessageType.PING);
+        node.from("d").claiming(2).send(MessageType.PING);
+        node.from("a").send(MessageType.UPDATE, new Claim(Topology.id("d"), epoch, PeerMessage.slots(3)));
+        assertThat(node.node("d").isVoter()).isEqualTo(epoch > 5);
+    }
+
+    @Property
+    @Law("CLU-15")
+    void ofTwoMastersWithOneEpochTheSmallerIdTakesANewOne(@ForAll @IntRange(max = 2) int peer, @ForAll boolean isEqual) {
+        ScriptedNode node = new ScriptedNode("b", OWNERS);
+        node.from(List.of("a", "c", "d").get(peer)).claiming(isEqual ? 7 : 6).send(MessageType.PING);
+        assertThat(node.map.myself().configEpoch()).isEqualTo(peer == 1 && isEqual ? 8 : 7);
+    }
+
+    @Example
+    @Law("CLU-11")
+    void anOwnerLearnedByGossipSurvivesARestart() {
+        ScriptedNode node = new ScriptedNode("d", OWNERS);
+        node.from("b").claiming(7, 1, 2).send(MessageType.PING);
+        assertThat(new ScriptedNode(node.file).map.owner(1).map(ClusterNode::ip)).contains("b");
+    }
+
+    @Example
+    void aMasterDropsTheKeysAndChannelsOfALostSlot() {
+        ScriptedNode node = new ScriptedNode("a", OWNERS);
+        node.call("MSET #0 kept #1 lost");
+        node.from("b").claiming(7, 1, 2).send(MessageType.PING);
+        assertThat(node.call("MGET #0 #1")).isEqualTo("kept");
+        assertThat(node.calls).containsExactly("end #1");
+    }
+
+    @Example
+    void aReplicaOfAReplicaFollowsTheMasterAbove() {
+        ScriptedNode node = new ScriptedNode("d", OWNERS);
+        node.from("a").asReplicaOf("c").send(MessageType.PING);
+        node.from("c").claiming(8, 0, 1).send(MessageType.PING);
+        assertThat(node.calls).endsWith("follow c");
+        assertThat(node.call("CLUSTER MYSHARDID")).isEqualTo("@c");
+    }
+
+    /// `b` is orphaned if `f` has failed. `c` has never had a replica, so it gets none.
+    @Property
+    @Law("CLU-20")
+    void oneSpareReplicaMigratesToAnOrphan(@ForAll boolean isFirst, @ForAll boolean isOrphan, @ForAll boolean isAllowed,
+            @ForAll @IntRange(max = 2) int barrier, @ForAll @IntRange(max = 2) int sibling) {
+        ScriptedNode node = new ScriptedNode(isFirst ? "d" : "e", Topology.SMALL.with(
+                (isFirst ? "e" : "d") + " slave" + List.of("", ",fail?", ",fail").get(sibling) + " a 0",
+                isOrphan ? "f slave,fail b 0" : "f slave b 0"));
+        node.set("node-timeout", 60_000).set("migration-barrier", barrier).set("allow-replica-migration", isAllowed);
+        node.tick(5000);
+        assertThat(node.calls).containsOnly("follow a");
+        node.tick(1);
+        assertThat(node.calls).endsWith(isFirst && isOrphan && isAllowed && 2 - sibling > barrier ? "follow b" : "follow a");
+    }
+}

@@ -1,0 +1,8 @@
+package readis.cluster;
+
+import readis.kit.Task;
+
+/// Law CLU-1 on your class: random keys against a bitwise CRC.
+@Task(value = 1, only = "aKeyHasTheSlotOfItsTag")
+class EveryKeyProperties extends ClusterProperties {
+}
