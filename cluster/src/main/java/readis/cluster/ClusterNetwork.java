@@ -2,26 +2,26 @@ package readis.cluster;
 
 import java.util.Optional;
 
-/// Carries the messages of a [ClusterBus], which is told what comes of it.
+/// The transport of a [ClusterBus]. It reports connections, received bytes and disconnections back to the bus.
 public interface ClusterNetwork {
 
-    /// Connects to another node.
+    /// Starts to connect to another node.
     ///
-    /// @param link by which the connection is named from now on
+    /// @param link the number that identifies the connection in later calls
     void connect(long link, String ip, int port);
 
-    /// Keeps a message that is to be sent.
+    /// Queues a message. It must not leave before [#flush].
     void send(long link, byte[] message);
 
-    /// Lets all messages go: this node has saved what it knows, so that it will not say the contrary after a crash.
+    /// Releases the queued messages. The node has saved the state that they depend on.
     void flush();
 
-    /// How many bytes have not left yet.
+    /// The number of unsent bytes.
     long waiting(long link);
 
-    /// Closes a connection, without another word about it.
+    /// Closes a connection without reporting it to the bus.
     void close(long link);
 
-    /// The usual form of an IP address; nothing when `text` is none.
+    /// The canonical form of an IP address; empty if `text` is not one.
     Optional<String> normalized(String text);
 }

@@ -5,15 +5,15 @@ import java.util.List;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
-/// Brings requests to another server while everybody else waits: as long as a key is on its way, nobody may change it.
+/// MIGRATE's connections to other servers. They block the command thread, so a key cannot change while it is in transit.
 public interface Courier {
 
-    /// The other server takes too long.
+    /// A step has timed out.
     final class LateException extends IOException {
         private static final long serialVersionUID = 1;
     }
 
-    /// Nobody listens there.
+    /// The connection was refused.
     final class RefusedException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -22,7 +22,7 @@ public interface Courier {
         }
     }
 
-    /// A connection that stays open for some seconds, since after one key the next one comes.
+    /// A connection, cached for a few seconds because keys migrate in batches.
     interface Line {
 
         /// The database that was selected last; -1 when that is not known.
@@ -31,9 +31,9 @@ public interface Courier {
         /// Remembers which database was selected.
         void selected(long database);
 
-        /// Sends all of them.
+        /// Sends the requests as one pipeline.
         ///
-        /// @throws LateException when the other server does not take them in time
+        /// @throws LateException on a timeout
         void send(List<Request> requests) throws IOException;
 
         /// Waits for the next reply.
@@ -41,18 +41,18 @@ public interface Courier {
         /// @throws LateException when it does not come in time
         Reply receive() throws IOException;
 
-        /// Ends it.
+        /// Closes the connection.
         void close();
     }
 
-    /// The line to a server.
+    /// Returns a cached or new connection.
     ///
-    /// @param timeout in ms, for connecting and for each step after that
+    /// @param timeout in ms, for connecting and for each later step
     Line line(String host, int port, int timeout) throws IOException;
 
-    /// Ends the lines that nobody has used for a while.
+    /// Closes the connections that have been idle for too long.
     void closeIdle();
 
-    /// How many lines are open.
+    /// The number of open connections.
     int count();
 }

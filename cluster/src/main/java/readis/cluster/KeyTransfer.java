@@ -8,37 +8,36 @@ import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
-/// Orders to another server to take keys and what belongs to them, and what has become of the orders.
+/// One pipeline that MIGRATE sends to the target.
 ///
-/// @param preamble what has to be said first: who asks, and for which database
-/// @param orders such as one RESTORE for each key
-record KeyTransfer(List<Request> preamble, List<Request> orders) {
+/// @param preamble AUTH and SELECT, as needed
+/// @param commands for example, one RESTORE per key
+record KeyTransfer(List<Request> preamble, List<Request> commands) {
 
-    /// What a client is told stands before the other server's own words.
+    /// The prefix with which the target's error is passed on.
     static final String REFUSAL = "ERR Target instance replied with error: ";
 
-    /// @param accepted the orders that the other server has obeyed
-    /// @param errors what went wrong, if something did
+    /// @param accepted the commands that succeeded on the target
     record Result(List<Request> accepted, List<Reply.Error> errors) {
 
-        /// What the client of MIGRATE is told.
+        /// The error that MIGRATE returns.
         Optional<Reply.Error> error() {
             return errors.stream().findFirst();
         }
     }
 
-    /// The line was closed before anything could happen: it may have been so since the last time.
+    /// The connection failed before any of the commands was answered, probably while it was cached.
     static final class StaleLineException extends IOException {
         private StaleLineException(IOException cause) {
             super(cause);
         }
     }
 
-    /// Sends all, and waits for what becomes of it. When the preamble is refused, the orders have gone to the wrong place,
-    /// and count as refused.
+    /// Sends the pipeline and reads the replies. If the preamble fails, the commands may have hit the wrong database, and
+    /// none counts as accepted.
     Result over(Courier.Line line) throws StaleLineException {
         List<Request> all = new ArrayList<>(preamble);
-        all.addAll(orders);
+        all.addAll(commands);
         try {
             line.send(all);
         } catch (Courier.LateException late) {
@@ -54,17 +53,17 @@ record KeyTransfer(List<Request> preamble, List<Request> orders) {
         List<Request> accepted = new ArrayList<>();
         List<Reply.Error> refusals = new ArrayList<>();
         boolean isInPlace = true;
-        for (int i = 0; i < preamble.size() + orders.size(); i++) {
+        for (int i = 0; i < preamble.size() + commands.size(); i++) {
             try {
                 Reply reply = line.receive();
                 if (reply instanceof Reply.Error(Bytes text)) {
                     refusals.add(Reply.error(REFUSAL + text));
                 }
-                boolean isFine = !(reply instanceof Reply.Error);
+                boolean isOk = !(reply instanceof Reply.Error);
                 if (i < preamble.size()) {
-                    isInPlace &= isFine;
-                } else if (isFine && isInPlace) {
-                    accepted.add(orders.get(i - preamble.size()));
+                    isInPlace &= isOk;
+                } else if (isOk && isInPlace) {
+                    accepted.add(commands.get(i - preamble.size()));
                 }
             } catch (Courier.LateException late) {
                 return broken(line, "reading", accepted);

@@ -8,13 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.cluster.ElectionExplorer.Message;
 import readis.laws.Law;
 
 /// Election safety in every state that the [ElectionExplorer] reaches.
-@Tag("ci")
 class ElectionExplorationTest {
 
     private final Set<String> outcomes = new TreeSet<>();

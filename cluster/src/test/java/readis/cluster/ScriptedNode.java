@@ -28,9 +28,11 @@ import readis.protocol.command.CommandTable;
 import readis.protocol.command.Gate;
 import readis.protocol.command.KeySpec;
 import readis.protocol.command.Session;
+import readis.storage.Database;
 import readis.storage.Keyspace;
 import readis.storage.SipHash;
 import readis.storage.Storage;
+import readis.storage.Value;
 
 /// One real [Cluster] whose peers, clock and server are played by the test. Each event ends with a round of the event loop.
 final class ScriptedNode implements ServerWithoutClients, ClusterNetwork {
@@ -55,6 +57,8 @@ final class ScriptedNode implements ServerWithoutClients, ClusterNetwork {
     final Map<Long, String> links = new TreeMap<>();
     /// Runs when the node releases its messages.
     Runnable onFlush = () -> { };
+    final List<Request> moduleData = new ArrayList<>();
+    Courier courier = IdleCourier.INSTANCE;
     String file = "";
     long now = 1_700_000_000_000L;
     long offset = 100;
@@ -292,6 +296,21 @@ final class ScriptedNode implements ServerWithoutClients, ClusterNetwork {
     @Override
     public void forEachQueued(Session client, BiConsumer<Command, Request> visitor) {
         queued.forEach(request -> visitor.accept(command(request), request));
+    }
+
+    @Override
+    public Courier courier() {
+        return courier;
+    }
+
+    @Override
+    public Bytes payload(Value value) {
+        return Bytes.of("dump");
+    }
+
+    @Override
+    public List<Request> dataOfModules(Database database, Bytes key) {
+        return moduleData;
     }
 
     private record Recorder(List<String> lines) implements Notices {

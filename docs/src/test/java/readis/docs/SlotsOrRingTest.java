@@ -74,8 +74,8 @@ class SlotsOrRingTest {
     void theTableIsTrue() {
         List<String> rows = List.of(
                 new Way("hash divided by the number of servers", servers -> key -> (int) (hash(key) % servers), 1),
-                new Way("ring, one point a server", servers -> ring(servers, 1), steps(AFTER)),
-                new Way("ring, 100 points a server", servers -> ring(servers, 100), steps(AFTER * 100)),
+                new Way("ring, one point per server", servers -> ring(servers, 1), steps(AFTER)),
+                new Way("ring, 100 points per server", servers -> ring(servers, 100), steps(AFTER * 100)),
                 new Way("slots", SlotsOrRingTest::slots, 1)).stream().map(Way::row).toList();
         assertThat(Repository.read(Repository.here().docs().resolve("09-cluster.md")).lines()
                 .dropWhile(line -> !line.startsWith("| 100 000 keys")).skip(2).limit(rows.size()).toList()).isEqualTo(rows);

@@ -7,6 +7,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,12 +34,18 @@ class BusOracleTest {
 
     @TempDir
     private Path folder;
+    /// The bus port of the imaginary peers, so that the oracle connects to nothing else.
+    @AutoClose
+    private final ServerSocket peers = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+
+    BusOracleTest() throws IOException {
+    }
 
     @Test
     void aPongIsWrittenAsItWasRead() throws IOException {
         int busPort = Oracle.freePort();
         Files.writeString(folder.resolve("nodes.conf"), Stream.of("a", "b", "c").map(name ->
-                "%s 10.0.0.1:7000@17000 %smaster - 0 0 1 connected %s\n".formatted(name.repeat(40),
+                "%s 127.0.0.1:7000@%d %smaster - 0 0 1 connected %s\n".formatted(name.repeat(40), peers.getLocalPort(),
                         name.equals("a") ? "myself," : "", switch (name) {
                             case "a" -> "0-5460";
                             case "b" -> "5461-10922";
@@ -57,7 +65,7 @@ class BusOracleTest {
     }
 
     /// Of which nodes it tells is chance, and sometimes it is none.
-    private static byte[] pongWithGossip(Socket socket) throws IOException {
+    private byte[] pongWithGossip(Socket socket) throws IOException {
         while (true) {
             socket.getOutputStream().write(ping());
             byte[] pong = read(new DataInputStream(socket.getInputStream()));
@@ -77,9 +85,9 @@ class BusOracleTest {
     }
 
     /// Only a node that it knows gets its whole answer.
-    private static byte[] ping() {
-        Header other = new Header("b".repeat(40), 0, 0, 0, new BitSet(), "", "", new Ports(1, 0, 2),
-                Set.of(NodeFlag.MASTER), true, false, false);
+    private byte[] ping() {
+        Header other = new Header("b".repeat(40), 0, 0, 0, new BitSet(), "", "",
+                new Ports(1, 0, peers.getLocalPort()), Set.of(NodeFlag.MASTER), true, false, false);
         return MessageEncoder.encode(new ClusterMessage(MessageType.PING, other,
                 new Gossip(List.of(), new Extensions("", "", List.of(), "b".repeat(40)))));
     }

@@ -20,7 +20,7 @@ import readis.server.Oracle;
 import readis.server.TestServer;
 import readis.server.WireClient;
 
-/// A node with half of the slots, as clients see it. The other half belongs to somebody whom nobody reaches.
+/// A node with half of the slots, as clients see it. The other half belongs to a node that it never connects to.
 @Timeout(60)
 class ServerClusterTest {
 
@@ -37,7 +37,7 @@ class ServerClusterTest {
     void start() throws IOException {
         Files.writeString(folder.resolve("nodes.conf"), """
                 %s 127.0.0.1:7000@17000 myself,master - 0 0 1 connected 0-8191\r
-                %s 127.0.0.1:7001@17001 master - 0 0 2 connected 8192-16383\r
+                %s 127.0.0.1:7001@17001 master,noaddr - 0 0 2 connected 8192-16383\r
                 """.formatted(MYSELF, OTHER));
         server = join();
         client = server.connect();

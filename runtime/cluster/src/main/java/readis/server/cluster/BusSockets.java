@@ -18,9 +18,7 @@ import readis.server.network.TransportSocket;
 import readis.server.process.Log;
 import readis.server.process.LoopClock;
 
-/// The sockets of a [ClusterBus]: those to other nodes, those that come from them, and the one on which it listens.
-///
-/// Owned by the command thread.
+/// The listening socket and the connections of a [ClusterBus]. Owned by the command thread.
 final class BusSockets implements ClusterNetwork {
 
     private record Message(long link, byte[] bytes) {
@@ -41,12 +39,12 @@ final class BusSockets implements ClusterNetwork {
         this.bus = bus;
     }
 
-    /// Takes the port. Who connects has to wait until this node [accepts][#accept].
+    /// Binds the bus port. Connections wait in the backlog until [#accept] is called.
     void listen(int port) throws IOException {
         listener = network.listen(port);
     }
 
-    /// Lets other nodes in: this one has its data.
+    /// Starts to accept connections, once the dataset is loaded.
     void accept() {
         try {
             listener.accept(this::accept);
@@ -104,13 +102,12 @@ final class BusSockets implements ClusterNetwork {
         return AddressText.literal(text).map(AddressText::host).filter(ip -> ip.contains(":") || ip.equals(text));
     }
 
-    /// The server ends.
     void close() throws IOException {
         listener.close();
         List.copyOf(connections.keySet()).forEach(this::close);
     }
 
-    /// What is told of a connection.
+    /// Forwards the events of one connection to the bus.
     private final class Link implements ServerConnection.Listener {
 
         private long number;

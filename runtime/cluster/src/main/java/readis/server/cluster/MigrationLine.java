@@ -15,10 +15,7 @@ import readis.protocol.WireBuffer;
 import readis.server.network.TransportSocket;
 import readis.server.network.TransportSocket.Interest;
 
-/// A connection to another server for MIGRATE. All clients wait for it, so each step has a time limit: writing too, for
-/// which a plain socket has none.
-///
-/// Owned by the command thread.
+/// A blocking connection for MIGRATE. It stalls the command thread, so every step has a timeout, including writes.
 final class MigrationLine implements Courier.Line {
 
     private static final int READ_SIZE = 16 * 1024;
@@ -52,7 +49,7 @@ final class MigrationLine implements Courier.Line {
         }
     }
 
-    /// From now on each step has so many ms.
+    /// Sets the timeout of each step, in ms.
     MigrationLine within(int milliseconds) {
         timeout = milliseconds;
         return this;

@@ -7,9 +7,7 @@ import java.util.SequencedMap;
 import readis.cluster.Courier;
 import readis.server.network.PeerNetwork;
 
-/// The connections to other servers that MIGRATE has opened, kept for some seconds (Redis: `migrateGetSocket`).
-///
-/// Owned by the command thread.
+/// Caches MIGRATE's connections for a few seconds (Redis: `migrateGetSocket`). Owned by the command thread.
 final class MigrationLines implements Courier {
 
     private static final int MOST = 64;

@@ -6,11 +6,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import readis.persistence.Disk;
 
-/// Keeps `nodes.conf` for one server alone: two that took themselves for the same node would lose data.
+/// Locks `nodes.conf`, because two servers with the same node ID would lose data.
 ///
-/// The system takes the lock away when the process ends, however it ends, and as soon as the process closes the file once:
-/// so it is read before it is locked. The file is replaced whenever it is written, and
-/// then the new one is locked.
+/// The operating system releases the lock when the process ends or closes any descriptor of the file, so the file is read
+/// before it is locked. Each save replaces the file, and the new one is locked again.
 final class NodesFileLock {
 
     private final Disk disk;

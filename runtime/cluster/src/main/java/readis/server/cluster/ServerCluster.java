@@ -36,9 +36,7 @@ import readis.storage.Keyspace;
 import readis.storage.Value;
 import readis.transactions.Transactions;
 
-/// Gives a [Cluster] what it needs of the other modules, and keeps its `nodes.conf`.
-///
-/// Owned by the command thread.
+/// Connects a [Cluster] to the other subsystems, its sockets and its `nodes.conf`. Owned by the command thread.
 public final class ServerCluster implements Cluster.Surroundings {
 
     private final Disk disk;
@@ -57,7 +55,7 @@ public final class ServerCluster implements Cluster.Surroundings {
     private final BusSockets sockets;
     private final Cluster module;
 
-    /// A node that begins when the server does, if `cluster-enabled` says so.
+    /// Creates the adapter. It opens nothing until [#begin] is called.
     public ServerCluster(Disk disk, PeerNetwork network, ServerSettings settings, ServerPersistence files, Keyspace keyspace,
             Replication replication, Transactions transactions, Scripting scripting, PubSub messages, Modules modules,
             ClientUnblocker unblocker, ClientPause pause, LoopClock clock, RandomGenerator random) {
@@ -78,7 +76,7 @@ public final class ServerCluster implements Cluster.Surroundings {
         module = new Cluster(this, sockets, keyspace, clock, random, ServerPersistence.NOTICES);
     }
 
-    /// What kind of server this is: a node of a cluster, or else `begun`.
+    /// Returns cluster mode if it is enabled, otherwise `begun`.
     public ServerMode mode(ServerMode begun) {
         return module.isEnabled() ? ServerMode.CLUSTER : begun;
     }
@@ -87,9 +85,9 @@ public final class ServerCluster implements Cluster.Surroundings {
         return module;
     }
 
-    /// Joins the cluster that `nodes.conf` names, before the data are loaded.
+    /// Loads `nodes.conf` and binds the bus port. Runs before the dataset is loaded.
     ///
-    /// @throws UnrecoverableException when that cannot be
+    /// @throws UnrecoverableException if the settings, the file or the port cannot be used
     public void begin() {
         if (!module.isEnabled()) {
             return;
@@ -144,7 +142,7 @@ public final class ServerCluster implements Cluster.Surroundings {
                 + "make sure that different nodes use different cluster configuration files.").formatted(module.file()));
     }
 
-    /// All data have been loaded.
+    /// Reconciles the slots with the loaded keys, and starts to accept other nodes.
     public void dataLoaded() {
         if (module.isEnabled()) {
             module.dataLoaded();
@@ -152,7 +150,7 @@ public final class ServerCluster implements Cluster.Surroundings {
         }
     }
 
-    /// The server ends: another one may have the file.
+    /// Closes the bus and unlocks `nodes.conf`.
     public void close() throws IOException {
         sockets.close();
         lines.closeAll();

@@ -1,2 +1,2 @@
-/// A node of a cluster, with its file.
+/// The I/O of a cluster node: bus sockets, MIGRATE's connections and `nodes.conf`.
 package readis.server.cluster;
