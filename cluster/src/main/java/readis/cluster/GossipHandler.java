@@ -1,9 +1,9 @@
 package readis.cluster;
 
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import readis.cluster.ClusterMessage.GossipEntry;
 
 /// Processes what a heartbeat says about third nodes (Redis: `clusterProcessGossipSection`).
@@ -41,7 +41,7 @@ record GossipHandler(ClusterContext cluster, Membership members, FailureDetector
             return;
         }
         detector.removeReport(node, sender);
-        adoptPongTime(node, TimeUnit.SECONDS.toMillis(entry.lastPong()));
+        adoptPongTime(node, Duration.ofSeconds(entry.lastPong()).toMillis());
         // The sender reaches a node that this one cannot reach, so it may know a newer address.
         if (!node.isReachable() && !entry.flags().contains(NodeFlag.NO_ADDRESS)) {
             members.updateAddress(node, entry.ip(), entry.ports());

@@ -1,21 +1,20 @@
 package readis.cluster;
 
+import java.util.stream.IntStream;
 import readis.protocol.Bytes;
 
-/// The number by which a key finds its server: one of 16384 (Redis: `keyHashSlot`, `crc16`).
+/// Maps a key to its hash slot: `CRC16(key) mod 16384` (Redis: `keyHashSlot`, `crc16`).
 ///
-/// When a key has something between braces, only that counts: `{ann}:cart` and `{ann}:orders` have the same slot, so one
-/// command may name both.
+/// If the key contains a *hash tag*, a non-empty text between its first `{` and the next `}`, only the tag is hashed. So
+/// `{ann}:cart` and `{ann}:orders` share a slot, and one command may use both.
 public final class HashSlot {
 
-    /// How many there are.
+    /// The number of slots.
     public static final int COUNT = 16_384;
 
     private static final int POLYNOMIAL = 0x1021;
-    /// So many bytes are looked up at once.
-    private static final int STEP = 8;
-    /// What a byte adds to the checksum, by how many bytes of its step follow it.
-    private static final char[] REMAINDERS = remainders();
+    /// The CRC of each single byte.
+    private static final int[] TABLE = IntStream.range(0, 256).map(HashSlot::crcOfByte).toArray();
 
     private HashSlot() {
     }
@@ -34,27 +33,17 @@ public final class HashSlot {
         return -1;
     }
 
-    /// The remainder of the bytes, read as one long polynomial. A table says what each byte adds; the first two also carry
-    /// what came before them.
+    /// CRC16/XMODEM of bytes[from, to), with one table lookup per byte.
     private static int checksum(byte[] bytes, int from, int to) {
         throw new UnsupportedOperationException("09a task 1: A key has a slot");
     }
 
-    /// What the last eight bits of `value` leave when `following` zeros come after them.
-    private static int remainder(int following, int value) {
-        return REMAINDERS[following << Byte.SIZE | value & 0xFF];
-    }
-
-    /// Each entry is the one of the same byte with a zero less, and eight more steps of the division.
-    private static char[] remainders() {
-        char[] remainders = new char[STEP << Byte.SIZE];
-        for (int i = 0; i < remainders.length; i++) {
-            int remainder = i < 1 << Byte.SIZE ? i << Byte.SIZE : remainders[i - (1 << Byte.SIZE)];
-            for (int bit = 0; bit < Byte.SIZE; bit++) {
-                remainder = remainder << 1 ^ ((remainder & 0x8000) == 0 ? 0 : POLYNOMIAL);
-            }
-            remainders[i] = (char) remainder;
+    /// Eight steps of polynomial long division.
+    private static int crcOfByte(int value) {
+        int crc = value << 8;
+        for (int bit = 0; bit < Byte.SIZE; bit++) {
+            crc = (crc << 1) ^ ((crc & 0x8000) == 0 ? 0 : POLYNOMIAL);
         }
-        return remainders;
+        return crc & 0xFFFF;
     }
 }

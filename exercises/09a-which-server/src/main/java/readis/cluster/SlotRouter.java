@@ -1,89 +1,78 @@
 package readis.cluster;
 
-import static readis.protocol.command.CommandFlag.ASKING;
-import static readis.protocol.command.CommandFlag.PUBSUB;
-import static readis.protocol.command.CommandFlag.WRITE;
-
 import java.util.Optional;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
+import readis.protocol.command.CommandFlag;
 import readis.protocol.command.Session;
-import readis.storage.Keyspace;
 
-/// Decides where a request is served (Redis: `getNodeByQuery`).
-///
-/// Owned by the command thread.
+/// Decides whether this node serves a request, redirects it or refuses it (Redis: `getNodeByQuery`).
 final class SlotRouter {
 
-    /// Where a request goes.
+    /// The decision.
     ///
-    /// @param slot of its keys; [RequestedSlot#NONE] when it has none
-    /// @param obstacle why not here; empty when here
-    /// @param node where else, if there is such a place
-    record Route(int slot, Optional<Obstacle> obstacle, Optional<ClusterNode> node) {
+    /// @param slot of the request's keys; [RequestedSlot#NONE] if it has none
+    /// @param error empty if this node serves the request
+    /// @param node the target of a redirection
+    record Route(int slot, Optional<RoutingError> error, Optional<ClusterNode> node) {
 
         static Route here(int slot) {
             return new Route(slot, Optional.empty(), Optional.empty());
         }
 
-        private static Route blocked(int slot, Obstacle obstacle) {
-            return new Route(slot, Optional.of(obstacle), Optional.empty());
+        static Route refused(int slot, RoutingError error) {
+            return new Route(slot, Optional.of(error), Optional.empty());
         }
 
-        private static Route away(int slot, Obstacle obstacle, ClusterNode node) {
-            return new Route(slot, Optional.of(obstacle), Optional.of(node));
+        static Route redirected(int slot, RoutingError error, ClusterNode node) {
+            return new Route(slot, Optional.of(error), Optional.of(node));
         }
     }
 
-    private final Cluster.Surroundings around;
-    private final Keyspace keyspace;
-    private final ClusterSettings settings;
-    private final ClusterHealth health;
+    private final ClusterContext cluster;
+    private final ClusterMap map;
 
-    SlotRouter(Cluster.Surroundings around, Keyspace keyspace, ClusterSettings settings, ClusterHealth health) {
-        this.around = around;
-        this.keyspace = keyspace;
-        this.settings = settings;
-        this.health = health;
+    SlotRouter(ClusterContext cluster) {
+        this.cluster = cluster;
+        map = cluster.map();
     }
 
-    /// Where `request` goes. An EXEC goes where all that it runs can go.
-    Route route(ClusterMap map, Session session, Command command, Request request) {
-        RequestedSlot slot = new RequestedSlot(map, keyspace);
-        boolean isExec = command.fullName().equals("exec");
-        if (isExec) {
-            around.forEachQueued(session, slot::add);
+    /// Routes a request. EXEC is routed by the keys of all queued commands.
+    Route route(Session session, Command command, Request request) {
+        RequestedSlot keys = new RequestedSlot(cluster);
+        if (command.fullName().equals("exec")) {
+            cluster.host().forEachQueued(session, keys::add);
         } else {
-            slot.add(command, request);
+            keys.add(command, request);
         }
-        if (slot.number() == RequestedSlot.NONE) {
-            return Route.here(RequestedSlot.NONE);
+        int slot = keys.number();
+        if (slot == RequestedSlot.NONE) {
+            return Route.here(slot);
         }
-        Optional<ClusterNode> owner = map.owner(slot.number());
+        Optional<ClusterNode> owner = map.owner(slot);
         if (owner.isEmpty()) {
-            return Route.blocked(slot.number(), Obstacle.UNSERVED);
+            return Route.refused(slot, RoutingError.UNSERVED);
         }
-        Optional<Obstacle> general = slot.isCrossed() ? Optional.of(Obstacle.CROSS_SLOT) : whileDown(command, request);
-        return general.isPresent() ? Route.blocked(slot.number(), general.get())
-                : choose(map, owner.get(), session, command, request, slot);
+        if (keys.isCrossSlot()) {
+            return Route.refused(slot, RoutingError.CROSS_SLOT);
+        }
+        Optional<RoutingError> down = cluster.health().isUp() ? Optional.empty() : whileDown(command, request);
+        return down.isPresent() ? Route.refused(slot, down.get())
+                : choose(owner.get(), ClusterClient.of(session), command, keys);
     }
 
-    private Optional<Obstacle> whileDown(Command command, Request request) {
-        if (health.isUp()) {
-            return Optional.empty();
+    private Optional<RoutingError> whileDown(Command command, Request request) {
+        if (command.has(CommandFlag.PUBSUB)) {
+            return cluster.settings().allowPubSubWhenDown().value() ? Optional.empty() : Optional.of(RoutingError.DOWN);
         }
-        if (command.has(PUBSUB)) {
-            return settings.messagesWhenDown().value() ? Optional.empty() : Optional.of(Obstacle.DOWN);
+        if (!cluster.settings().allowReadsWhenDown().value()) {
+            return Optional.of(RoutingError.DOWN);
         }
-        if (!settings.readsWhenDown().value()) {
-            return Optional.of(Obstacle.DOWN);
-        }
-        return command.flags(request).contains(WRITE) ? Optional.of(Obstacle.READ_ONLY) : Optional.empty();
+        return command.flags(request).contains(CommandFlag.WRITE) ? Optional.of(RoutingError.READ_ONLY) : Optional.empty();
     }
 
-    /// The slot has an owner, and all keys have the slot: is it here, there, or on its way?
-    private Route choose(ClusterMap map, ClusterNode owner, Session session, Command command, Request request,
-            RequestedSlot keys) {
-        throw new UnsupportedOperationException("09a task 2: Here, there, or on its way");
+    /// Routes a request whose keys all belong to one slot, which `owner` owns.
+    private Route choose(ClusterNode owner, ClusterClient client, Command command, RequestedSlot keys) {
+        throw new UnsupportedOperationException("09a task 2: Serve or redirect");
     }
 }

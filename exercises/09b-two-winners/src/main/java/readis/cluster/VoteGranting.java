@@ -3,48 +3,40 @@ package readis.cluster;
 import java.util.Optional;
 import readis.cluster.ClusterMessage.Header;
 
-/// Whether this master votes for a replica that wants to replace its own master (Redis:
-/// `clusterSendFailoverAuthIfNeeded`).
+/// The voter's side of an election (Redis: `clusterSendFailoverAuthIfNeeded`).
 ///
-/// Each master has one vote in an epoch. It is on the disk before the replica hears of it: after a crash the master must not
-/// vote again. So two replicas of one master can never both have most votes.
-///
-/// Owned by the command thread.
+/// A master grants at most one vote per epoch, and the vote is saved before it is sent, so a restart cannot free it again.
+/// Any two majorities share a master. Therefore two replicas of a shard cannot both win the same epoch.
 final class VoteGranting {
 
-    private static final int TIMEOUTS = 2;
-
-    private final Cluster cluster;
+    private final ClusterContext cluster;
     private final MessageSender sender;
 
-    VoteGranting(Cluster cluster, MessageSender sender) {
+    VoteGranting(ClusterContext cluster, MessageSender sender) {
         this.cluster = cluster;
         this.sender = sender;
     }
 
-    void answer(ClusterNode replica, Header request) {
-        ClusterMap map = cluster.map();
-        if (map.myself().isReplica() || map.myself().slots() == 0) {
+    /// Handles AUTH_REQUEST, after the current epoch has caught up with the request's. A denial is logged, but not sent.
+    void onRequest(ClusterNode replica, Header request) {
+        if (!cluster.myself().isVoter()) {
             return;
         }
-        Optional<String> objection = objection(replica, request);
-        if (objection.isPresent()) {
-            cluster.notices().warning("Failover auth denied to %s (%s): %s"
-                    .formatted(replica.id, replica.nickname, objection.get()));
+        Optional<String> denial = denial(replica, request);
+        if (denial.isPresent()) {
+            cluster.notices().warning("Failover auth denied to %s: %s".formatted(replica, denial.get()));
             return;
         }
-        map.lastVoteEpoch = map.currentEpoch;
+        cluster.map().epochs().recordVote(request.currentEpoch());
         replica.master().orElseThrow().votedAt = cluster.now();
-        cluster.changed();
-        sender.say(MessageType.AUTH_ACK, replica);
-        cluster.notices().notice("Failover auth granted to %s (%s) for epoch %d"
-                .formatted(replica.id, replica.nickname, map.currentEpoch));
+        sender.send(MessageType.AUTH_ACK, replica);
+        cluster.notices().notice("Failover auth granted to %s for epoch %d".formatted(replica, request.currentEpoch()));
     }
 
-    private Optional<String> objection(ClusterNode replica, Header request) {
-        ClusterMap map = cluster.map();
-        if (request.currentEpoch() < map.currentEpoch) {
-            return Optional.of("reqEpoch (%d) < curEpoch(%d)".formatted(request.currentEpoch(), map.currentEpoch));
+    private Optional<String> denial(ClusterNode replica, Header request) {
+        Epochs epochs = cluster.map().epochs();
+        if (request.currentEpoch() < epochs.current()) {
+            return Optional.of("reqEpoch (%d) < curEpoch(%d)".formatted(request.currentEpoch(), epochs.current()));
         }
         if (replica.isMaster()) {
             return Optional.of("it is a master node");
@@ -54,26 +46,26 @@ final class VoteGranting {
         }
         ClusterNode master = replica.master().get();
         if (request.isForced()) {
-            // Somebody wants it so: the master may be up, and nobody has to wait.
-            return olderClaim(request);
+            // An operator asked for this: the master may be up, and the cooldown does not apply.
+            return staleClaim(request);
         }
-        if (!master.is(NodeFlag.FAILED)) {
+        if (!master.is(NodeFlag.FAIL)) {
             return Optional.of("its master is up");
         }
-        if (map.lastVoteEpoch == map.currentEpoch) {
-            return Optional.of("already voted for epoch " + map.currentEpoch);
+        if (epochs.lastVote() == epochs.current()) {
+            return Optional.of("already voted for epoch " + epochs.current());
         }
-        long wait = cluster.settings().nodeTimeout().value() * TIMEOUTS - (cluster.now() - master.votedAt);
-        return wait > 0 ? Optional.of("can't vote about this master before " + wait + " milliseconds")
-                : olderClaim(request);
+        // The cooldown gives a winner time to announce itself before a sibling can win a later epoch.
+        long cooldown = master.votedAt + 2 * cluster.nodeTimeout() - cluster.now();
+        return cooldown > 0 ? Optional.of("can't vote about this master before " + cooldown + " milliseconds")
+                : staleClaim(request);
     }
 
-    /// The replica may not know yet that its master had lost a slot to another one.
-    private Optional<String> olderClaim(Header request) {
+    /// The replica may not know yet that its master has lost a slot.
+    private Optional<String> staleClaim(Header request) {
         ClusterMap map = cluster.map();
-        return request.slots().stream().filter(slot -> !map.isUnclaimed(slot))
-                .filter(slot -> map.owner(slot).orElseThrow().configEpoch > request.configEpoch())
-                .mapToObj(slot -> "slot %d epoch (%d) > reqEpoch (%d)".formatted(slot,
-                        map.owner(slot).orElseThrow().configEpoch, request.configEpoch())).findFirst();
+        return request.slots().stream().filter(slot -> map.claimEpoch(slot) > request.configEpoch()).boxed().findFirst()
+                .map(slot -> "slot %d epoch (%d) > reqEpoch (%d)"
+                        .formatted(slot, map.claimEpoch(slot), request.configEpoch()));
     }
 }

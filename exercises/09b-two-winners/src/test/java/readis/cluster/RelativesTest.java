@@ -1,7 +1,5 @@
 package readis.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.junit.jupiter.api.Test;
 
 /// Your tests against bugs of the same family: votes that count where they should not, and votes that are never given.
@@ -13,12 +11,12 @@ class RelativesTest {
     /// later it is told so again. It never wins.
     @Test
     void oneVoteOfThreeIsNeverEnough() {
-        throw new UnsupportedOperationException("09b task 4: Tests against the bug's relatives");
+        throw new UnsupportedOperationException("09b task 4: Tests against related bugs");
     }
 
     /// `d` is told to take over, and ten seconds later `e`. Both win, each in an epoch of its own.
     @Test
     void theNextElectionGetsNewVotes() {
-        throw new UnsupportedOperationException("09b task 4: Tests against the bug's relatives");
+        throw new UnsupportedOperationException("09b task 4: Tests against related bugs");
     }
 }
