@@ -70,6 +70,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>readis</groupId>
+      <artifactId>runtime-network</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <scope>test</scope>

@@ -134,7 +134,7 @@ class CandidateProperties {
         }
         node.from("f").offset(second).flags(abstains ? Set.of(NodeFlag.NO_FAILOVER) : Set.of()).send(MessageType.PONG);
         node.from("b").offset(999).send(MessageType.FAIL, new Failure(Topology.id("a")));
-        long rank = (first > 100 ? 1 : 0) + (second > 100 && !abstains ? 1 : 0);
+        long rank = (first > 100 ? 1L : 0L) + (second > 100 && !abstains ? 1 : 0);
         assertThat(node.recipients(MessageType.PONG)).containsExactly("e", "f");
         assertThat(untilRequest(node)).isBetween(500 + 1000 * rank, 999 + 1000 * rank);
     }
