@@ -1,6 +1,7 @@
 package readis.server;
 
 import java.io.IOException;
+import java.security.Security;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,7 +11,6 @@ import readis.server.aof.AofCommand;
 import readis.server.bench.BenchCommand;
 import readis.server.demo.ClusterCommand;
 import readis.server.demo.FailoverDemo;
-import readis.server.network.NioTransport;
 import readis.server.process.Version;
 import readis.server.rdb.RdbCommand;
 
@@ -34,9 +34,15 @@ public final class Main implements Callable<Integer> {
     /// double their startup time, because its class files are too old for the JVM's AOT cache.
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Locale.setDefault(Locale.ROOT);
-        NioTransport.disableNameCache();
+        disableNameCache();
         Optional<ServeCommand> command = ServeCommand.of(List.of(arguments));
         System.exit(command.isPresent() ? command.get().call() : commandLine().execute(arguments));
+    }
+
+    /// The JVM's DNS cache would hide a master's new address for 30 seconds. Its policy is read once, at the first lookup.
+    private static void disableNameCache() {
+        Security.setProperty("networkaddress.cache.ttl", "0");
+        Security.setProperty("networkaddress.cache.negative.ttl", "0");
     }
 
     static CommandLine commandLine() {

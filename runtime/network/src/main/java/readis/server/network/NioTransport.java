@@ -17,7 +17,6 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
-import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,13 +33,6 @@ public final class NioTransport implements Transport {
 
     /// Opened on first use, so that a server which is only called in-process holds no descriptor.
     private volatile Optional<Selector> selector = Optional.empty();
-
-    /// Turns off the JVM's DNS cache, which would hide a master's new address for 30 seconds. The cache belongs to the whole
-    /// process, so only `main` calls this, before the first lookup.
-    public static void disableNameCache() {
-        Security.setProperty("networkaddress.cache.ttl", "0");
-        Security.setProperty("networkaddress.cache.negative.ttl", "0");
-    }
 
     @Override
     public InetAddress resolve(String host) throws UnknownHostException {
