@@ -124,6 +124,13 @@ class GateProperties {
     }
 
     @Example
+    void swappingOtherDatabasesKeepsALocalKeyTracked() {
+        ScriptedServer replica = server(Role.CONNECTED_REPLICA);
+        List.of("SET k v EX 100", "SET plain v", "SET other v", "SWAPDB 1 2").forEach(line -> run(replica, line));
+        assertThat(replica.info("slave_expires_tracked_keys")).isEqualTo("1");
+    }
+
+    @Example
     void aRenamedLocalKeyStillExpires() {
         ScriptedServer replica = server(Role.CONNECTED_REPLICA);
         run(replica, "SET k v PX 500");

@@ -188,10 +188,11 @@ class MasterRoleTest {
     void pingsUnlessAFailoverHasFrozenTheOffset() {
         master.withReplica(1).set("repl-ping-replica-period 2");
         master.passSeconds(3);
+        assertThat(master.read(1)).isEqualTo(resp("PING"));
         master.isClusterFailover = true;
         master.passSeconds(2);
         master.replication.askReplicas();
-        assertThat(master.read(1)).isEqualTo(resp("PING"));
+        assertThat(master.read(1)).isEmpty();
     }
 
     @Test
@@ -236,5 +237,32 @@ class MasterRoleTest {
                 "1 of 2 replicas are in sync when shutting down.");
         master.call(2, "REPLCONF ACK " + master.replication.streamedBytes());
         assertThat(master.replication.isInSync()).isTrue();
+    }
+
+    @Test
+    void aNewReplicaIsToldTheDatabaseAgain() {
+        master.withReplica(1).write("SET k v");
+        master.withReplica(2).write("SET k v");
+        assertThat(master.read(2)).isEqualTo(WRITE);
+    }
+
+    @Test
+    void onlyReplicasThatNeedTheStreamKeepTheBacklogLong() {
+        master.set("repl-backlog-size 1");
+        master.call(1, "REPLCONF rdb-only 1");
+        master.askFullSync(1);
+        master.happen(new SnapshotBegan());
+        master.call(2, "REPLCONF rdb-only 0");
+        master.write("SET k v");
+        assertThat(master.info("repl_backlog_histlen")).isEqualTo("1");
+        assertThat(master.attached).containsExactly(1L);
+    }
+
+    @Test
+    void anExpiredBacklogTakesTheSecondaryIdWithIt() {
+        master.synced().call("REPLICAOF NO ONE");
+        master.set("repl-backlog-ttl 1");
+        master.passSeconds(2);
+        assertThat(master.info()).containsEntry("master_replid2", "0".repeat(40));
     }
 }

@@ -8,7 +8,9 @@ import static readis.replication.ScriptedServer.resp;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -241,5 +243,47 @@ class ReplicaRoleTest {
     void aSnapshotInsideTheMastersCommandHasNoPosition() {
         replica.replication.apply(() -> assertThat(replica.replication.position(3)).isEmpty());
         assertThat(replica.replication.position(3)).contains(new ReplicationPosition(MASTER_ID, MASTER_OFFSET, 3));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, 1, -1", "b, 0, 101"})
+    void subReplicasReconnectOnlyIfTheIdChanges(String digit, String stillAttached, String secondOffset) {
+        replica.withReplica(1);
+        reach("Handshaking");
+        replica.masterSends("+CONTINUE " + digit.repeat(40) + "\r\n" + resp("PING"));
+        assertThat(replica.info()).containsAllEntriesOf(Map.of("master_replid", digit.repeat(40), "connected_slaves",
+                stillAttached, "second_repl_offset", secondOffset, "slave_repl_offset", "114"));
+    }
+
+    @Test
+    void forwardsTheMastersExactBytes() {
+        replica.withReplica(1);
+        String stream = "\r\n" + resp("SET k " + IntStream.range(0, 2000).mapToObj(String::valueOf).toList());
+        replica.masterSends(stream.substring(0, 10));
+        replica.masterSends(stream.substring(10));
+        assertThat(replica.read(1)).isEqualTo(stream);
+    }
+
+    @Test
+    void aPromotionAndAFullSyncEachResetWhatSubReplicasRelyOn() {
+        replica.withReplica(1).call("REPLICAOF NO ONE");
+        replica.passSeconds(1);
+        assertThat(replica.info()).containsEntry("connected_slaves", "0").containsEntry("master_replid2", MASTER_ID);
+        replica.withReplica(2).write("SET k v");
+        assertThat(replica.synced().info()).containsEntry("connected_slaves", "0").containsEntry("second_repl_offset", "-1");
+        replica.call(3, "PSYNC " + MASTER_ID + " 101 FAILOVER");
+        replica.write("SET k v");
+        assertThat(replica.read(3)).isEqualTo("+CONTINUE\r\n" + resp("SELECT 0") + resp("SET k v"));
+    }
+
+    @Test
+    void offsetZeroIsARealOffset() {
+        ScriptedServer fresh = new ScriptedServer("appendonly yes", "appendfsync always", "replicaof master 1");
+        fresh.replication.begin(Optional.of(new ReplicationPosition(MASTER_ID, 0, 0)), List.of());
+        fresh.handshake();
+        fresh.masterSends("+CONTINUE " + "b".repeat(40) + "\r\n");
+        fresh.passSeconds(1);
+        assertThat(fresh.takeSentToMaster()).containsExactly("REPLCONF ACK 0 FACK 0");
+        assertThat(fresh.info("second_repl_offset")).isEqualTo("1");
     }
 }
