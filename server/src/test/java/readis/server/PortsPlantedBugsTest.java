@@ -12,7 +12,7 @@ class PortsPlantedBugsTest {
     @Test
     @Rejects("SRV-18")
     void aRandomNumberThatBypassesThePort() {
-        PlantedBug.in(Server.class).replace("new SplittableRandom(random.nextLong())", "new SplittableRandom()")
+        PlantedBug.in(Server.class).replace("SplittableRandom(environment.random().nextLong())", "SplittableRandom()")
                 .assertCaughtBy(OneThreadProperties.class, "twoServersReplicate");
     }
 
