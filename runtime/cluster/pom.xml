@@ -12,10 +12,6 @@
   <name>runtime/cluster</name>
   <description>How is the cluster connected to links and files?</description>
 
-  <properties>
-    <failIfNoTests>false</failIfNoTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>readis</groupId>
@@ -40,6 +36,13 @@
     <dependency>
       <groupId>readis</groupId>
       <artifactId>protocol</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>runtime-network</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

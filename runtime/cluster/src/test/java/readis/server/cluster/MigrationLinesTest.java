@@ -1,0 +1,63 @@
+package readis.server.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import readis.cluster.Courier;
+import readis.server.config.ServerSettings;
+import readis.server.network.EventLoop;
+import readis.server.network.InMemoryNetwork;
+import readis.server.network.PeerNetwork;
+
+/// The cache of MIGRATE's connections, against a target that accepts and never answers.
+class MigrationLinesTest {
+
+    private static final String TARGET = "192.0.2.2";
+
+    private long now;
+    private final InMemoryNetwork network = new InMemoryNetwork(() -> now++);
+    private final InMemoryNetwork.Host source = network.host("192.0.2.1");
+    private final InMemoryNetwork.Host target = network.host(TARGET);
+    private final MigrationLines lines = new MigrationLines(
+            new PeerNetwork(new EventLoop(source), ServerSettings.defaults()), () -> Instant.ofEpochMilli(now));
+
+    private Courier.Line open(int port) throws IOException {
+        target.listen(new InetSocketAddress(target.resolve(TARGET), port), 1);
+        return lines.line(TARGET, port, 100);
+    }
+
+    @Test
+    void aConnectionIsReusedUntilItHasBeenIdleForTenSeconds() throws IOException {
+        assertThat(open(1)).isSameAs(lines.line(TARGET, 1, 100));
+        now += 10_000;
+        lines.closeIdle();
+        assertThat(source.openSockets()).hasSize(1);
+        now++;
+        lines.closeIdle();
+        assertThat(source.openSockets()).isEmpty();
+    }
+
+    @Test
+    void theCacheIsBounded() throws IOException {
+        for (int port = 1; port <= 70; port++) {
+            open(port);
+        }
+        assertThat(source.openSockets()).hasSize(64);
+    }
+
+    @Test
+    void aSilentTargetTimesOut() throws IOException {
+        assertThatThrownBy(open(1)::receive).isInstanceOf(Courier.LateException.class);
+        assertThat(now).isBetween(100L, 110L);
+    }
+
+    @Test
+    void aRefusedConnectionLeavesNoSocket() {
+        assertThatThrownBy(() -> lines.line(TARGET, 1, 100)).isInstanceOf(Courier.RefusedException.class);
+        assertThat(source.openSockets()).isEmpty();
+    }
+}
