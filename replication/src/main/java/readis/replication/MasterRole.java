@@ -278,6 +278,17 @@ final class MasterRole {
         replicas().forEach(replica -> drop(replica, now));
     }
 
+    /// Drops the replicas that lag by more than `limit` bytes, and caps the backlog until its size is configured again.
+    void shrinkBacklog(long limit, long now) {
+        long size = Math.min(limit, settings.backlogSize().value());
+        List<AttachedReplica> lagging = replicas().stream().filter(replica -> waiting(replica.client()) > limit).toList();
+        lagging.forEach(replica -> drop(replica, now));
+        history.resizeBacklog(size);
+        history.trim(needed());
+        notices.warning(("Out of memory: disconnected %d lagging replicas and limited the backlog to %d bytes. Raise -Xmx, "
+                + "or lower repl-backlog-size and client-output-buffer-limit.").formatted(lagging.size(), size));
+    }
+
     private void drop(AttachedReplica replica, long now) {
         actions.accept(new Drop(replica.client()));
         left(replica.client(), now);

@@ -68,6 +68,7 @@ public final class Replication implements Subsystem {
         void forget(long client);
     }
 
+    private static final long LARGE_BACKLOG = 8 << 20;
     private static final Request GETACK = Request.of("REPLCONF", "GETACK", "*");
     private static final long SECOND_MS = 1000;
 
@@ -226,6 +227,16 @@ public final class Replication implements Subsystem {
     /// How many bytes of memory the backlog takes: more than its size as long as a replica needs it.
     public long backlogMemory() {
         return node.history().backlog().map(backlog -> backlog.end() - backlog.start()).orElse(0L);
+    }
+
+    /// Whether [#releaseMemory()] would free enough to matter.
+    public boolean hasLargeBacklog() {
+        return backlogMemory() > LARGE_BACKLOG;
+    }
+
+    /// Halves the backlog because the heap is full.
+    public void releaseMemory() {
+        happen(new ReplicationEvent.MemoryExhausted(backlogMemory() / 2));
     }
 
     /// How many bytes of the stream a replica has not been sent yet.

@@ -118,4 +118,8 @@ public sealed interface ReplicationEvent {
     /// This replica has been sent the whole file.
     record SnapshotFileSent(long replica) implements ReplicationEvent {
     }
+
+    /// The heap is full, and the backlog must shrink to `limit` bytes.
+    record MemoryExhausted(long limit) implements ReplicationEvent {
+    }
 }

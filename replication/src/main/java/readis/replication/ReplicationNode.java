@@ -118,6 +118,7 @@ public final class ReplicationNode implements Effects.Listener {
             case ReplicationEvent.SnapshotCompleted(long size) -> masterRole.snapshots().completed(size, now);
             case ReplicationEvent.SnapshotFailed(String reason) -> masterRole.snapshotFailed(reason, now);
             case ReplicationEvent.SnapshotFileSent(long replica) -> masterRole.fileSent(replica, now);
+            case ReplicationEvent.MemoryExhausted(long limit) -> masterRole.shrinkBacklog(limit, now);
         }
     }
 

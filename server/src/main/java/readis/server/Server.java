@@ -27,6 +27,7 @@ import readis.persistence.Disk;
 import readis.persistence.FileDisk;
 import readis.persistence.Loading;
 import readis.persistence.Persistence;
+import readis.persistence.snapshot.ForklessSnapshots;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.CommandTable;
@@ -82,6 +83,7 @@ import readis.server.process.Version;
 import readis.server.replication.ServerReplication;
 import readis.server.sentinel.ServerSentinel;
 import readis.server.shutdown.Shutdown;
+import readis.server.statistics.HeapGuard.Expendable;
 import readis.server.statistics.MemoryReport;
 import readis.server.statistics.ServerReport;
 import readis.server.statistics.Statistics;
@@ -222,7 +224,10 @@ public class Server {
                         unblocker),
                 new ServerCommands(this::table, this::configuration,
                         new ProtectedAction(settings.guardedSettings(), clients), files, this::subsystems, clock, mode)));
-        all.addAll(environment.process().monitors(observability.latency(), eviction::usedMemory));
+        ForklessSnapshots snapshots = files.replicationFiles().snapshots();
+        all.addAll(environment.process().monitors(observability.latency(), memory::usedMemory, List.of(
+                new Expendable(replicationModule()::hasLargeBacklog, replicationModule()::releaseMemory),
+                new Expendable(snapshots::isRunning, snapshots::failForLackOfMemory))));
         sentinel.ifPresent(all::add);
         return List.copyOf(all);
     }
@@ -261,7 +266,8 @@ public class Server {
     }
 
     private long bytesBesideKeys() {
-        return clients.bufferBytes() + scripting.textBytes() + cluster.module().memoryUsage() + modules.memoryUsage();
+        return clients.bufferBytes() + scripting.textBytes() + cluster.module().memoryUsage() + modules.memoryUsage()
+                + memory.backlog();
     }
 
     private <T> List<T> gathered(Function<Subsystem, List<T>> part) {

@@ -30,6 +30,7 @@ import readis.server.network.TransportSocket;
 import readis.server.network.TransportSocket.Interest;
 import readis.server.process.BackgroundWorker;
 import readis.server.process.ServerMode;
+import readis.server.statistics.HeapGuard.Expendable;
 import readis.server.statistics.ProcessMetrics;
 
 /// One of the [InMemoryServers]: the production [Server] and [ServerLoop] on ports that touch nothing outside the heap.
@@ -210,7 +211,7 @@ public final class InMemoryServer {
         }
 
         @Override
-        public List<Subsystem> monitors(LatencyMonitor latency, LongSupplier usedMemory) {
+        public List<Subsystem> monitors(LatencyMonitor latency, LongSupplier usedMemory, List<Expendable> expendables) {
             return List.of();
         }
     }

@@ -86,7 +86,6 @@ public final class AofRoom implements Subsystem {
     public void report(InfoPage page) {
         Rewrite rewrite = log.rewrite();
         LogWriter writer = log.writer();
-        page.add("Memory", "mem_not_counted_for_evict", log.unwrittenBytes());
         page.add("Memory", "mem_aof_buffer", log.unwrittenBytes());
         add(page, "aof_enabled", log.state() == State.OFF ? 0 : 1);
         add(page, "aof_rewrite_in_progress", rewrite.isRunning() ? 1 : 0);

@@ -20,6 +20,7 @@ public final class Clients implements ClientNames {
     private final Map<Long, Client> connected = new LinkedHashMap<>();
     private final RecentPeak inputPeak = new RecentPeak();
     private final RecentPeak outputPeak = new RecentPeak();
+    private final Map<Long, Long> replicaBuffers = new LinkedHashMap<>();
     private long bufferBytes;
 
     public void add(Client client) {
@@ -29,12 +30,17 @@ public final class Clients implements ClientNames {
     void remove(Client client) {
         if (connected.remove(client.id()) != null) {
             bufferBytes += client.weigh(0);
+            replicaBuffers.remove(client.id());
         }
     }
 
     /// The buffers of `client` are these by now.
     public void weigh(Client client, ClientBuffers buffers) {
-        bufferBytes += client.weigh(client.state().role() == ClientType.REPLICA ? 0 : buffers.total());
+        boolean isReplica = client.state().role() == ClientType.REPLICA;
+        bufferBytes += client.weigh(isReplica ? 0 : buffers.total());
+        if (isReplica && connected.containsKey(client.id())) {
+            replicaBuffers.put(client.id(), buffers.total());
+        }
         inputPeak.note(buffers.input() + buffers.spare() + buffers.words());
         outputPeak.note(buffers.capacity());
     }
@@ -62,8 +68,7 @@ public final class Clients implements ClientNames {
 
     /// The memory of the replicas' own buffers.
     public long replicaBufferBytes() {
-        return all().stream().filter(client -> client.state().role() == ClientType.REPLICA)
-                .mapToLong(client -> client.connection().buffers().total()).sum();
+        return replicaBuffers.values().stream().mapToLong(Long::longValue).sum();
     }
 
     public Optional<Client> find(long id) {

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import readis.observability.LatencyMonitor;
 import readis.protocol.command.Subsystem;
+import readis.server.statistics.HeapGuard.Expendable;
 
 /// The [ProcessMetrics] of this JVM.
 public final class JvmMetrics implements ProcessMetrics {
@@ -61,8 +62,10 @@ public final class JvmMetrics implements ProcessMetrics {
     }
 
     @Override
-    public List<Subsystem> monitors(LatencyMonitor latency, LongSupplier usedMemory) {
+    public List<Subsystem> monitors(LatencyMonitor latency, LongSupplier usedMemory, List<Expendable> expendables) {
+        Runtime runtime = Runtime.getRuntime();
         return List.of(new ProcessReport(), new CollectorPauses(latency),
-                new CollectorControl(OldGeneration.ofProcess(), usedMemory));
+                new CollectorControl(OldGeneration.ofProcess(), usedMemory),
+                new HeapGuard(heapLimit(), () -> runtime.totalMemory() - runtime.freeMemory(), expendables));
     }
 }

@@ -17,12 +17,12 @@ import readis.storage.Database;
 import readis.storage.Keyspace;
 import readis.storage.ProcessMemory;
 
-/// What INFO and MEMORY tell about memory.
+/// The memory fields of INFO and MEMORY.
 ///
-/// The used memory is what counts against `maxmemory`: data, tables, the buffers of clients and the texts of scripts,
-/// as they lie in the Java heap. What else is in the heap, garbage above all, is another figure, `java_heap_used`:
-/// it goes up and down with the collector, and says nothing about the data. Where Redis asks its allocator,
-/// the heap answers: what is allocated of it, garbage included, and how much of it the platform has from the system.
+/// `used_memory` is the heap size of data, tables, buffers and script texts. As in Redis, the part reported as
+/// `mem_not_counted_for_evict` does not count against `maxmemory`: evictions produce DELs for replicas and the AOF, which
+/// would cause more evictions. `java_heap_used` includes garbage too, so it varies with the collector and says little about
+/// the data. The allocator fields describe the Java heap.
 public final class MemoryReport implements Subsystem, ProcessMemory {
 
     private static final String SECTION = "Memory";
@@ -71,19 +71,18 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
     }
 
     private Figures look() {
-        long used = eviction.usedMemory();
+        long used = usedMemory();
         peak = Math.max(peak, used);
         ProcessMetrics.Memory memory = process.memory();
-        long beside = clients.bufferBytes() + scripting.textBytes();
-        return new Figures(used, peak, keyspace.weightOfNothing(), keyspace.overhead() + beside,
-                clients.bufferBytes(),
+        long beside = clients.bufferBytes() + scripting.textBytes() + backlog() + notCounted();
+        return new Figures(used, peak, keyspace.weightOfNothing(), keyspace.overhead() + beside, clients.bufferBytes(),
                 keyspace.databases().stream().mapToLong(Database::size).sum(),
                 memory.allocated(), memory.active(), memory.reserved(), memory.resident());
     }
 
     @Override
     public void tick() {
-        peak = Math.max(peak, eviction.usedMemory());
+        peak = Math.max(peak, usedMemory());
     }
 
     @Override
@@ -100,7 +99,17 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
         page.add(SECTION, "mem_clients_slaves", replicas());
     }
 
-    private long backlog() {
+    /// `used_memory`, in bytes.
+    public long usedMemory() {
+        return eviction.usedMemory() + notCounted();
+    }
+
+    private long notCounted() {
+        return replicas() + logBuffer.getAsLong();
+    }
+
+    /// The bytes of the backlog up to its configured size, which count against `maxmemory`.
+    public long backlog() {
         return Math.min(replication.get().backlogMemory(), replication.get().backlogSize());
     }
 
@@ -126,6 +135,7 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
         addExcess(page, "rss_overhead", now.resident(), now.reserved());
         page.add(SECTION, "mem_fragmentation_ratio", decimals(now.resident(), now.used()));
         page.add(SECTION, "mem_fragmentation_bytes", now.resident() - now.used());
+        page.add(SECTION, "mem_not_counted_for_evict", notCounted());
         reportReplication(page);
         page.add(SECTION, "mem_clients_normal", now.buffers());
         page.add(SECTION, "mem_allocator", "java-" + Runtime.version().feature());

@@ -5,6 +5,7 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import readis.observability.LatencyMonitor;
 import readis.protocol.command.Subsystem;
+import readis.server.statistics.HeapGuard.Expendable;
 
 /// What a server knows about the process that it runs in. [JvmMetrics] measures it. A simulation supplies constants, because
 /// these figures decide when clients are evicted, and cross the network whenever a sentinel asks for INFO.
@@ -38,5 +39,6 @@ public interface ProcessMetrics {
     /// The subsystems that watch CPU time and the garbage collector.
     ///
     /// @param usedMemory the bytes of live data
-    List<Subsystem> monitors(LatencyMonitor latency, LongSupplier usedMemory);
+    /// @param expendables what to give up when the heap is full
+    List<Subsystem> monitors(LatencyMonitor latency, LongSupplier usedMemory, List<Expendable> expendables);
 }
