@@ -2,11 +2,16 @@ package readis.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
+import readis.protocol.command.Permissions;
 
 class HotKeysTest {
 
@@ -81,6 +86,29 @@ class HotKeysTest {
         commands.observe("get " + "k".repeat(5000), 1);
         assertThat(commands.ask("hotkeys")).isEqualTo(
                 Reply.array(hot("k".repeat(1024) + "... (3976 more bytes)", 1, 100)));
+    }
+
+    @Test
+    void aUserSeesTheHottestOfTheKeysThatItMayRead() {
+        commands.set("hotkeys-tracking", "yes");
+        String longest = "a".repeat(1024);
+        commands.observe("mget b b b %1$sa %1$sa %1$s".formatted(longest), 1);
+        Permissions user = mock();
+        when(user.readableKeys(any())).thenReturn(key -> key.startsWith(Bytes.of("a")));
+        commands.session.grant(user);
+        assertThat(commands.ask("hotkeys count 1")).isEqualTo(Reply.array(hot(longest, 1, 16.7)));
+    }
+
+    @Test
+    void databasesCountSeparatelyAndARetryDoesNotCount() {
+        commands.set("hotkeys-tracking", "yes");
+        commands.observe("mget k k k", 1);
+        commands.session.select(1);
+        commands.observe("get k", 1);
+        commands.observe(commands.session, "get k", 1, true);
+        assertThat(commands.items("hotkeys count 64")).containsExactly(
+                "{key=k database=0 requests-per-second=3.0 percent=75.0}",
+                "{key=k database=1 requests-per-second=1.0 percent=25.0}");
     }
 
     @Test

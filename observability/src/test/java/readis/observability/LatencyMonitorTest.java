@@ -1,10 +1,17 @@
 package readis.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import readis.protocol.Reply;
+import readis.protocol.ReplyText;
 
 class LatencyMonitorTest {
 
@@ -70,6 +77,39 @@ class LatencyMonitorTest {
         latency.add("gc-pause", 50 * MILLI);
         assertThat(diagnosis()).contains("1. gc-pause: 1 latency spikes (average 50ms",
                 "- The collector stopped the server");
+    }
+
+    @Test
+    void theDoctorSummarizesEachEvent() {
+        commands.set("latency-monitor-threshold", 1);
+        commands.observe("get k", 1000);
+        for (long millis : List.of(10L, 20L, 60L)) {
+            commands.observe("exec", millis * 1000);
+            commands.clock.advance(Duration.ofSeconds(2));
+        }
+        assertThat(diagnosis()).contains("2. fast-command: 1 ", "1. command: 3 latency spikes (average 30ms, mean deviation "
+                + "20ms, period 2.00 sec). Worst all time event 60ms.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"59, 59s", "60, 1m", "3599, 59m", "3600, 1h", "86399, 23h", "86400, 1d"})
+    void anAgeIsWrittenDownwardsInItsLargestUnit(int seconds, String label) {
+        commands.set("latency-monitor-threshold", 1);
+        assertThatThrownBy(() -> commands.ask("latency graph e")).hasMessageContaining("No samples available for event 'e'");
+        latency.add("e", MILLI);
+        commands.clock.advance(Duration.ofSeconds(seconds));
+        assertThat(ReplyText.of(commands.ask("latency graph e"))).endsWith(" \n" + label.replaceAll(".", "$0\n"));
+    }
+
+    @Test
+    void aHistogramIsSelectedByCommandOrContainer() {
+        commands.distributions.put("get", new CommandLatencies.Distribution(3, new TreeMap<>(Map.of(1L, 2L, 8L, 3L))));
+        commands.distributions.put("config|set", new CommandLatencies.Distribution(1, new TreeMap<>(Map.of(4L, 1L))));
+        assertThat(ReplyText.of(commands.ask("latency histogram GET nothing")))
+                .isEqualTo("{get={calls=3 histogram_usec={1=2 8=3}}}");
+        assertThat(ReplyText.of(commands.ask("latency histogram config")))
+                .isEqualTo("{config|set={calls=1 histogram_usec={4=1}}}");
+        assertThat(((Reply.Map) commands.ask("latency histogram")).entries()).hasSize(2);
     }
 
     private String diagnosis() {

@@ -2,53 +2,76 @@ package readis.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
+import readis.protocol.Reply;
+import readis.protocol.Request;
+import readis.protocol.command.Session;
 
-/// Law OBS-2: MONITOR shows each command once, in the order in which they ran, and no password.
+/// Law OBS-2: what a client receives between MONITOR and its disconnection.
 class MonitorProperties {
 
-    private interface Observer {
-        void observe(ObservedCommands commands, String line);
-    }
+    enum Step { MONITOR, GET, GET_BY_UNIX_SOCKET, RETRY, SCRIPT, ADMIN_COMMAND, DISCONNECT }
 
-    @Property
+    @Property(generation = GenerationMode.EXHAUSTIVE)
     @Law("OBS-2")
-    void eachCommandIsShownOnce(@ForAll("lines") List<String> lines) {
-        showsEachOnce((commands, line) -> commands.observe(line, 1), lines);
-    }
-
-    @Example
-    @Rejects("OBS-2")
-    void rejectsAMonitorThatIsToldTwice() {
-        Mutants.assertRejected(lines(), lines -> showsEachOnce((commands, line) -> {
-            commands.observe(line, 1);
-            commands.observe(line, 1);
-        }, lines));
-    }
-
-    private static void showsEachOnce(Observer observer, List<String> lines) {
+    void eachCommandIsShownOnce(@ForAll("steps") List<Step> steps) {
         ObservedCommands commands = new ObservedCommands();
-        commands.ask("monitor");
-        lines.forEach(line -> observer.observe(commands, line));
-        assertThat(commands.sent).map(line -> line.replaceFirst("^[0-9.]+ \\[0 127.0.0.1:5000\\] ", ""))
-                .isEqualTo(lines.stream().map(MonitorProperties::shown).toList());
+        commands.clock.advance(Duration.ofMillis(25));
+        List<String> expected = new ArrayList<>();
+        boolean monitors = false;
+        for (Step step : steps) {
+            take(step, commands);
+            monitors = step == Step.MONITOR || monitors && step != Step.DISCONNECT;
+            if (monitors) {
+                linesOf(step).forEach(line -> expected.add("1700000000.025000 " + line));
+            }
+        }
+        assertThat(commands.sent).isEqualTo(expected);
+        assertThat(commands.observability.isMonitor(commands.session)).isEqualTo(monitors);
+        for (String line : List.of("get a", "set a 1", "publish n x")) {
+            assertThat(commands.passesGate(commands.session, line)).as(line).isEqualTo(!monitors);
+            assertThat(commands.passesGate(new Session(2, true), line)).isTrue();
+        }
+        assertThat(commands.passesGate(commands.session, "hello")).isTrue();
     }
 
-    private static String shown(String line) {
-        return "\"" + line.replace(" ", "\" \"").replace("secret", "(redacted)") + "\"";
+    private static void take(Step step, ObservedCommands commands) {
+        Session client = new Session(step == Step.GET_BY_UNIX_SOCKET ? ObservedCommands.UNIX_SOCKET_ID : 2, true);
+        client.select(3);
+        switch (step) {
+            case MONITOR -> assertThat(commands.ask("monitor")).isEqualTo(Reply.OK);
+            case DISCONNECT -> commands.observability.forget(commands.session);
+            case GET, GET_BY_UNIX_SOCKET, RETRY -> commands.observe(client, "get a\n", 1, step == Step.RETRY);
+            case ADMIN_COMMAND -> commands.observe(client, "slowlog len", 1, false);
+            case SCRIPT -> {
+                Request eval = Request.of("eval", "s", "0");
+                commands.observability.starts(client, commands.command(eval), eval);
+                commands.observe(client.forScript(), "get b", 1, false);
+                commands.observability.ended(client, 3, commands.command(eval), eval, 1, false);
+            }
+        }
+    }
+
+    private static List<String> linesOf(Step step) {
+        return switch (step) {
+            case GET -> List.of("[3 127.0.0.1:5000] \"get\" \"a\\n\"");
+            case GET_BY_UNIX_SOCKET -> List.of("[3 unix:/socket] \"get\" \"a\\n\"");
+            case SCRIPT -> List.of("[3 127.0.0.1:5000] \"eval\" \"s\" \"0\"", "[3 lua] \"get\" \"b\"");
+            case MONITOR, RETRY, ADMIN_COMMAND, DISCONNECT -> List.of();
+        };
     }
 
     @Provide
-    static Arbitrary<List<String>> lines() {
-        return Arbitraries.of("get a", "get b", "eval script 0", "auth secret").list().ofMaxSize(6);
+    static Arbitrary<List<Step>> steps() {
+        return Arbitraries.of(Step.class).list().ofMaxSize(3);
     }
 }

@@ -1,6 +1,7 @@
 package readis.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,57 +12,82 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
+import readis.protocol.command.Session;
 
-/// Law OBS-1: every command that took as long as the threshold has an entry, and no other; the newest are kept.
+/// Law OBS-1: the slow log against a list of the commands that reached the threshold.
 class SlowLogProperties {
 
-    /// @param durations of the commands, in µs
-    record Day(long threshold, long size, List<Long> durations) {
+    enum Origin { CLIENT, SCRIPT, BLOCKED_CLIENT, OBSERVER }
+
+    record Call(Origin origin, String line, long micros) {
     }
 
-    private interface Observer {
-        void observe(ObservedCommands commands, long micros);
-    }
-
-    @Property
+    /// Hot-key tracking lowers the threshold that all observers share, which must not affect the slow log.
+    @Property(tries = 300)
     @Law("OBS-1")
-    void slowCommandsAreKept(@ForAll("days") Day day) {
-        keepsTheSlowOnes((commands, micros) -> commands.observe("get k", micros), day);
+    void slowCommandsAreKept(@ForAll @IntRange(min = -1, max = 4) int threshold, @ForAll @IntRange(max = 4) int length,
+            @ForAll("calls") List<Call> calls, @ForAll boolean hotKeys) {
+        ObservedCommands commands = new ObservedCommands();
+        commands.set("slowlog-log-slower-than", threshold);
+        commands.set("slowlog-max-len", length);
+        commands.set("hotkeys-tracking", hotKeys ? "yes" : "no");
+        List<String> slow = new ArrayList<>();
+        for (Call call : calls) {
+            commands.observe(session(call.origin()), call.line(), call.micros(), false);
+            boolean counts = (call.origin() == Origin.CLIENT || call.origin() == Origin.SCRIPT)
+                    && !call.line().equals("exec");
+            if (counts && threshold >= 0 && call.micros() >= threshold) {
+                slow.addFirst("[%d 1700000000 %d [%s] %s]".formatted(slow.size(), call.micros(), call.line(),
+                        call.origin() == Origin.SCRIPT ? " " : "127.0.0.1:5000 me"));
+            }
+        }
+        assertThat(commands.items("slowlog get -1")).isEqualTo(slow.stream().limit(length).toList());
+        assertThat(commands.items("slowlog get 2")).isEqualTo(slow.stream().limit(length).limit(2).toList());
+        assertThat(commands.ask("slowlog len")).isEqualTo(Reply.integer(Math.min(length, slow.size())));
+        assertThat(commands.ask("slowlog reset")).isEqualTo(Reply.OK);
+        assertThat(commands.items("slowlog get")).isEmpty();
+        Statistics.label("overflow").collect(slow.size() > length)
+                .coverage(seen -> seen.check(true).percentage(share -> share > 5));
+    }
+
+    private static Session session(Origin origin) {
+        Session session = new Session(origin == Origin.OBSERVER ? ObservedCommands.OBSERVER_ID : 1, true);
+        if (origin == Origin.BLOCKED_CLIENT) {
+            session.block();
+        }
+        return origin == Origin.SCRIPT ? session.forScript() : session;
     }
 
     @Example
-    @Rejects("OBS-1")
-    void rejectsALogThatTakesTheThresholdForTooLittle() {
-        Mutants.assertRejected(days(), day -> keepsTheSlowOnes((commands, micros) -> {
-            if (micros != day.threshold()) {
-                commands.observe("get k", micros);
-            }
-        }, day));
+    void anEntryHasAtMost32ArgumentsOf128Bytes() {
+        String longest = "k".repeat(128);
+        assertThat(logged("get " + longest)).contains("[get " + longest + "]");
+        assertThat(logged("get " + longest + "k")).contains("[get " + longest + "... (1 more bytes)]");
+        assertThat(logged("mget" + " k".repeat(31))).contains("[mget" + " k".repeat(31) + "]");
+        assertThat(logged("mget" + " k".repeat(32))).contains("[mget" + " k".repeat(30) + " ... (2 more arguments)]");
     }
 
-    private static void keepsTheSlowOnes(Observer observer, Day day) {
+    private static String logged(String line) {
         ObservedCommands commands = new ObservedCommands();
-        commands.set("slowlog-log-slower-than", day.threshold());
-        commands.set("slowlog-max-len", day.size());
-        List<Long> slow = new ArrayList<>();
-        for (long micros : day.durations()) {
-            observer.observe(commands, micros);
-            if (micros >= day.threshold()) {
-                slow.addFirst(micros);
-            }
-        }
-        List<Reply> entries = ((Reply.Array) commands.ask("slowlog get -1")).items();
-        assertThat(entries).extracting(entry -> ((Reply.Int) ((Reply.Array) entry).items().get(2)).value())
-                .isEqualTo(slow.subList(0, (int) Math.min(slow.size(), day.size())));
+        commands.observe(line, 9_999);
+        assertThat(commands.items("slowlog get")).isEmpty();
+        commands.observe(line, 10_000);
+        return commands.items("slowlog get").getFirst();
+    }
+
+    @Example
+    void anInvalidCountIsRejected() {
+        assertThatThrownBy(() -> new ObservedCommands().ask("slowlog get -2")).hasMessageContaining("or equal to -1");
+        assertThatThrownBy(() -> new ObservedCommands().ask("slowlog get 1 2")).hasMessageContaining("wrong number");
     }
 
     @Provide
-    static Arbitrary<Day> days() {
-        return Combinators.combine(Arbitraries.longs().between(0, 5), Arbitraries.longs().between(0, 4),
-                Arbitraries.longs().between(0, 7).list().ofMaxSize(10)).as(Day::new);
+    static Arbitrary<List<Call>> calls() {
+        return Combinators.combine(Arbitraries.of(Origin.class), Arbitraries.of("get a", "get b", "exec"),
+                Arbitraries.longs().between(0, 6)).as(Call::new).withoutEdgeCases().list().ofMaxSize(20);
     }
 }

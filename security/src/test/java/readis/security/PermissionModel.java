@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
+import readis.protocol.Request;
 
-/// Says what rules allow in the dullest way: it keeps them as text and reads them again for each question.
+/// The reference model: it keeps the rules as text, and interprets them again for each request.
 final class PermissionModel {
 
     /// Rules that can follow each other in any order.
@@ -17,7 +16,7 @@ final class PermissionModel {
             "-@write", "+@string", "-@string", "+@all", "-@all", "+config|get", "-config|set", "+config", "-config",
             "+@admin", "+select|0", "+select", "-select", "+publish", "+@pubsub", "~a", "%R~a", "%W~a", "~b", "%R~?", "%W~?",
             "resetkeys", "&n", "&m*", "resetchannels", "(+@all %R~a)", "(+get ~b)", "(+copy ~a %W~b)", "(&n +@pubsub)",
-            "clearselectors");
+            "clearselectors", "+select|1", "(+@write %R~*)", "(+select ~* &* +subscribe)");
 
     /// A request, and what it needs.
     ///
@@ -25,6 +24,10 @@ final class PermissionModel {
     /// @param keys the name of each key, and `r`, `w` or both
     /// @param channels by name
     record Ask(String line, Set<String> names, Map<String, String> keys, List<String> channels) {
+
+        Request request() {
+            return Request.of(line.split(" "));
+        }
 
         @Override
         public String toString() {
@@ -41,7 +44,13 @@ final class PermissionModel {
             new Ask("config get x", Set.of("config", "config|get", "@admin"), Map.of(), List.of()),
             new Ask("config set x y", Set.of("config", "config|set", "@admin"), Map.of(), List.of()),
             new Ask("select 0", Set.of("select", "select|0"), Map.of(), List.of()),
-            new Ask("select 1", Set.of("select"), Map.of(), List.of()),
+            new Ask("select 1", Set.of("select", "select|1"), Map.of(), List.of()),
+            new Ask("select 2", Set.of("select"), Map.of(), List.of()),
+            new Ask("del a b", Set.of("@write"), Map.of("a", "w", "b", "w"), List.of()),
+            new Ask("lpush a x", Set.of("@write"), Map.of("a", "w"), List.of()),
+            new Ask("exists a", Set.of("@read"), Map.of("a", ""), List.of()),
+            new Ask("spublish n x", Set.of("@pubsub"), Map.of(), List.of("n")),
+            new Ask("ssubscribe n m1", Set.of("@pubsub"), Map.of(), List.of("n", "m1")),
             new Ask("publish n x", Set.of("publish", "@pubsub"), Map.of(), List.of("n")),
             new Ask("subscribe n m1", Set.of("subscribe", "@pubsub"), Map.of(), List.of("n", "m1")),
             new Ask("psubscribe m*", Set.of("psubscribe", "@pubsub"), Map.of(), List.of("m*")),
@@ -62,9 +71,18 @@ final class PermissionModel {
     }
 
     boolean allows(Ask ask) {
-        return selectors.stream().anyMatch(rules -> command(rules, ask.names())
+        return selectors.stream().anyMatch(rules -> selectorAllows(rules, ask));
+    }
+
+    /// Whether the request would be allowed if it also needed `access` to `key`.
+    boolean allows(Ask ask, String key, String access) {
+        return selectors.stream().anyMatch(rules -> selectorAllows(rules, ask) && key(rules, key, access));
+    }
+
+    private static boolean selectorAllows(List<String> rules, Ask ask) {
+        return command(rules, ask.names())
                 && ask.keys().entrySet().stream().allMatch(key -> key(rules, key.getKey(), key.getValue()))
-                && ask.channels().stream().allMatch(channel -> channel(rules, channel)));
+                && ask.channels().stream().allMatch(channel -> channel(rules, channel));
     }
 
     /// The last rule about the command counts; one about a first argument only adds.
@@ -78,7 +96,7 @@ final class PermissionModel {
         return allowed;
     }
 
-    /// What is said about one pattern adds up; two patterns do not.
+    /// Access granted to the same pattern accumulates. Two different patterns do not combine.
     private static boolean key(List<String> rules, String key, String access) {
         Map<String, String> patterns = new HashMap<>();
         for (String rule : rules) {
@@ -90,16 +108,14 @@ final class PermissionModel {
                 patterns.merge(rule.substring(tilde + 1), added, String::concat);
             }
         }
-        return patterns.entrySet().stream().anyMatch(pattern -> List.of("?", key).contains(pattern.getKey())
+        List<String> matching = List.of("*", "?".repeat(key.length()), key);
+        return patterns.entrySet().stream().anyMatch(pattern -> matching.contains(pattern.getKey())
                 && access.chars().allMatch(letter -> pattern.getValue().indexOf(letter) >= 0));
     }
 
     private static boolean channel(List<String> rules, String channel) {
         List<String> patterns = rules.subList(rules.lastIndexOf("resetchannels") + 1, rules.size());
-        return patterns.contains("&" + channel) || patterns.contains("&m*") && channel.equals("m1");
-    }
-
-    static Arbitrary<List<String>> rules() {
-        return Arbitraries.of(RULES).list().ofMinSize(1).ofMaxSize(9);
+        return patterns.contains("&*") || patterns.contains("&" + channel)
+                || patterns.contains("&m*") && channel.equals("m1");
     }
 }

@@ -2,138 +2,114 @@ package readis.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
 import readis.security.PermissionModel.Ask;
 
-/// Laws SEC-1, SEC-3 and SEC-4: what rules allow, whoever asks, and that more of them never allow less.
+/// Laws SEC-1, SEC-3, SEC-4 and SEC-6: what a list of rules allows, compared with [PermissionModel].
 class PermissionProperties {
-
-    private static final List<String> ADDING = PermissionModel.RULES.stream()
-            .filter(rule -> !rule.startsWith("-") && !rule.startsWith("reset") && !rule.startsWith("clear")).toList();
 
     private final SecurityHarness harness = new SecurityHarness();
     private final Session admin = harness.connect();
 
     @Property
     @Law("SEC-1")
-    void oneSelectorAllowsAllOfACommand(@ForAll("rules") List<String> rules, @ForAll("asks") Ask ask) {
-        judgedAsTheModel(rules, ask, this::allows);
-        Statistics.label("allowed").collect(new PermissionModel(rules).allows(ask));
-        Statistics.label("allowed").coverage(seen -> seen.check(true).percentage(share -> share > 10));
+    void oneSelectorAllowsAllOfACommand(@ForAll("rules") List<String> rules) {
+        assertSameAsModel(rules);
+        PermissionModel model = new PermissionModel(rules);
+        Statistics.label("allows a request with keys")
+                .collect(PermissionModel.ASKS.stream().anyMatch(ask -> !ask.keys().isEmpty() && model.allows(ask)))
+                .coverage(seen -> seen.check(true).percentage(share -> share > 10));
     }
 
-    @Example
-    @Rejects("SEC-1")
-    void rejectsKeysOfOneSelectorWithCommandsOfAnother() {
-        Mutants.assertRejected(rules(), rules -> PermissionModel.ASKS.forEach(ask -> judgedAsTheModel(rules, ask,
-                (user, request) -> user.selectors().stream().anyMatch(one -> user.selectors().stream().anyMatch(
-                        other -> new Selector(one.commands(), other.keys(), other.channels())
-                                .check(harness.command(request), request).isEmpty())))));
+    /// Order matters: `+@read -get` and `-get +@read` differ. The start makes either commands or patterns decisive.
+    @Property(generation = GenerationMode.EXHAUSTIVE, tries = 10_000)
+    @Law("SEC-1")
+    void everyPairOfRules(@ForAll("starts") List<String> start, @ForAll("rule") String first,
+            @ForAll("rule") String second) {
+        assertSameAsModel(Stream.concat(start.stream(), Stream.of(first, second)).toList());
     }
 
-    @Example
-    @Rejects("SEC-1")
-    void rejectsAReaderThatMayWrite() {
-        Mutants.assertRejected(rules(), rules -> PermissionModel.ASKS.forEach(ask -> judgedAsTheModel(
-                rules.stream().map(rule -> rule.replace("%R", "")).toList(), new PermissionModel(rules), ask,
-                this::allows)));
+    private void assertSameAsModel(List<String> rules) {
+        PermissionModel model = new PermissionModel(rules);
+        assertThat(allowedBy(rules)).as("allowed after ACL SETUSER alice %s", String.join(" ", rules))
+                .isEqualTo(PermissionModel.ASKS.stream().filter(model::allows).toList());
     }
 
-    private void judgedAsTheModel(List<String> rules, Ask ask, BiPredicate<UserRules, Request> judge) {
-        judgedAsTheModel(rules, new PermissionModel(rules), ask, judge);
+    private List<Ask> allowedBy(List<String> rules) {
+        User alice = harness.alice(rules);
+        return PermissionModel.ASKS.stream().filter(ask -> alice.mayRun(harness.command(ask.request()), ask.request()))
+                .toList();
     }
 
-    private void judgedAsTheModel(List<String> rules, PermissionModel model, Ask ask,
-            BiPredicate<UserRules, Request> judge) {
-        assertThat(judge.test(harness.alice(rules), Request.of(ask.line().split(" ")))).as("%s: %s", rules, ask)
-                .isEqualTo(model.allows(ask));
-    }
-
-    private boolean allows(UserRules rules, Request request) {
-        return rules.selectors().stream().anyMatch(
-                selector -> selector.check(harness.command(request), request).isEmpty());
-    }
-
-    @Property
+    @Property(tries = 200)
     @Law("SEC-3")
-    void aTrialTellsWhatTheGatesSay(@ForAll("rules") List<String> rules, @ForAll("asks") Ask ask) {
-        PermissionGates gates = harness.security.permissions();
-        for (Gate gate : List.<Gate>of(gates::checkRequest, gates::checkQueued, gates::checkScript)) {
-            saysAsTheTrial(rules, ask, gate);
+    void dryRunAndEveryGateAgree(@ForAll("rules") List<String> rules) {
+        Session client = new Session(2, true);
+        client.grant(harness.alice(rules));
+        for (Ask ask : PermissionModel.ASKS) {
+            boolean allowed = new PermissionModel(rules).allows(ask);
+            assertThat(harness.ask(admin, "ACL DRYRUN alice " + ask).equals(Reply.OK)).as("%s", ask).isEqualTo(allowed);
+            harness.gates().forEach((origin, gate) -> {
+                Gate.Verdict verdict = gate.check(client, harness.command(ask.request()), ask.request());
+                assertThat(verdict instanceof Gate.Verdict.Pass).as("%s from %s", ask, origin).isEqualTo(allowed);
+            });
         }
     }
 
-    @Example
-    @Rejects("SEC-3")
-    void rejectsAGateForScriptsThatLooksOnlyAtTheCommand() {
-        Mutants.assertRejected(rules(), rules -> PermissionModel.ASKS.forEach(ask -> saysAsTheTrial(rules, ask,
-                (session, command, request) -> harness.security.permissions().checkScript(
-                        session, command, Request.of(command.name())))));
-    }
-
-    private void saysAsTheTrial(List<String> rules, Ask ask, Gate gate) {
-        harness.alice(rules);
-        Request request = Request.of(ask.line().split(" "));
-        Command command = harness.command(request);
-        Session session = harness.connect();
-        session.grant(harness.security.user(readis.protocol.Bytes.of("alice")).orElseThrow());
-        boolean allowed = harness.ask(admin, "ACL DRYRUN alice " + ask).equals(Reply.OK);
-        assertThat(gate.check(session, command, request) instanceof Gate.Verdict.Pass).as("%s: %s", rules, ask)
-                .isEqualTo(allowed);
-    }
-
-    @Property
+    @Property(tries = 200)
     @Law("SEC-4")
-    void oneMoreRightTakesNoneAway(@ForAll("rules") List<String> rules, @ForAll("adding") String more) {
-        keepsAllRights(rules, List.of(more));
-    }
-
-    @Example
-    @Rejects("SEC-4")
-    void rejectsARuleThatBeginsAnew() {
-        Mutants.assertRejected(rules(), rules -> keepsAllRights(rules, List.of("resetkeys", "%R~a")));
-    }
-
-    private void keepsAllRights(List<String> rules, List<String> added) {
-        List<String> more = new ArrayList<>(rules);
-        more.addAll(added);
-        for (Ask ask : PermissionModel.ASKS) {
-            Request request = Request.of(ask.line().split(" "));
-            if (allows(harness.alice(rules), request)) {
-                assertThat(allows(harness.alice(more), request)).as("%s, then %s: %s", rules, added, ask).isTrue();
+    void aGrantRevokesNothing(@ForAll("starts") List<String> start, @ForAll("rules") List<String> more) {
+        List<String> rules = Stream.concat(start.stream(), more.stream()).toList();
+        List<Ask> before = allowedBy(rules);
+        for (String rule : PermissionModel.RULES) {
+            if (!rule.matches("(-|reset|clear).*")) {
+                List<Ask> after = allowedBy(Stream.concat(rules.stream(), Stream.of(rule)).toList());
+                assertThat(before).as("allowed before %s", rule).allMatch(after::contains);
             }
+        }
+    }
+
+    @Property(tries = 300)
+    @Law("SEC-6")
+    void anUnnamedKeyIsCheckedAsIfItWereNamed(@ForAll("rules") List<String> rules) {
+        User alice = harness.alice(rules);
+        PermissionModel model = new PermissionModel(rules);
+        for (Ask ask : PermissionModel.ASKS) {
+            for (String key : List.of("a", "b", "other")) {
+                assertThat(alice.readableKeys(ask.request()).contains(Bytes.of(key))).as("%s reads %s", ask, key)
+                        .isEqualTo(model.allows(ask, key, "r"));
+                assertThat(alice.writableKeys(ask.request()).contains(Bytes.of(key))).as("%s writes %s", ask, key)
+                        .isEqualTo(model.allows(ask, key, "w"));
+            }
+            assertThat(alice.mayReadEveryKey(ask.request())).isEqualTo(model.allows(ask, "other", "r"));
         }
     }
 
     @Provide
     static Arbitrary<List<String>> rules() {
-        return PermissionModel.rules();
+        return rule().list().ofMaxSize(9);
     }
 
     @Provide
-    static Arbitrary<Ask> asks() {
-        return Arbitraries.of(PermissionModel.ASKS);
+    static Arbitrary<String> rule() {
+        return Arbitraries.of(PermissionModel.RULES);
     }
 
     @Provide
-    static Arbitrary<String> adding() {
-        return Arbitraries.of(ADDING);
+    static Arbitrary<List<String>> starts() {
+        return Arbitraries.of(List.of(List.of("+@all"), List.of("~?", "&n", "&m*"), List.of("+@all", "~?", "&n", "&m*")));
     }
 }

@@ -21,12 +21,13 @@ import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandException;
 import readis.protocol.command.CommandTable;
+import readis.protocol.command.Directive;
 import readis.protocol.command.Gate;
 import readis.protocol.command.KeySpec;
 import readis.protocol.command.Session;
 import readis.seed.Seed;
 
-/// A server of nothing but users, and of a few commands that do nothing.
+/// The module with in-memory clients and files, and a few commands that only reply OK.
 class SecurityHarness implements ConnectedClients, AclFile {
 
     private static final KeySpec READ = KeySpec.at(1, "RO access");
@@ -35,6 +36,8 @@ class SecurityHarness implements ConnectedClients, AclFile {
     final Map<String, Bytes> files = new HashMap<>();
     final List<Session> sessions = new ArrayList<>();
     final Map<Session, Set<Bytes>> channels = new HashMap<>();
+    final Map<Session, Set<Bytes>> patterns = new HashMap<>();
+    boolean inTransaction;
     private final CommandTable table = new CommandTable(rows());
     private long now = 1;
 
@@ -46,6 +49,12 @@ class SecurityHarness implements ConnectedClients, AclFile {
                         request -> request.size() > 3 ? "RW access update" : "OW update")).runs(this::done));
         rows.add(row("copy").syntax("source:key destination:key").flags(WRITE)
                 .keys(READ, KeySpec.at(2, "OW update")).runs(this::done));
+        rows.add(row("del").syntax("key...").flags(WRITE).keys(KeySpec.range(1, -1, 1, "RM delete")).runs(this::done));
+        rows.add(row("lpush").syntax("key element").flags(WRITE).keys(KeySpec.at(1, "RW insert")).runs(this::done));
+        rows.add(row("exists").syntax("key").flags(READONLY).keys(KeySpec.at(1, "RO")).runs(this::done));
+        rows.add(row("spublish").syntax("channel message").categories(PUBSUB).keys(KeySpec.at(1, "not_key"))
+                .runs(this::done));
+        rows.add(row("ssubscribe").syntax("channel...").categories(PUBSUB).runs(this::done));
         rows.add(row("select").syntax("index").flags(FAST).categories(CONNECTION).runs(this::done));
         rows.add(row("publish").syntax("channel message").flags(FAST).categories(PUBSUB).runs(this::done));
         rows.add(row("subscribe").syntax("channel...").categories(PUBSUB).runs(this::done));
@@ -63,7 +72,7 @@ class SecurityHarness implements ConnectedClients, AclFile {
         return Reply.OK;
     }
 
-    private CommandTable table() {
+    CommandTable table() {
         return table;
     }
 
@@ -103,11 +112,33 @@ class SecurityHarness implements ConnectedClients, AclFile {
         return table.find(request).orElseThrow();
     }
 
-    /// The rules of the user `alice`, after each of `rules` was given to it.
-    UserRules alice(List<String> rules) {
-        security.user(Bytes.of("alice")).ifPresent(_ -> ask(connect(), "ACL DELUSER alice"));
-        rules.forEach(rule -> security.users().set(Bytes.of("alice"), List.of(rule), sessions.getFirst()));
-        return security.user(Bytes.of("alice")).orElseThrow().rules();
+    /// Creates the user `alice` again, with these rules.
+    User alice(List<String> rules) {
+        Session admin = new Session(0, true);
+        security.users().delete(Bytes.of("alice"), admin);
+        security.users().set(Bytes.of("alice"), rules, admin);
+        return security.user(Bytes.of("alice")).orElseThrow();
+    }
+
+    Session connectAs(String user) {
+        Session session = connect();
+        security.actAs(session, Bytes.of(user));
+        return session;
+    }
+
+    /// The permission gates, by the origin of a command.
+    Map<String, Gate> gates() {
+        PermissionGates gates = security.permissions();
+        return Map.of("toplevel", gates::checkRequest, "exec", gates::checkQueued, "lua", gates::checkScript,
+                "module", gates::checkModule);
+    }
+
+    Directive<?> setting(String name) {
+        return security.directives().stream().filter(directive -> directive.name().equals(name)).findFirst().orElseThrow();
+    }
+
+    void set(String name, String value) {
+        setting(name).set(value);
     }
 
     @Override
@@ -127,7 +158,7 @@ class SecurityHarness implements ConnectedClients, AclFile {
 
     @Override
     public boolean isInTransaction(Session session) {
-        return false;
+        return inTransaction;
     }
 
     @Override
@@ -137,7 +168,7 @@ class SecurityHarness implements ConnectedClients, AclFile {
 
     @Override
     public Set<Bytes> channelPatterns(Session session) {
-        return Set.of();
+        return patterns.getOrDefault(session, Set.of());
     }
 
     @Override

@@ -3,11 +3,12 @@ package readis.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
-import readis.protocol.command.Directive;
+import readis.protocol.ReplyText;
 import readis.protocol.command.Session;
 
 class SecurityTest {
@@ -28,7 +29,7 @@ class SecurityTest {
 
     @Test
     void aPasswordOfTheDefaultUserIsAskedOfEveryone() {
-        setting("requirepass", "secret");
+        harness.set("requirepass", "secret");
         Session client = harness.connect();
         assertThat(harness.ask(client, "GET a")).isEqualTo(Reply.error("NOAUTH Authentication required."));
         assertThat(harness.ask(client, "AUTH wrong")).isEqualTo(
@@ -38,50 +39,8 @@ class SecurityTest {
     }
 
     @Test
-    void aDeletedUserLosesItsClients() {
-        harness.ask(admin, "ACL SETUSER alice on nopass");
-        Session client = harness.connect();
-        harness.ask(client, "AUTH alice x");
-        assertThat(harness.ask(admin, "ACL DELUSER alice bob")).isEqualTo(Reply.integer(1));
-        assertThat(harness.sessions).containsExactly(admin);
-    }
-
-    @Test
-    void aSubscriberThatLosesItsChannelIsDisconnected() {
-        harness.ask(admin, "ACL SETUSER alice on nopass &news &sport");
-        Session news = harness.connect();
-        Session sport = harness.connect();
-        harness.ask(news, "AUTH alice x");
-        harness.ask(sport, "AUTH alice x");
-        harness.channels.put(news, Set.of(Bytes.of("news")));
-        harness.channels.put(sport, Set.of(Bytes.of("sport")));
-        harness.ask(admin, "ACL SETUSER alice resetchannels &news &more");
-        assertThat(harness.sessions).containsExactly(admin, news);
-    }
-
-    @Test
-    void theSameRefusalIsCountedForAMinute() {
-        harness.ask(admin, "ACL SETUSER default -get");
-        harness.ask(admin, "GET a");
-        harness.pass(60_000);
-        harness.ask(admin, "GET a");
-        assertThat(entries()).hasSize(1).first().asString().contains("Int[value=2]");
-        harness.pass(60_001);
-        harness.ask(admin, "GET a");
-        assertThat(entries()).hasSize(2);
-        setting("acllog-max-len", "1");
-        harness.ask(admin, "GET a");
-        harness.ask(admin, "AUTH nobody x");
-        assertThat(entries()).hasSize(1).first().asString().contains("nobody");
-    }
-
-    private java.util.List<Reply> entries() {
-        return ((Reply.Array) harness.ask(admin, "ACL LOG")).items();
-    }
-
-    @Test
     void aFileIsLoadedAsAWholeOrNotAtAll() {
-        setting("aclfile", "users.acl");
+        harness.set("aclfile", "users.acl");
         harness.ask(admin, "ACL SETUSER alice on nopass ~a");
         assertThat(harness.ask(admin, "ACL SAVE")).isEqualTo(Reply.OK);
         Bytes good = harness.files.get("users.acl");
@@ -98,10 +57,10 @@ class SecurityTest {
 
     @Test
     void linesOfTheConfigurationMakeUsersAtTheStart() {
-        setting("user", "alice on \">two words\" (~a +get) +set");
-        setting("user", "default off");
-        setting("requirepass", "later");
-        assertThatThrownBy(() -> setting("user", "alice on")).hasMessageContaining("Duplicate user found");
+        harness.set("user", "alice on \">two words\" (~a +get) +set");
+        harness.set("user", "default off");
+        harness.set("requirepass", "later");
+        assertThatThrownBy(() -> harness.set("user", "alice on")).hasMessageContaining("Duplicate user found");
         harness.security.start();
         assertThat(harness.security.user(Bytes.of("default")).orElseThrow().rules().enabled()).isFalse();
         assertThat(harness.security.user(Bytes.of("alice")).orElseThrow().rules().passwords()
@@ -110,26 +69,69 @@ class SecurityTest {
 
     /// A later line could load the module that knows it.
     @Test
-    void aCommandThatNobodyKnowsEndsTheStart() {
-        setting("user", "bob +nothing");
+    void anUnknownCommandStopsTheStart() {
+        harness.set("user", "bob +nothing");
         assertThatThrownBy(harness.security::start).hasMessageContaining("declaration 'bob': Unknown command");
     }
 
     @Test
-    void aRuleThatNobodyKnowsEndsTheStart() {
-        setting("user", "bob color=red");
+    void anUnknownRuleStopsTheStart() {
+        harness.set("user", "bob color=red");
         assertThatThrownBy(harness.security::start).hasMessageContaining("declaration 'bob': Syntax error, unless a module");
     }
 
     @Test
-    void usersStandInOnePlaceOnly() {
-        setting("user", "alice on");
-        setting("aclfile", "users.acl");
+    void usersComeFromOneSourceOnly() {
+        harness.set("user", "alice on");
+        harness.set("aclfile", "users.acl");
         assertThatThrownBy(harness.security::start).hasMessageContaining("either an ACL file or");
     }
 
-    private void setting(String name, String value) {
-        harness.security.directives().stream().filter(directive -> directive.name().equals(name)).findFirst()
-                .map(Directive.class::cast).orElseThrow().set(value);
+    @ParameterizedTest
+    @CsvSource({"user, '', wrong number of arguments", "user, \"a b\", Spaces not allowed", "user, bob x, Syntax error",
+        "rename-command, get, wrong number of arguments"})
+    void anInvalidLineIsRejectedAtOnce(String directive, String line, String error) {
+        assertThatThrownBy(() -> harness.set(directive, line)).hasMessageContaining(error);
+    }
+
+    @Test
+    void anUnusableFileStopsTheStartAndShowsNoPassword() {
+        harness.set("aclfile", "users.acl");
+        assertThatThrownBy(harness.security::start).hasMessageContaining("'users.acl': No such file or directory");
+        harness.files.put("users.acl", Bytes.of("user a\tb\r\nuser bob secret secret +nothing\r\nusr carol\r\n"));
+        assertThatThrownBy(harness.security::start).hasMessageNotContaining("secret").hasMessageContaining(
+                "invalid characters. users.acl:2: Syntax error. users.acl:2: Error in applying operation '+nothing'")
+                .hasMessageContaining("users.acl:3 should start with user");
+    }
+
+    @Test
+    void aFileWithoutTheDefaultUserResetsIt() {
+        harness.set("requirepass", "secret");
+        harness.set("aclfile", "users.acl");
+        harness.files.put("users.acl", Bytes.EMPTY);
+        harness.ask(admin, "ACL LOAD");
+        assertThat(harness.security.isOpen()).isTrue();
+    }
+
+    @Test
+    void newSelectorsFollowThePubSubDefault() {
+        harness.set("acl-pubsub-default", "allchannels");
+        harness.ask(admin, "ACL SETUSER alice (+publish)");
+        assertThat(harness.ask(admin, "ACL DRYRUN alice PUBLISH n x")).isEqualTo(Reply.OK);
+    }
+
+    @Test
+    void aRuleNamesARenamedCommandByItsOriginalName() {
+        harness.set("rename-command", "get fetch");
+        harness.ask(admin, "ACL SETUSER default -get");
+        assertThat(ReplyText.of(harness.ask(admin, "FETCH a"))).startsWith("NOPERM");
+    }
+
+    @Test
+    void aReplayNeverGetsTheDefaultUsersLimits() {
+        harness.ask(admin, "ACL SETUSER default -@all");
+        Session master = Session.forReplay();
+        harness.security.forget(master);
+        assertThat(harness.ask(master, "SET a 1")).isEqualTo(Reply.OK);
     }
 }

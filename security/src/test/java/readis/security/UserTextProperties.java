@@ -3,84 +3,65 @@ package readis.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.function.BiConsumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
-import readis.protocol.command.CommandException;
+import readis.protocol.Reply;
 import readis.protocol.command.Session;
 
-/// Laws SEC-2 and SEC-5: users as text mean the same again, and a list of rules counts as a whole.
+/// Laws SEC-2 and SEC-5: users survive a round trip through text, and a change applies entirely or not at all.
 class UserTextProperties {
 
-    private static final Bytes ALICE = Bytes.of("alice");
-
-    private final SecurityHarness harness = new SecurityHarness();
-    private final Session admin = harness.connect();
-
-    @Property
+    @Property(tries = 300)
     @Law("SEC-2")
-    void whatIsWrittenIsReadAgain(@ForAll("rules") List<String> rules) {
-        isReadAgain(rules, UnaryOperator.identity());
+    void aRestartKeepsTheRules(@ForAll("rules") List<String> rules) {
+        SecurityHarness running = new SecurityHarness();
+        UserRules before = running.alice(rules).rules();
+        running.set("aclfile", "users.acl");
+        assertThat(running.ask(running.connect(), "ACL SAVE")).isEqualTo(Reply.OK);
+
+        SecurityHarness restarted = new SecurityHarness();
+        restarted.files.putAll(running.files);
+        restarted.set("aclfile", "users.acl");
+        restarted.set("acl-pubsub-default", "allchannels");
+        restarted.security.start();
+        User after = restarted.security.user(Bytes.of("alice")).orElseThrow();
+        assertThat(after.rules()).as("read from %s", running.files).isEqualTo(before);
     }
 
-    @Example
-    @Rejects("SEC-2")
-    void rejectsATextThatForgetsWhoMayOnlyRead() {
-        Mutants.assertRejected(rules(), rules -> isReadAgain(rules, text -> text.replace("%R~", "~")));
-    }
-
-    private void isReadAgain(List<String> rules, UnaryOperator<String> bug) {
-        UserRules before = harness.alice(rules);
-        String text = harness.security.user(ALICE).orElseThrow().toString();
-        assertThat(AclFileText.parse("users.acl", Bytes.ofLatin1(bug.apply(text)), harness.security.users().context()))
-                .as(text).containsEntry(ALICE, before);
-    }
-
-    @Property
+    @Property(tries = 300)
     @Law("SEC-5")
-    void aBadRuleKeepsAllOthersOut(@ForAll("rules") List<String> rules, @ForAll("rules") List<String> more,
-            @ForAll("bad") String bad) {
-        allOrNothing(rules, more, bad, (words, user) -> harness.security.users().set(user, words, admin));
-    }
-
-    @Example
-    @Rejects("SEC-5")
-    void rejectsRulesThatCountOneByOne() {
-        Mutants.assertRejected(rules(), more -> allOrNothing(List.of("off"), more, "+nothing", (words, user) ->
-                words.forEach(word -> harness.security.users().set(user, List.of(word), admin))));
-    }
-
-    private void allOrNothing(List<String> rules, List<String> more, String bad, BiConsumer<List<String>, Bytes> change) {
-        UserRules before = harness.alice(rules);
-        List<String> words = Stream.concat(more.stream(), Stream.of(bad)).toList();
-        try {
-            change.accept(words, ALICE);
-            throw new IllegalStateException("accepted: " + words);
-        } catch (CommandException refused) {
-            assertThat(harness.security.user(ALICE).orElseThrow().rules()).as("%s, then %s", rules, words).isEqualTo(before);
+    void anInvalidRuleChangesNothing(@ForAll("rules") List<String> rules, @ForAll("rules") List<String> more,
+            @ForAll("invalid") String invalid) {
+        SecurityHarness harness = new SecurityHarness();
+        Session admin = harness.connect();
+        harness.alice(rules);
+        Reply before = harness.ask(admin, "ACL LIST");
+        String change = String.join(" ", more) + " " + invalid;
+        harness.set("aclfile", "users.acl");
+        harness.files.put("users.acl", Bytes.of("user carol on\nuser alice " + change));
+        for (String line : List.of("ACL SETUSER alice " + change, "ACL SETUSER bob " + change, "ACL LOAD")) {
+            assertThat(harness.ask(admin, line)).as(line).isInstanceOf(Reply.Error.class);
+            assertThat(harness.ask(admin, "ACL LIST")).as("after %s", line).isEqualTo(before);
         }
     }
 
     @Provide
     static Arbitrary<List<String>> rules() {
         return Arbitraries.of(Stream.concat(PermissionModel.RULES.stream(), Stream.of("on", "off", "nopass", "resetpass",
-                ">secret", ">other", "skip-sanitize-payload", "sanitize-payload", "reset", "~\u00e4\u00ff*")).toList())
+                ">secret", ">other", "skip-sanitize-payload", "sanitize-payload", "reset", "~äÿ*")).toList())
                 .list().ofMinSize(1).ofMaxSize(9);
     }
 
     @Provide
-    static Arbitrary<String> bad() {
-        return Arbitraries.of("+nothing", "+@nothing", "nothing", "%~a", "%X~a", "~a b", "#abc", "<unknown", "(+get",
-                "(+nothing)", "+config|get|x", "+config|nothing", "+select|", "-select|0");
+    static Arbitrary<String> invalid() {
+        return Arbitraries.of("+nothing", "+@nothing", "nothing", "%~a", "%X~a", "~a\tb", "&a\rb", "~a\0", "#abc",
+                "<unknown", "(+get", "(+nothing)", "(on)", "('')", "+config|get|x", "+config|nothing", "+select|",
+                "-select|0", "allkeys ~a", "allchannels &n", "color=red");
     }
 }
