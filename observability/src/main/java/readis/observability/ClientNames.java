@@ -3,10 +3,10 @@ package readis.observability;
 import readis.protocol.Bytes;
 import readis.protocol.command.Session;
 
-/// What the log of slow commands and MONITOR say of a client.
+/// How the slow log and MONITOR identify a client.
 public interface ClientNames {
 
-    /// Whether the client only watches the server, so that what it asks is none of the server's work.
+    /// Whether the client only polls the server's state, as the admin console does. The slow log ignores it.
     default boolean isObserver(Session session) {
         return false;
     }

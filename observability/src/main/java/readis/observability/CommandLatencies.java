@@ -8,8 +8,8 @@ public interface CommandLatencies {
 
     /// The distribution of one command.
     ///
-    /// @param calls how many there were
-    /// @param upTo how many of them took at most so many µs; only values at which there are more than before
+    /// @param calls the number of calls
+    /// @param upTo the cumulative count for each upper bound in µs, without empty buckets
     record Distribution(long calls, SortedMap<Long, Long> upTo) {
     }
 

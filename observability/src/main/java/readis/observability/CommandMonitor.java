@@ -60,7 +60,7 @@ final class CommandMonitor {
         monitors.remove(session);
     }
 
-    /// The gate: a client that monitors is for looking only, as a replica is.
+    /// A monitoring client may not use the keyspace. Redis treats it as a replica, hence the error text.
     Gate.Verdict check(Session session, Command command) {
         boolean usesKeys = command.has(WRITE) || command.has(READONLY) || command.has(MAY_REPLICATE);
         return usesKeys && monitors.contains(session) ? NO_KEYS : Gate.Verdict.PASS;
@@ -73,7 +73,7 @@ final class CommandMonitor {
         }
     }
 
-    /// All other commands are shown when they are over. Those for administrators are nobody else's business.
+    /// Other commands are shown after they have run. Administrative commands are never shown.
     void ended(Session session, int database, Command command, Request request) {
         if (!command.has(SKIP_MONITOR) && !command.has(ADMIN)) {
             show(session, database, command, request);

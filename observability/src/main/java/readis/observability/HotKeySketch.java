@@ -6,23 +6,22 @@ import java.util.List;
 import java.util.stream.IntStream;
 import readis.protocol.Bytes;
 
-/// Finds the keys that are asked for most, however many keys there are, with a fixed number of counters.
+/// Finds the most frequent keys (heavy hitters) with a fixed number of counters.
 ///
-/// The counters stand in buckets of four, and the hash of a key says in which bucket it is counted. When a key comes that
-/// has no counter, all four give up as much as the smallest one has, at most what the new key brings, and it pays the same.
-/// What is left is its first count, in the place of a counter that has nothing left. A hot key gains more than it pays.
+/// A key's hash selects a bucket of four counters. When a key without a counter arrives, the smaller of its weight and the
+/// bucket's lowest count is subtracted from all four counters and from its weight. If weight remains, the key takes the
+/// counter that reached zero.
 ///
-/// Whatever a counter gives up is paid five times: by four counters and by the new key. So a key is never counted too
-/// often, and misses at most a fifth of the requests of its bucket (law OBS-3). To let counts fade, all are made smaller by
-/// the same factor, which changes nothing in that.
+/// Each subtraction removes five equal amounts. So a key is never overcounted, and is undercounted by at most a fifth of
+/// its bucket's requests (law OBS-3). Decay multiplies all counts by one factor, which preserves the bound.
 ///
-/// Source: Misra and Gries, "Finding repeated elements", 1982, for one bucket of any size. Buckets are what makes it fast: a
-/// bucket is a few bytes side by side, and no other one is touched.
+/// Each bucket is a Misra-Gries summary ("Finding repeated elements", 1982). Small buckets make an update O(1) and keep its
+/// counters adjacent in memory.
 final class HotKeySketch {
 
     static final int PLACES = 4;
 
-    /// What is kept of a key: a long one must not take the memory of thousands.
+    /// Longer key names are truncated, to bound memory.
     static final int LONGEST_KEY = 1024;
 
     private final long[] identities;
@@ -31,7 +30,7 @@ final class HotKeySketch {
     private final Bytes[] keys;
     private double all;
 
-    /// A key, and what was counted for it.
+    /// A key and its estimated count.
     record HotKey(int database, Bytes key, double count) {
     }
 
@@ -44,9 +43,9 @@ final class HotKeySketch {
         Arrays.fill(keys, Bytes.EMPTY);
     }
 
-    /// Requests have named `key`.
+    /// Adds `requests` to the key's count.
     ///
-    /// @param identity 64 bits that no client can foresee: two keys with the same ones would be taken for one
+    /// @param identity a 64-bit hash that clients cannot predict; keys with equal hashes share a counter
     void count(int database, Bytes key, long identity, int requests) {
         int first = firstPlace(identity);
         all += requests;
@@ -59,12 +58,12 @@ final class HotKeySketch {
         countNew(database, key, identity, requests);
     }
 
-    /// Where the bucket of a key begins.
+    /// The index of the first counter in the key's bucket.
     int firstPlace(long identity) {
         return (int) identity & identities.length - PLACES;
     }
 
-    /// A free place has a count of 0, and so is the smallest.
+    /// A free counter is 0, and so is the smallest.
     private void countNew(int database, Bytes key, long identity, int requests) {
         int first = firstPlace(identity);
         int smallest = smaller(smaller(first, first + 1), smaller(first + 2, first + 3));
@@ -86,7 +85,7 @@ final class HotKeySketch {
         return counts[one] <= counts[other] ? one : other;
     }
 
-    /// All that was counted so far counts less from now on.
+    /// Decays all counts.
     ///
     /// @param factor between 0 and 1
     void fade(double factor) {
@@ -96,12 +95,12 @@ final class HotKeySketch {
         }
     }
 
-    /// How many requests there were, faded as those of each key.
+    /// The total number of requests, with the same decay.
     double all() {
         return all;
     }
 
-    /// At most so many keys, the hottest first.
+    /// At most `limit` keys, the hottest first.
     List<HotKey> hottest(int limit) {
         return IntStream.range(0, keys.length).filter(i -> counts[i] > 0)
                 .mapToObj(i -> new HotKey(databases[i], keys[i], counts[i]))

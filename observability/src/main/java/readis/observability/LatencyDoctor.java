@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/// LATENCY DOCTOR: says in words what took long, and what one can do about it (Redis: `createLatencyReport`).
+/// LATENCY DOCTOR: summarizes the latency spikes and gives advice (Redis: `createLatencyReport`).
 ///
 /// Differs from Redis in: the advice is for a JVM.
 final class LatencyDoctor {

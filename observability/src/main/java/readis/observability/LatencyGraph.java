@@ -6,7 +6,7 @@ import readis.observability.LatencySeries.Sample;
 
 /// LATENCY GRAPH: samples as columns of characters, four rows high, with their age below (Redis: `sparkline.c`).
 ///
-/// Each row has three heights: `_`, `o` and `#`; what is above a row fills it with `|`.
+/// A column ends in `_`, `o` or `#`, the three heights within a row. The rows below it are filled with `|`.
 final class LatencyGraph {
 
     private static final int COLUMNS = 80;

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// How long one kind of event took lately: the longest of each second, for the last 160 seconds in which there was one
-/// (Redis: `latencyTimeSeries`).
+/// The samples of one event: the maximum duration per second, for the last 160 seconds in which it occurred (Redis:
+/// `latencyTimeSeries`).
 final class LatencySeries {
 
     private static final int MOST_SAMPLES = 160;
@@ -50,7 +50,7 @@ final class LatencySeries {
         return samples.stream().mapToLong(Sample::millis).sum() / samples.size();
     }
 
-    /// How far the samples are from their average, on average.
+    /// The mean absolute deviation, in ms.
     long meanDeviation() {
         long average = average();
         return samples.stream().mapToLong(sample -> Math.abs(average - sample.millis())).sum() / samples.size();

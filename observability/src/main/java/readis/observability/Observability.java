@@ -13,10 +13,9 @@ import readis.protocol.command.Session;
 import readis.protocol.command.Subsystem;
 import readis.storage.SipHash;
 
-/// The one observer of commands: the log of slow ones, the latency monitor, MONITOR and the counting of hot keys look in
-/// here.
+/// Observes every command, and feeds the slow log, the latency monitor, MONITOR and hot-key tracking.
 ///
-/// While nothing is observed it costs a comparison before a command and two after it.
+/// When there is nothing to record, it costs one comparison before a command and two after it.
 ///
 /// Owned by the command thread.
 public final class Observability implements Subsystem {
@@ -27,9 +26,9 @@ public final class Observability implements Subsystem {
     private final HotKeys hotKeys;
     private long threshold;
 
-    /// @param sender sends what MONITOR shows
-    /// @param commands how long the calls of each command took
-    /// @param hashing that of the keyspace: it remembers the hash of the key that a command has just looked for
+    /// @param sender delivers MONITOR's lines
+    /// @param commands the latency histogram of each command
+    /// @param hashing the keyspace's keyed hash function
     public Observability(InstantSource clock, Post sender, ClientNames clients, CommandLatencies commands,
             SipHash hashing) {
         slowLog = new SlowLog(clock, clients);
@@ -40,14 +39,14 @@ public final class Observability implements Subsystem {
         remember();
     }
 
-    /// Hot keys are found among all commands, however quick. So there is one comparison for all that looks at durations, and
-    /// none that only hot keys would need.
+    /// Caches the lowest threshold, so that `ended` needs one comparison. Hot-key tracking sees every command, so it sets
+    /// 0.
     private void remember() {
         hotKeys.follow();
         threshold = hotKeys.isOn() ? 0 : Math.min(slowLog.threshold(), latency.threshold());
     }
 
-    /// Keeps events other than commands that take long.
+    /// The monitor to which other subsystems report their slow events.
     public LatencyMonitor latency() {
         return latency;
     }
@@ -59,10 +58,10 @@ public final class Observability implements Subsystem {
         }
     }
 
-    /// A command has run for so many ns.
+    /// Reports a command that ran for `nanos` ns.
     ///
-    /// @param database the one in which it began
-    /// @param isRetry whether it was tried before, and blocked its client
+    /// @param database the database in which it started
+    /// @param isRetry whether this is the retry of a blocked command
     public void ended(Session session, int database, Command command, Request request, long nanos, boolean isRetry) {
         if (nanos >= threshold) {
             tookLong(session, command, request, nanos);
@@ -80,7 +79,7 @@ public final class Observability implements Subsystem {
         }
     }
 
-    /// Keeps a command that is over, if it took long enough.
+    /// Logs a finished command if it reached the slow log's threshold.
     public void addToSlowLog(Session session, Command command, Request request, long nanos) {
         if (nanos >= slowLog.threshold() && !command.has(CommandFlag.SKIP_SLOWLOG)) {
             slowLog.add(session, command, request, nanos);
@@ -92,7 +91,7 @@ public final class Observability implements Subsystem {
         return monitor.isOn() ? monitor.check(session, command) : Gate.Verdict.PASS;
     }
 
-    /// Whether the client is shown all commands.
+    /// Whether the client has run MONITOR.
     public boolean isMonitor(Session session) {
         return monitor.includes(session);
     }

@@ -9,7 +9,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 
-/// Hides passwords from everything that shows requests (Redis: `redactClientCommandArgument`).
+/// Hides credentials in the slow log and MONITOR (law OBS-4; Redis: `redactClientCommandArgument`).
 final class Redaction {
 
     private static final Bytes REDACTED = Bytes.of("(redacted)");
@@ -21,7 +21,7 @@ final class Redaction {
     private Redaction() {
     }
 
-    /// The words of `request`, which asks for `command`, with `(redacted)` in the place of secrets.
+    /// The request's arguments, with each credential replaced by `(redacted)`.
     static List<Bytes> of(Command command, Request request) {
         return switch (command.fullName()) {
             case "auth" -> hidden(request, 1, request.size());

@@ -17,10 +17,10 @@ import readis.storage.KeyspaceListener;
 import readis.storage.TableLookup;
 import readis.storage.Value;
 
-/// What each part of the server does for one request: the answer of XRAY.
+/// Records what each part of the server does for one request, and builds XRAY's reply.
 ///
-/// It observes the keyspace only while the request runs; before and after that it costs nothing. Of everything that
-/// happens only the first steps are kept, since a command may look for a million keys.
+/// It listens to the keyspace only while the request runs. Only the first 64 steps of each kind are kept, since a command
+/// may look up a million keys.
 ///
 /// Owned by the command thread.
 public final class RequestTrace implements KeyspaceListener, Effects.Listener, TableLookup.Listener {
@@ -28,19 +28,18 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
     private static final int MOST_STEPS = 64;
     private static final int LONGEST_WORD = 128;
 
-    /// The parts of the way, in their order, each with the ns that it took.
+    /// The timed phases of a request, in order.
     public enum Part { READ, GATES, COMMAND, PROPAGATE, WRITE }
 
-    /// A gate that the request has come to.
+    /// A gate that checked the request.
     private record GateStep(String name, boolean passes, long nanos) {
     }
 
-    /// An event that is not one of the keyspace's own: a key was looked for in vain.
+    /// A keyspace event or a key miss.
     private record Event(String name, Bytes key) {
     }
 
-    /// The first steps of one kind, and how many there were. How a step is told is worked out later, when time is not
-    /// measured any more.
+    /// The first steps of one kind, and their total number. They are formatted later, outside the timed phases.
     private static final class Steps<T> {
         private final List<T> first = new ArrayList<>();
         private long count;
@@ -52,8 +51,8 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
             }
         }
 
-        /// How many there were is told only when not all are shown.
-        void tell(String name, Function<T, Reply> form, List<Reply.Entry> entries) {
+        /// The total is reported only if steps were dropped.
+        void report(String name, Function<T, Reply> form, List<Reply.Entry> entries) {
             entries.add(Reply.entry(name, new Reply.Array(first.stream().map(form).toList())));
             if (count > first.size()) {
                 entries.add(Reply.entry(name + "-count", Reply.integer(count)));
@@ -70,7 +69,7 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
     private final Steps<Effect> effects = new Steps<>();
     private final Map<Part, Long> nanos = new EnumMap<>(Part.class);
 
-    /// @param database in which the request runs
+    /// @param database the database in which the request runs
     public RequestTrace(Database database, TraceFilter filter) {
         this.database = database;
         this.filter = filter;
@@ -83,25 +82,25 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
         keyspace.tableLookups().listen(this);
     }
 
-    /// Observes nothing more.
+    /// Stops observing.
     public void leave(Keyspace keyspace) {
         keyspace.tableLookups().removeListener(this);
         keyspace.effects().removeListener(this);
         keyspace.removeListener(this);
     }
 
-    /// The request has come to a gate, which took so many ns.
+    /// Records a gate's verdict and its duration in ns.
     public void gate(String name, boolean passes, long took) {
         gates.add(new GateStep(name, passes, took));
         took(Part.GATES, took);
     }
 
-    /// A part of the way took so many ns.
+    /// Adds `took` ns to a phase.
     public void took(Part part, long took) {
         nanos.merge(part, took, Long::sum);
     }
 
-    /// How many ns that part has taken so far.
+    /// A phase's duration so far, in ns.
     public long nanos(Part part) {
         return nanos.getOrDefault(part, 0L);
     }
@@ -139,17 +138,17 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
         group.stream().filter(effect -> filter.showsRequest(effect.request())).forEach(effects::add);
     }
 
-    /// The request has run, and has these keys: what stands under them now is told as well.
+    /// Records the request's keys. The reply describes their values after the command.
     public void keys(List<Bytes> named) {
         named.stream().filter(filter::showsKey).forEach(keys::add);
     }
 
-    private static Reply told(GateStep gate) {
+    private static Reply describe(GateStep gate) {
         return new Reply.Map(List.of(Reply.entry("gate", Reply.bulk(gate.name())),
                 Reply.entry("passes", Reply.flag(gate.passes())), Reply.entry("nanoseconds", Reply.integer(gate.nanos()))));
     }
 
-    private Reply told(TableLookup lookup) {
+    private Reply describe(TableLookup lookup) {
         return new Reply.Map(List.of(
                 Reply.entry("table", Reply.bulk(database.contents().purposeOf(lookup.table()))),
                 Reply.entry("key", shown(lookup.key())),
@@ -159,7 +158,7 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
                 Reply.entry("found", Reply.flag(lookup.isFound()))));
     }
 
-    private Reply toldValue(Bytes key) {
+    private Reply describeValue(Bytes key) {
         Optional<Value> value = database.contents().value(key);
         return new Reply.Map(List.of(Reply.entry("key", shown(key)),
                 Reply.entry("type", Reply.bulk(value.map(Value::type).orElse("none"))),
@@ -167,12 +166,12 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
                 Reply.entry("bytes", Reply.integer(value.map(Value::weight).orElse(0L)))));
     }
 
-    private static Reply told(Event event) {
+    private static Reply describe(Event event) {
         return new Reply.Map(List.of(
                 Reply.entry("event", Reply.bulk(event.name())), Reply.entry("key", shown(event.key()))));
     }
 
-    private static Reply told(Effect effect) {
+    private static Reply describe(Effect effect) {
         return new Reply.Array(
                 effect.request().words().stream().limit(MOST_STEPS).<Reply>map(RequestTrace::shown).toList());
     }
@@ -181,20 +180,20 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
         return Reply.bulk(SlowLog.shortened(word, LONGEST_WORD));
     }
 
-    /// How many bytes the request, its traces and its reply have.
+    /// The sizes in bytes of the request, its effects in the AOF and the replication stream, and its reply.
     public record Sizes(long read, long aof, long replicas, long written) {
     }
 
-    /// The whole way, as a program reads it.
+    /// XRAY's reply.
     public Reply told(String command, Sizes bytes, Reply reply) {
         List<Reply.Entry> entries = new ArrayList<>();
         entries.add(Reply.entry("command", Reply.bulk(command)));
         entries.add(Reply.entry("bytes-read", Reply.integer(bytes.read())));
-        gates.tell("gates", RequestTrace::told, entries);
-        lookups.tell("lookups", this::told, entries);
-        keys.tell("values", this::toldValue, entries);
-        events.tell("events", RequestTrace::told, entries);
-        effects.tell("effects", RequestTrace::told, entries);
+        gates.report("gates", RequestTrace::describe, entries);
+        lookups.report("lookups", this::describe, entries);
+        keys.report("values", this::describeValue, entries);
+        events.report("events", RequestTrace::describe, entries);
+        effects.report("effects", RequestTrace::describe, entries);
         entries.add(Reply.entry("aof-bytes", Reply.integer(bytes.aof())));
         entries.add(Reply.entry("replica-bytes", Reply.integer(bytes.replicas())));
         entries.add(Reply.entry("bytes-written", Reply.integer(bytes.written())));

@@ -20,9 +20,9 @@ import readis.protocol.command.Errors;
 import readis.protocol.command.HelpText;
 import readis.protocol.command.Session;
 
-/// The latest commands that took long, the newest first (Redis: `slowlog.c`).
+/// SLOWLOG: the most recent slow commands, newest first (Redis: `slowlog.c`).
 ///
-/// It says how long the command itself ran, not how long its client waited. Long requests are kept in short.
+/// It records execution time, not the time that the client waited. Long requests are truncated.
 final class SlowLog {
 
     private static final int MOST_WORDS = 32;
@@ -54,14 +54,14 @@ final class SlowLog {
         return List.of(threshold, size);
     }
 
-    /// From how many ns on a command is kept.
+    /// The shortest duration that is logged, in ns.
     long threshold() {
         long micros = threshold.value();
         return micros < 0 ? Long.MAX_VALUE : Math.min(micros, Long.MAX_VALUE / NANOS_A_MICRO) * NANOS_A_MICRO;
     }
 
-    /// Keeps a command that took so many ns. One that a script called has no client of its own. Those of an observer, which
-    /// asks again and again, would soon have driven out all others.
+    /// Adds an entry. A command called by a script has no client. Polling observers are ignored, because they would push
+    /// out all other entries.
     void add(Session session, Command command, Request request, long nanos) {
         if (clients.isObserver(session)) {
             return;
@@ -87,7 +87,7 @@ final class SlowLog {
         return kept;
     }
 
-    /// The first `most` bytes of `word`, and how many there are more.
+    /// Truncates `word` to `most` bytes, and appends the number of bytes omitted.
     static Bytes shortened(Bytes word, int most) {
         return word.length() <= most ? word : Bytes.ofLatin1("%s... (%d more bytes)".formatted(
                 word.slice(0, most).toLatin1(), word.length() - most));

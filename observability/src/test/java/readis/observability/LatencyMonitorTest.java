@@ -98,7 +98,7 @@ class LatencyMonitorTest {
         assertThatThrownBy(() -> commands.ask("latency graph e")).hasMessageContaining("No samples available for event 'e'");
         latency.add("e", MILLI);
         commands.clock.advance(Duration.ofSeconds(seconds));
-        assertThat(ReplyText.of(commands.ask("latency graph e"))).endsWith(" \n" + label.replaceAll(".", "$0\n"));
+        assertThat(ReplyText.of(commands.ask("latency graph e"))).endsWith(" \n" + label.replaceAll("\\w", "$0\n"));
     }
 
     @Test

@@ -11,8 +11,8 @@ import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.command.InfoPage;
 
-/// What was refused lately: ACL LOG. The same refusal again within a minute is counted, not written anew, so that a client
-/// that tries without end does not push out everything else.
+/// ACL LOG: the recent denials. A denial that repeats within a minute increments its entry's count, so a client in a retry
+/// loop does not push out the other entries.
 ///
 /// Owned by the command thread.
 final class AccessLog {
@@ -24,12 +24,12 @@ final class AccessLog {
     /// Where the command came from.
     enum Context { TOPLEVEL, MULTI, LUA, MODULE }
 
-    /// What was refused to which user.
+    /// The fields that must be equal for two denials to share an entry.
     record Refusal(Denial.Reason reason, Context context, Bytes object, Bytes user) {
     }
 
-    /// @param created when it happened first, in Unix ms
-    /// @param updated when it happened last
+    /// @param created the time of the first denial, in Unix ms
+    /// @param updated the time of the latest one
     private record Entry(Refusal refusal, long id, long count, long created, long updated, Bytes client) {
 
         Reply reply(long now) {
@@ -59,7 +59,7 @@ final class AccessLog {
         this.limit = limit;
     }
 
-    /// Something was refused to `client`.
+    /// Records a denial. `client` is the client's line in CLIENT LIST.
     void add(Refusal refusal, Bytes client) {
         counts.merge(refusal.reason(), 1L, Long::sum);
         long now = clock.millis();

@@ -90,7 +90,7 @@ final class AclCommands {
                         .complexity("O(N). Where N is the number of configured users.").arity(2)
                         .runs((_, _) -> each(User::name)),
                 admin("dryrun", "7.0.0", "Simulates the execution of a command by a user, without executing the command.")
-                        .complexity("O(1).").syntax("username command [arg]...").arity(-4).runs(this::tryOut));
+                        .complexity("O(1).").syntax("username command [arg]...").arity(-4).runs(this::dryRun));
     }
 
     private List<Command> aboutFilesAndLog() {
@@ -160,7 +160,7 @@ final class AclCommands {
         return Reply.integer(names.stream().filter(name -> users.delete(name, session)).count());
     }
 
-    private Reply tryOut(Session session, Request request) {
+    private Reply dryRun(Session session, Request request) {
         User user = users.find(request.word(2)).orElseThrow(
                 () -> failed("User '" + Errors.shown(request.word(2)) + "' not found"));
         Request tried = Request.of(request.words().subList(3, request.size()));

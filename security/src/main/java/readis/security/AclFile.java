@@ -3,14 +3,14 @@ package readis.security;
 import java.io.IOException;
 import readis.protocol.Bytes;
 
-/// The file that `aclfile` names: the server's way to it.
+/// Access to the file that `aclfile` names. The server implements it.
 public interface AclFile {
 
-    /// All of the file.
+    /// Returns the whole file.
     ///
     /// @throws IOException with the system's reason, such as `No such file or directory`
     Bytes read(String name) throws IOException;
 
-    /// Replaces the file, or makes it; returns when the new one would survive a crash of the machine.
+    /// Creates or replaces the file, and returns once the new content is durable.
     void write(String name, Bytes content) throws IOException;
 }

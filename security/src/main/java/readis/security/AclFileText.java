@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import readis.protocol.Bytes;
 
-/// The users in an ACL file: a line `user NAME RULES...` for each. All lines are read before one counts, and every mistake
-/// is told with its line (Redis: `ACLLoadFromFile`).
+/// Parses and writes an ACL file: one line `user NAME RULES...` per user. The whole file is parsed before any user changes,
+/// and every error is reported with its line number (Redis: `ACLLoadFromFile`).
 final class AclFileText {
 
     private final String file;
@@ -29,8 +29,8 @@ final class AclFileText {
 
     /// The users that `text` describes.
     ///
-    /// @param file its name, for the report
-    /// @throws InvalidRuleException with all mistakes, when there are any
+    /// @param file the file's name, for error messages
+    /// @throws InvalidRuleException listing all errors
     static Map<Bytes, UserRules> parse(String file, Bytes text, RuleContext context) {
         AclFileText parser = new AclFileText(file, context);
         String[] lines = text.toLatin1().split("\n", -1);
@@ -71,22 +71,22 @@ final class AclFileText {
         } catch (InvalidRuleException open) {
             mistakes.append(place).append(": Unmatched parenthesis in selector definition.");
         }
-        boolean toldSyntax = false;
+        boolean reportedSyntax = false;
         for (String word : joined) {
             String rule = word.replaceAll("^[\t\r]+|[\t\r]+$", "");
             try {
                 rules = rules.with(rule, context);
             } catch (InvalidRuleException refused) {
-                if (refused.isUnknownName() || !toldSyntax) {
+                if (refused.isUnknownName() || !reportedSyntax) {
                     mistakes.append(mistake(place, rule, refused));
                 }
-                toldSyntax |= !refused.isUnknownName();
+                reportedSyntax |= !refused.isUnknownName();
             }
         }
         return rules;
     }
 
-    /// Only a rule with the name of a command is shown: others may hold a password.
+    /// Quotes the rule only if it names a command, because any other rule may contain a password.
     private static String mistake(String place, String rule, InvalidRuleException refused) {
         return refused.isUnknownName()
                 ? "%s: Error in applying operation '%s': %s. ".formatted(place, rule, refused.getMessage())

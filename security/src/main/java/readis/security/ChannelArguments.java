@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.Optional;
 import readis.protocol.Request;
 
-/// Which words of a request are channels (Redis: `commands_with_channels`). A command's key specifications do not say.
-/// To unsubscribe needs no permission.
+/// The arguments of a request that are channels, which key specifications do not describe (Redis:
+/// `commands_with_channels`). Unsubscribing needs no permission.
 ///
-/// @param last the index of the last one, or -1 when all words to the end are channels
-/// @param patterns whether they are patterns of channels
+/// @param last the index of the last channel, or -1 if all remaining arguments are channels
+/// @param patterns whether they are channel patterns
 record ChannelArguments(int last, boolean patterns) {
 
     private static final ChannelArguments SEVERAL = new ChannelArguments(-1, false);

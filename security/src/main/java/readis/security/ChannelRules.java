@@ -14,7 +14,7 @@ record ChannelRules(boolean all, List<Bytes> patterns) {
     static final ChannelRules NONE = new ChannelRules(false, List.of());
     static final ChannelRules ALL = new ChannelRules(true, List.of());
 
-    /// These rules and the one that `rule` adds, which begins with `&`.
+    /// Returns a copy with `rule` added, which begins with `&`.
     ChannelRules with(String rule) {
         if (all) {
             throw new InvalidRuleException("Adding a pattern after the * pattern (or the 'allchannels' flag) is not valid "
@@ -37,13 +37,13 @@ record ChannelRules(boolean all, List<Bytes> patterns) {
         return all || patterns.stream().anyMatch(pattern -> Glob.of(pattern).matches(channel));
     }
 
-    /// Whether a client may subscribe to all channels that match `pattern`: only if a rule says the same, since no one can
-    /// tell for two patterns whether the one finds more than the other.
+    /// Whether a client may subscribe to `pattern`. As in Redis, a rule must have the identical pattern: matching one glob
+    /// against another does not show that it covers a subset of the channels.
     boolean allowPattern(Bytes pattern) {
         return all || patterns.contains(pattern);
     }
 
-    /// The rules that make these, without the `resetchannels` before them.
+    /// The rule text, without the leading `resetchannels`.
     @Override
     public String toString() {
         return all ? "&*" : patterns.stream().map(pattern -> "&" + pattern.toLatin1()).collect(Collectors.joining(" "));

@@ -18,20 +18,19 @@ import readis.protocol.command.CommandTable;
 
 /// Which commands may be run: all or none, and exceptions.
 ///
-/// The exceptions are a set of bits, one for each command and subcommand, so that a request is judged by one look. How they
-/// came about is kept as text, since `+@read -get` and `-get +@read` differ (Redis: `command_rules`).
+/// The exceptions are a bit set with one bit per command and subcommand, so a check is O(1). The rules are also kept as
+/// text, in order, because `+@read -get` and `-get +@read` differ (Redis: `command_rules`).
 ///
-/// @param all whether commands are allowed that no rule names
-/// @param exceptions the [numbers][Command#number()] of the commands of which the opposite is true
-/// @param firstArguments for commands that are only allowed with certain first arguments, those, in small letters
-/// @param rules what has been said since `+@all` or `-@all`
+/// @param all whether a command that no rule names is allowed
+/// @param exceptions the [numbers][Command#number()] of the commands for which the opposite holds
+/// @param firstArguments the allowed first arguments of otherwise denied commands, in lower case
+/// @param rules the rules since the last `+@all` or `-@all`
 record CommandRules(boolean all, BitSet exceptions, Map<Integer, Set<String>> firstArguments, List<String> rules) {
 
     static final CommandRules NONE = new CommandRules(false, new BitSet(), Map.of(), List.of());
     static final CommandRules ALL = new CommandRules(true, new BitSet(), Map.of(), List.of());
 
-    /// Whether `request`, which asks for `command`, may run as far as commands matter. What serves to authenticate always
-    /// may.
+    /// Whether the command is allowed, ignoring keys and channels. Commands needed to authenticate always are.
     boolean allow(Command command, Request request) {
         return allow(command) || command.has(CommandFlag.NO_AUTH) || request.size() > 1
                 && firstArguments.getOrDefault(command.number(), Set.of())
@@ -42,7 +41,7 @@ record CommandRules(boolean all, BitSet exceptions, Map<Integer, Set<String>> fi
         return all != exceptions.get(command.number());
     }
 
-    /// These rules and the one that `rule` adds, which begins with `+` or `-`.
+    /// Returns a copy with `rule` added, which begins with `+` or `-`.
     CommandRules with(String rule, CommandTable table) {
         boolean allowed = rule.startsWith("+");
         String name = rule.substring(1).toLowerCase(Locale.ROOT);
@@ -56,8 +55,8 @@ record CommandRules(boolean all, BitSet exceptions, Map<Integer, Set<String>> fi
         return with(allowed, command(name, table));
     }
 
-    /// The same rules, said anew about the commands of `table` (Redis: `ACLRecomputeCommandBitsFromCommandRulesAllUsers`). A
-    /// rule about a command that has gone with its module stays, and counts again when the command comes back.
+    /// Recomputes the bits for a changed `table` (Redis: `ACLRecomputeCommandBitsFromCommandRulesAllUsers`). A rule for a
+    /// command of an unloaded module is kept, and applies again when the module is reloaded.
     CommandRules appliedTo(CommandTable table) {
         CommandRules result = all ? ALL : NONE;
         for (String rule : rules) {
@@ -78,7 +77,7 @@ record CommandRules(boolean all, BitSet exceptions, Map<Integer, Set<String>> fi
         return changed(allowed, command.fullName(), List.of(command));
     }
 
-    /// A container brings its subcommands with it, whatever their own categories are.
+    /// A container command includes its subcommands, whatever their own categories are.
     private CommandRules withCategory(boolean allowed, String name, CommandTable table) {
         AclCategory category = Categories.named(name.substring(1)).orElseThrow(InvalidRuleException::unknownName);
         return changed(allowed, name, Categories.commands(category, table));
@@ -117,7 +116,7 @@ record CommandRules(boolean all, BitSet exceptions, Map<Integer, Set<String>> fi
         return new CommandRules(all, changed, Map.copyOf(arguments), rulesWith(allowed, rule));
     }
 
-    /// A rule makes earlier ones about the same command superfluous, and those about its subcommands.
+    /// A rule supersedes earlier rules for the same command and its subcommands.
     private List<String> rulesWith(boolean allowed, String added) {
         List<String> result = new ArrayList<>(rules);
         result.removeIf(rule -> rule.substring(1).equals(added) || rule.startsWith(added + "|", 1));
@@ -125,7 +124,7 @@ record CommandRules(boolean all, BitSet exceptions, Map<Integer, Set<String>> fi
         return List.copyOf(result);
     }
 
-    /// The rules that make these, from `+@all` or `-@all` on.
+    /// The rule text, starting with `+@all` or `-@all`.
     @Override
     public String toString() {
         return String.join(" ", Stream.concat(Stream.of(all ? "+@all" : "-@all"), rules.stream()).toList());

@@ -7,15 +7,15 @@ import readis.protocol.command.Command;
 
 /// Why a request may not run.
 ///
-/// @param position the index of the word that is to blame; 0 is the command itself
-/// @param rule the rule of a module that forbids the command; empty when the other rules do
+/// @param position the index of the denied argument; 0 is the command itself
+/// @param rule the module rule that forbids the command, or empty
 record Denial(Reason reason, int position, String rule) {
 
     Denial(Reason reason, int position) {
         this(reason, position, "");
     }
 
-    /// What was not allowed. Of several denials the one whose reason comes last is told.
+    /// What was denied. Among several denials, the reason that is declared last is reported.
     enum Reason {
         COMMAND("no permission to execute the command or subcommand"),
         KEY("no permission to touch the specified keys"),
@@ -39,7 +39,7 @@ record Denial(Reason reason, int position, String rule) {
         }
     }
 
-    /// Whether this one is told, and not `other`.
+    /// Whether this denial is reported in preference to `other`.
     boolean outranks(Denial other) {
         int order = reason.compareTo(other.reason);
         return order > 0 || order == 0 && position > other.position;
@@ -50,7 +50,7 @@ record Denial(Reason reason, int position, String rule) {
         return reason == Reason.COMMAND ? Bytes.of(command.fullName()) : request.word(position);
     }
 
-    /// The error's text for the client, which names no key: it could be a secret of others.
+    /// The error for the client. It omits the key, whose name may be confidential.
     String text(Bytes user, Command command) {
         return switch (reason) {
             case COMMAND, AUTH -> notRun(user, command);
@@ -59,7 +59,7 @@ record Denial(Reason reason, int position, String rule) {
         };
     }
 
-    /// The same for an administrator who asks by ACL DRYRUN.
+    /// The error for ACL DRYRUN, which names the key or channel.
     String fullText(Bytes user, Command command, Request request) {
         return reason == Reason.COMMAND ? notRun(user, command)
                 : "User " + user.toLatin1() + " has no permissions to access the '" + request.word(position).toLatin1()

@@ -1,6 +1,6 @@
 package readis.security;
 
-/// A rule that cannot be applied. Its message is Redis's reason; the user stays as it was.
+/// A rule that cannot be applied, with Redis's message. The user is unchanged.
 final class InvalidRuleException extends RuntimeException {
 
     static final String SYNTAX = "Syntax error";
@@ -28,12 +28,12 @@ final class InvalidRuleException extends RuntimeException {
         return new InvalidRuleException(SYNTAX, false, true);
     }
 
-    /// Whether a module that is still to be loaded could know what the rule names.
+    /// Whether a module that is loaded later could make the rule valid.
     boolean mayBeOfModule() {
         return mayBeOfModule;
     }
 
-    /// Whether the rule may be shown in a report: it names a command, and holds no secret.
+    /// Whether the rule names a command, and so can be quoted without revealing a password.
     boolean isUnknownName() {
         return unknownName;
     }

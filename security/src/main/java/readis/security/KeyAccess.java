@@ -10,13 +10,13 @@ record KeyAccess(boolean reads, boolean writes) {
     static final KeyAccess WRITE = new KeyAccess(false, true);
     static final KeyAccess BOTH = new KeyAccess(true, true);
 
-    /// What these flags of a key specification say.
+    /// The access that a key specification's flags require.
     static KeyAccess of(List<String> flags) {
         return new KeyAccess(flags.contains("access"),
                 flags.contains("insert") || flags.contains("update") || flags.contains("delete"));
     }
 
-    /// Whether who has this access may do what needs `wanted`.
+    /// Whether this access includes `wanted`.
     boolean covers(KeyAccess wanted) {
         return (reads || !wanted.reads) && (writes || !wanted.writes);
     }

@@ -32,7 +32,7 @@ record KeyRules(boolean all, List<Pattern> patterns) {
         }
     }
 
-    /// These rules and the one that `rule` adds, which begins with `~` or `%`.
+    /// Returns a copy with `rule` added, which begins with `~` or `%`.
     KeyRules with(String rule) {
         if (all) {
             throw new InvalidRuleException("Adding a pattern after the * pattern (or the 'allkeys' flag) is not valid and "
@@ -53,7 +53,7 @@ record KeyRules(boolean all, List<Pattern> patterns) {
         return new KeyAccess(wanted.contains("R"), wanted.contains("W"));
     }
 
-    /// A pattern that is there already gains what the new one allows.
+    /// Repeating a pattern adds to its access.
     private KeyRules with(Pattern added) {
         List<Pattern> result = new ArrayList<>(patterns);
         for (int i = 0; i < result.size(); i++) {
@@ -75,7 +75,7 @@ record KeyRules(boolean all, List<Pattern> patterns) {
                 pattern -> pattern.access().covers(wanted) && pattern.glob().equals(Bytes.of("*")));
     }
 
-    /// The rules that make these.
+    /// The rule text.
     @Override
     public String toString() {
         return all ? "~*" : patterns.stream().map(Pattern::toString).collect(Collectors.joining(" "));

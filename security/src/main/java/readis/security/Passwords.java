@@ -8,9 +8,9 @@ import java.util.HexFormat;
 import java.util.List;
 import readis.protocol.Bytes;
 
-/// The passwords of a user. Only their SHA-256 checksums are kept, in 64 hexadecimal digits.
+/// A user's passwords, stored as SHA-256 hashes of 64 hexadecimal digits.
 ///
-/// @param any whether every password is right: `nopass`
+/// @param any whether every password is accepted: `nopass`
 record Passwords(boolean any, List<String> hashes) {
 
     static final Passwords NONE = new Passwords(false, List.of());
@@ -24,7 +24,7 @@ record Passwords(boolean any, List<String> hashes) {
         }
     }
 
-    /// These passwords and the one with that checksum.
+    /// Returns a copy with that hash added, which ends `nopass`.
     Passwords with(String hash) {
         List<String> result = new ArrayList<>(hashes);
         if (!result.contains(checked(hash))) {
@@ -33,7 +33,7 @@ record Passwords(boolean any, List<String> hashes) {
         return new Passwords(false, List.copyOf(result));
     }
 
-    /// These passwords without the one with that checksum.
+    /// Returns a copy with that hash removed.
     Passwords without(String hash) {
         List<String> result = new ArrayList<>(hashes);
         if (!result.remove(checked(hash))) {
@@ -50,8 +50,7 @@ record Passwords(boolean any, List<String> hashes) {
         return hash;
     }
 
-    /// Whether `password` is one of them. All are compared to the last digit, whether one is right or not, so that the time
-    /// tells nothing.
+    /// Whether `password` is accepted. Every hash is compared in constant time, to prevent a timing attack.
     boolean accept(Bytes password) {
         byte[] given = hash(password).getBytes(StandardCharsets.US_ASCII);
         boolean right = any;

@@ -7,8 +7,8 @@ import readis.protocol.command.Command;
 import readis.protocol.command.Gate.Verdict;
 import readis.protocol.command.Session;
 
-/// The gates that ask whether a user may run a command. There is one for each way on which commands come, since the client
-/// is told in other words, and one judgement behind them (law SEC-3).
+/// The ACL gates. All make the same check (law SEC-3); there is one per origin of a command because the error text and the
+/// ACL LOG context differ.
 public final class PermissionGates {
 
     private final AccessLog log;
@@ -19,7 +19,7 @@ public final class PermissionGates {
         this.clients = clients;
     }
 
-    /// For the request of a client, also when the client was blocked and its command is tried again.
+    /// For a client's request, and for the retry of a blocked command.
     public Verdict checkRequest(Session session, Command command, Request request) {
         return denial(session, command, request).map(denial -> {
             log(session, command, request, denial,
@@ -37,7 +37,7 @@ public final class PermissionGates {
         }).orElse(Verdict.PASS);
     }
 
-    /// For a command that a script calls: a script may do what the client may who runs it.
+    /// For a command that a script calls. A script has its caller's permissions.
     public Verdict checkScript(Session session, Command command, Request request) {
         return denial(session, command, request).map(denial -> {
             log(session, command, request, denial, AccessLog.Context.LUA);
@@ -45,7 +45,7 @@ public final class PermissionGates {
         }).orElse(Verdict.PASS);
     }
 
-    /// For a command that a module calls in the name of a client.
+    /// For a command that a module runs on behalf of a client.
     public Verdict checkModule(Session session, Command command, Request request) {
         return denial(session, command, request).map(denial -> {
             log(session, command, request, denial, AccessLog.Context.MODULE);

@@ -4,7 +4,7 @@ import java.util.Map;
 import readis.protocol.command.CommandTable;
 import readis.protocol.command.UserRule;
 
-/// What a rule means depends on this, beside the rule itself.
+/// The server state that is needed to interpret a rule.
 ///
 /// @param table the commands that rules can name
 /// @param allChannels whether a new user or selector may use every channel: `acl-pubsub-default`

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import readis.protocol.Bytes;
 
-/// Rules as a client or a file writes them, each character a byte.
+/// Rule text from a client or a file, decoded as Latin-1 so that each character is one byte.
 final class RuleText {
 
     private RuleText() {
     }
 
-    /// Whether `text` holds a character that would end a rule when it is written down. Names and patterns must not.
+    /// Whether `text` contains whitespace or NUL, which would split a name or pattern in an ACL file.
     static boolean hasSpaces(String text) {
         return text.chars().anyMatch(letter -> letter == ' ' || letter >= '\t' && letter <= '\r' || letter == 0);
     }
@@ -19,10 +19,9 @@ final class RuleText {
         return hasSpaces(text.toLatin1());
     }
 
-    /// Joins the words of each selector, which may come in several: `(~a*`, `+get)` is one rule (Redis:
-    /// `ACLMergeSelectorArguments`).
+    /// Joins a selector that spans several arguments: `(~a*` and `+get)` are one rule (Redis: `ACLMergeSelectorArguments`).
     ///
-    /// @throws InvalidRuleException when a selector does not end
+    /// @throws InvalidRuleException if a closing parenthesis is missing
     static List<String> joinSelectors(List<String> words) {
         List<String> rules = new ArrayList<>();
         int open = -1;

@@ -31,10 +31,10 @@ import readis.protocol.command.Session;
 import readis.protocol.command.Subsystem;
 import readis.protocol.command.UserRule;
 
-/// Users, and what each of them may do (Redis: `acl.c`).
+/// Authentication and access control lists (Redis: `acl.c`).
 ///
-/// A client belongs to the user `default` until it shows the password of another one by AUTH or HELLO. The
-/// [gates][#permissions] then ask the user's rules about every command.
+/// A client is the user `default` until it authenticates with AUTH or HELLO. The [gates][#permissions] check every command
+/// against its user's rules.
 ///
 /// Owned by the command thread.
 public final class Security implements Subsystem {
@@ -52,8 +52,8 @@ public final class Security implements Subsystem {
     private final AclCommands commands;
 
     /// @param table all commands of the server
-    /// @param file the way to the file that `aclfile` names
-    /// @param random a source of secrets
+    /// @param file access to the file that `aclfile` names
+    /// @param random the source for ACL GENPASS
     public Security(Supplier<CommandTable> table, ConnectedClients clients, AclFile file, InstantSource clock,
             RandomGenerator random) {
         this.table = table;
@@ -90,19 +90,19 @@ public final class Security implements Subsystem {
         log.report(page);
     }
 
-    /// Makes the users that the configuration names, in its own lines or in a file of their own.
+    /// Creates the users from the `user` directives or the ACL file.
     ///
-    /// @throws IllegalArgumentException with all that is wrong with them; the server must not start then
+    /// @throws IllegalArgumentException listing the errors; the server must not start then
     public void start() {
         settings.loadUsers();
     }
 
-    /// A client is there, and belongs to the default user.
+    /// Assigns a new client to the default user.
     public void connected(Session session) {
         session.grant(users.defaultUser());
     }
 
-    /// The client is the default user again. The link to a master never had a user.
+    /// Resets the client to the default user. The connection from a master has no user.
     @Override
     public void forget(Session session) {
         if (session.isReplay()) {
@@ -114,14 +114,14 @@ public final class Security implements Subsystem {
         }
     }
 
-    /// Other commands are there than before: the rules of all users are applied to them.
+    /// Reapplies all users' rules after a module has added or removed commands.
     public void commandsChanged() {
         users.all().forEach(user -> user.change(user.rules().appliedTo(table.get())));
     }
 
-    /// From now on ACL SETUSER knows these rules of a module as well.
+    /// Registers a module's rules for ACL SETUSER.
     ///
-    /// @throws IllegalArgumentException when there is one of that name already; then none is added
+    /// @throws IllegalArgumentException if a name is taken; then none is added
     public void add(Collection<UserRule> rules) {
         for (UserRule rule : rules) {
             if (moduleRules.containsKey(rule.name())) {
@@ -131,7 +131,7 @@ public final class Security implements Subsystem {
         rules.forEach(rule -> moduleRules.put(rule.name(), rule));
     }
 
-    /// No user has these rules of a module, which leaves.
+    /// Unregisters a module's rules. No user may still have one of them.
     public void remove(Collection<UserRule> rules) {
         rules.forEach(rule -> moduleRules.remove(rule.name()));
     }
@@ -141,7 +141,7 @@ public final class Security implements Subsystem {
         return List.copyOf(users.all());
     }
 
-    /// The gates that ask what a client may do.
+    /// The gates that check a client's permissions.
     public PermissionGates permissions() {
         return permissions;
     }
@@ -151,33 +151,33 @@ public final class Security implements Subsystem {
         return users.find(name);
     }
 
-    /// Whether there is such a user, and it is on.
+    /// Whether the user exists and is enabled.
     public boolean isActive(Bytes name) {
         return users.find(name).filter(user -> user.rules().enabled()).isPresent();
     }
 
-    /// Whether that user has to show a password.
+    /// Whether the user exists and requires a password.
     public boolean hasPassword(Bytes name) {
         return users.find(name).filter(user -> !user.rules().passwords().any()).isPresent();
     }
 
-    /// Makes the client that user, who must be there, without a password: it has shown in another way that it may.
+    /// Authenticates the client as an existing user without a password. The caller has verified it in another way.
     public void actAs(Session session, Bytes name) {
         session.grant(users.find(name).orElseThrow());
         session.authenticate();
     }
 
-    /// Whether the default user has no password: a server on a network would then belong to everyone.
+    /// Whether the default user has no password, so that any client that can connect has its permissions.
     public boolean isOpen() {
         return users.defaultUser().rules().passwords().any();
     }
 
-    /// Whether a client needs to show a password before it can do anything.
+    /// Whether clients must authenticate before they run commands.
     public boolean isRequired() {
         return !isOpen() || !users.defaultUser().rules().enabled();
     }
 
-    /// The gate: without authentication only commands that serve to authenticate pass.
+    /// The authentication gate: an unauthenticated client may run only the commands flagged `no_auth`.
     public Gate.Verdict checkAuthenticated(Session session, Command command, Request request) {
         boolean passes = session.isAuthenticated() || !isRequired() || command.has(NO_AUTH);
         return passes ? Gate.Verdict.PASS : new Gate.Verdict.Answer(Errors.NO_AUTH);
@@ -195,10 +195,10 @@ public final class Security implements Subsystem {
         return Reply.OK;
     }
 
-    /// Makes the client the user of that name, or throws `WRONGPASS`. The time it takes does not tell whether there is such
-    /// a user, nor how much of the password was right.
+    /// Authenticates the client, or throws `WRONGPASS`. The password is hashed even for an unknown user, so that timing
+    /// does not reveal which users exist.
     ///
-    /// @param command the word by which the client asked, for ACL LOG
+    /// @param command the command name as the client sent it, for ACL LOG
     public void authenticate(Session session, Bytes name, Bytes password, Bytes command) {
         Optional<User> user = users.find(name);
         boolean right = user.map(User::rules).map(UserRules::passwords).orElse(Passwords.NONE).accept(password);

@@ -51,14 +51,14 @@ final class SecuritySettings {
         return !fileName.value().isEmpty();
     }
 
-    /// `requirepass` is the password of the default user, in the place of all that it had.
+    /// `requirepass` replaces all passwords of the default user.
     private void changePassword(String text) {
         User user = users.get().defaultUser();
         user.change(user.rules().with(text.isEmpty() ? Passwords.ANY
                 : Passwords.NONE.with(Passwords.hash(SurrogateEscape.encode(text)))));
     }
 
-    /// One more `rename-command` line; it counts at once.
+    /// Applies a `rename-command` line immediately.
     private List<String> rename(String line, List<String> before) {
         List<Bytes> names = InlineWords.split(SurrogateEscape.encode(line)).orElse(List.of());
         if (names.size() != 2) {
@@ -70,7 +70,7 @@ final class SecuritySettings {
         return List.copyOf(renamedSoFar);
     }
 
-    /// One more `user` line. It is checked at once and counts when all settings are known.
+    /// Validates and records a `user` line. The user is created once all settings are known.
     private List<String> declare(String line, List<String> before) {
         if (words(line).isEmpty()) {
             throw new IllegalArgumentException("Bad directive or wrong number of arguments");
@@ -89,7 +89,7 @@ final class SecuritySettings {
         return declared;
     }
 
-    /// What a module knows that a later line loads is looked at when all settings are known.
+    /// A later line may load a module, so unknown commands and rules are not rejected until the start.
     private void requireRules(String line) {
         try {
             rules(line);
@@ -148,7 +148,7 @@ final class SecuritySettings {
 
     /// The users in the ACL file.
     ///
-    /// @throws InvalidRuleException with all that is wrong
+    /// @throws InvalidRuleException listing all errors
     Map<Bytes, UserRules> readFile() {
         try {
             return AclFileText.parse(fileName.value(), file.read(fileName.value()), users.get().context());

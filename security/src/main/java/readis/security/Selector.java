@@ -13,17 +13,17 @@ import readis.protocol.command.KeySpec;
 /// Commands, and the keys and channels that may be used with them. Each user has one, and can have more: a request needs one
 /// selector that allows all of it, so `(+get ~a*) (+set ~b*)` does not allow `SET a1 x` (law SEC-1).
 ///
-/// A selector never changes: a rule makes a new one.
+/// Selectors are immutable: applying a rule returns a new one.
 record Selector(CommandRules commands, KeyRules keys, ChannelRules channels) {
 
     static final Selector ALL = new Selector(CommandRules.ALL, KeyRules.ALL, ChannelRules.ALL);
 
-    /// A selector that allows nothing but, by that setting, every channel.
+    /// A selector that allows nothing, except every channel under `acl-pubsub-default allchannels`.
     static Selector initial(RuleContext context) {
         return new Selector(CommandRules.NONE, KeyRules.NONE, context.allChannels() ? ChannelRules.ALL : ChannelRules.NONE);
     }
 
-    /// The selector that `text` describes, in its parentheses.
+    /// Parses a selector, including its parentheses.
     static Selector parse(String text, RuleContext context) {
         Selector selector = initial(context);
         Bytes inside = Bytes.ofLatin1(text.substring(1, text.length() - 1));
@@ -61,7 +61,7 @@ record Selector(CommandRules commands, KeyRules keys, ChannelRules channels) {
         };
     }
 
-    /// Why `request`, which asks for `command`, may not run by this selector; empty when it may.
+    /// Returns why this selector denies the request, or empty if it allows it.
     Optional<Denial> check(Command command, Request request) {
         if (!commands.allow(command, request)) {
             return Optional.of(new Denial(Denial.Reason.COMMAND, 0));
@@ -75,7 +75,7 @@ record Selector(CommandRules commands, KeyRules keys, ChannelRules channels) {
         return channel < 0 ? Optional.empty() : Optional.of(new Denial(Denial.Reason.CHANNEL, channel));
     }
 
-    /// A request whose words contradict its key specifications has no keys: the command will refuse it.
+    /// A request that does not fit its key specifications has no keys; the command will reject it.
     private int firstDeniedKey(Command command, Request request) {
         if (command.keyPositions(request).isEmpty()) {
             return -1;
@@ -93,7 +93,7 @@ record Selector(CommandRules commands, KeyRules keys, ChannelRules channels) {
         return -1;
     }
 
-    /// The rules that make this selector.
+    /// The rule text.
     @Override
     public String toString() {
         String keyRules = keys.toString();

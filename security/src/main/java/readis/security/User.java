@@ -39,18 +39,18 @@ public final class User implements Permissions {
         rules = changed;
     }
 
-    /// Why `request`, which asks for `command`, may not run; empty when one selector allows it, and all rules of modules do.
-    /// Otherwise the denial is told that came closest to being none.
+    /// Returns empty if one selector and all module rules allow the request. Otherwise returns the denial of the selector
+    /// that matched furthest.
     Optional<Denial> check(Command command, Request request) {
-        Denial told = new Denial(Denial.Reason.COMMAND, 0);
+        Denial furthest = new Denial(Denial.Reason.COMMAND, 0);
         for (Selector selector : rules.selectors()) {
             Optional<Denial> denial = selector.check(command, request);
             if (denial.isEmpty()) {
                 return rules.ofModules().isEmpty() ? denial : checkModules(command, request);
             }
-            told = denial.get().outranks(told) ? denial.get() : told;
+            furthest = denial.get().outranks(furthest) ? denial.get() : furthest;
         }
-        return Optional.of(told);
+        return Optional.of(furthest);
     }
 
     private Optional<Denial> checkModules(Command command, Request request) {
@@ -96,7 +96,7 @@ public final class User implements Permissions {
                 : key -> granted.stream().anyMatch(keys -> keys.allow(key, wanted));
     }
 
-    /// The line that makes this user, in a file or a configuration.
+    /// The user's line in an ACL file or a configuration file.
     @Override
     public String toString() {
         return "user " + name.toLatin1() + " " + rules;

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 
-/// The reply of ACL GETUSER. The user's own selector stands among its fields, the others behind `selectors`.
+/// The reply of ACL GETUSER. The root selector's fields are at the top level, and the others under `selectors`.
 final class UserReply {
 
     private UserReply() {

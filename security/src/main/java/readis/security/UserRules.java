@@ -9,27 +9,26 @@ import java.util.stream.Stream;
 import readis.protocol.Bytes;
 import readis.protocol.command.CommandTable;
 
-/// All that is said about a user but the name: whether and with which passwords a client can become this user, and what it
-/// may do then.
+/// Everything about a user except its name: how a client authenticates as it, and what that client may do.
 ///
-/// Rules never change: one more rule makes new ones. So a list of rules is applied as a whole or not at all (law SEC-5).
+/// The record is immutable, which makes applying a list of rules atomic (law SEC-5).
 ///
-/// @param enabled whether a client can become this user
-/// @param sanitized whether payloads of RESTORE are to be checked: kept and shown, since this server always checks them
-/// @param selectors the first is the user's own; the others stand in parentheses
-/// @param ofModules what the [rules of modules][readis.protocol.command.UserRule] say, by their names
+/// @param enabled whether clients can authenticate as this user
+/// @param sanitized whether RESTORE validates payloads; only stored and shown, since Readis always validates
+/// @param selectors the root selector, then those written in parentheses
+/// @param ofModules the values of [module rules][readis.protocol.command.UserRule], by name
 record UserRules(boolean enabled, Passwords passwords, boolean sanitized, List<Selector> selectors,
         Map<String, String> ofModules) {
 
-    /// Everything is allowed, without a password: the user that there is before any other.
+    /// The default user's initial rules: everything is allowed, without a password.
     static final UserRules DEFAULT = new UserRules(true, Passwords.ANY, true, List.of(Selector.ALL), Map.of());
 
-    /// A user that has just been made: nobody can become it, and it may do nothing.
+    /// A new user's rules: disabled, with no permissions.
     static UserRules initial(RuleContext context) {
         return new UserRules(false, Passwords.NONE, true, List.of(Selector.initial(context)), Map.of());
     }
 
-    /// These rules with one more.
+    /// Returns a copy with `rule` applied.
     ///
     /// @throws InvalidRuleException when there is no such rule
     UserRules with(String rule, RuleContext context) {
@@ -66,7 +65,7 @@ record UserRules(boolean enabled, Passwords passwords, boolean sanitized, List<S
         return with(List.copyOf(changed));
     }
 
-    /// `name=value`; without a value the user has the rule no more.
+    /// Applies `name=value`. An empty value removes the rule.
     private UserRules withModuleRule(String rule, RuleContext context) {
         int end = rule.indexOf('=');
         String name = rule.substring(0, end).toLowerCase(Locale.ROOT);
@@ -79,7 +78,7 @@ record UserRules(boolean enabled, Passwords passwords, boolean sanitized, List<S
         return new UserRules(enabled, passwords, sanitized, selectors, changed);
     }
 
-    /// The same rules, as they are meant for the commands of `table`.
+    /// Recomputes the rules for a changed command table.
     UserRules appliedTo(CommandTable table) {
         return with(selectors.stream().map(selector -> selector.appliedTo(table)).toList());
     }
@@ -92,13 +91,13 @@ record UserRules(boolean enabled, Passwords passwords, boolean sanitized, List<S
         return new UserRules(enabled, passwords, sanitized, List.copyOf(changed), ofModules);
     }
 
-    /// The words for what is on or off, as ACL GETUSER shows them.
+    /// The flags, as ACL GETUSER shows them.
     List<String> flags() {
         return Stream.of(enabled ? "on" : "off", passwords.any() ? "nopass" : "",
                 sanitized ? "sanitize-payload" : "skip-sanitize-payload").filter(flag -> !flag.isEmpty()).toList();
     }
 
-    /// The rules that make these, as ACL LIST shows them and files keep them.
+    /// The rule text, as in ACL LIST and ACL files.
     @Override
     public String toString() {
         Stream<String> hashes = passwords.hashes().stream().map(hash -> "#" + hash);

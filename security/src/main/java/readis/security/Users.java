@@ -13,10 +13,10 @@ import readis.protocol.Reply;
 import readis.protocol.command.CommandException;
 import readis.protocol.command.Session;
 
-/// All users by name. Clients that have not said who they are belong to the user `default`, which always exists.
+/// All users by name. Unauthenticated clients belong to the user `default`, which always exists.
 ///
-/// A client that loses its user, or the right to a channel that it has subscribed to, is disconnected: it would go on with
-/// what it may no longer do.
+/// A client is disconnected when its user is deleted or one of its subscriptions is no longer allowed, because no gate
+/// checks the messages that it receives (law SEC-8).
 ///
 /// Owned by the command thread.
 final class Users {
@@ -57,7 +57,7 @@ final class Users {
         return user;
     }
 
-    /// Gives the user of that name, who need not exist, all these rules or none (ACL SETUSER).
+    /// ACL SETUSER: creates or updates a user, applying all rules or none.
     ///
     /// @throws CommandException when one of them cannot be applied
     void set(Bytes name, List<String> words, Session caller) {
@@ -78,7 +78,7 @@ final class Users {
         }
     }
 
-    /// A client to whom a module has given another part of the server may still wait for something in the old one.
+    /// A changed module rule disconnects the user's clients: one might still be blocked on a key of its old namespace.
     private void change(User user, UserRules rules, Session caller) {
         if (!rules.ofModules().equals(user.rules().ofModules())) {
             clients.all().stream().filter(session -> session.permissions() == user)
@@ -99,7 +99,7 @@ final class Users {
         return new CommandException(Reply.error("ERR " + reason));
     }
 
-    /// Deletes a user and disconnects its clients. False when there is none.
+    /// Deletes a user and disconnects its clients. Returns false if there is no such user.
     boolean delete(Bytes name, Session caller) {
         User user = byName.remove(name);
         if (user == null) {
@@ -115,19 +115,19 @@ final class Users {
         return true;
     }
 
-    /// Puts these users in the place of all others, whose clients are disconnected; those of the default user stay.
+    /// Replaces all users, and disconnects their clients except those of the default user.
     void replace(Map<Bytes, UserRules> users, Session caller) {
         List.copyOf(byName.keySet()).stream().filter(name -> !name.equals(DEFAULT)).forEach(name -> delete(name, caller));
         change(defaultUser, users.getOrDefault(DEFAULT, UserRules.DEFAULT), caller);
         users.forEach(this::declare);
     }
 
-    /// Makes a user with these rules, or gives them to the default user.
+    /// Creates a user, or replaces the rules of an existing one.
     void declare(Bytes name, UserRules rules) {
         find(name).ifPresentOrElse(user -> user.change(rules), () -> create(name, rules));
     }
 
-    /// Redis compares the rules first: clients are looked at only when a channel is lost.
+    /// As in Redis, clients are scanned only if the new rules drop a channel pattern.
     private void disconnectSubscribers(User user, UserRules after, Session caller) {
         ChannelRules remaining = channels(after);
         ChannelRules before = channels(user.rules());

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.ReplyText;
+import readis.protocol.command.Directive;
 import readis.protocol.command.Session;
 
 class SecurityTest {
@@ -133,5 +134,16 @@ class SecurityTest {
         Session master = Session.forReplay();
         harness.security.forget(master);
         assertThat(harness.ask(master, "SET a 1")).isEqualTo(Reply.OK);
+    }
+
+    @Test
+    void configRewriteWritesUsersUnlessTheyHaveAFile() {
+        harness.set("rename-command", "get fetch");
+        harness.ask(admin, "ACL SETUSER default -get");
+        assertThat(harness.setting("rename-command").lines()).map(Directive.Line::text).contains("rename-command get fetch");
+        assertThat(harness.setting("user").lines()).map(Directive.Line::text)
+                .containsExactly("user default on nopass sanitize-payload ~* &* +@all -get");
+        harness.set("aclfile", "users.acl");
+        assertThat(harness.setting("user").lines()).isEmpty();
     }
 }

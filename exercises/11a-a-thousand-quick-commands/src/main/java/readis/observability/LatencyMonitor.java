@@ -20,7 +20,7 @@ import readis.protocol.command.Directive;
 import readis.protocol.command.HelpText;
 import readis.protocol.command.Session;
 
-/// What made clients wait: events that took longer than `latency-monitor-threshold`, by their names (Redis: `latency.c`).
+/// LATENCY: records named events that took at least `latency-monitor-threshold` (Redis: `latency.c`).
 public final class LatencyMonitor {
 
     private static final long NANOS_A_MILLI = 1_000_000;
@@ -44,20 +44,20 @@ public final class LatencyMonitor {
         return List.of(threshold);
     }
 
-    /// From how many ns on an event is kept.
+    /// The shortest duration that is recorded, in ns.
     long threshold() {
         long millis = threshold.value();
         return millis == 0 ? Long.MAX_VALUE : Math.min(millis, Long.MAX_VALUE / NANOS_A_MILLI) * NANOS_A_MILLI;
     }
 
-    /// Whether events are kept at all: otherwise they need not be measured.
+    /// Whether monitoring is enabled. If not, callers can skip their measurements.
     public boolean isOn() {
         return threshold.value() > 0;
     }
 
-    /// Runs `work`, and keeps how long it took under that name, if that is long.
+    /// Runs `work`, and records its duration if it reaches the threshold.
     ///
-    /// @param stopwatch tells ns
+    /// @param stopwatch a monotonic clock in ns
     public void measure(String event, LongSupplier stopwatch, Runnable work) {
         if (!isOn()) {
             work.run();
@@ -68,7 +68,7 @@ public final class LatencyMonitor {
         add(event, stopwatch.getAsLong() - start);
     }
 
-    /// Something of that name has taken so many ns: kept, if that is long.
+    /// Records an event if its duration reaches the threshold.
     public void add(String event, long nanos) {
         if (nanos >= threshold()) {
             events.computeIfAbsent(event, _ -> new LatencySeries()).add(seconds(), nanos / NANOS_A_MILLI);
@@ -145,7 +145,7 @@ public final class LatencyMonitor {
         return Reply.integer(before - events.size());
     }
 
-    /// A container stands for all of its subcommands; names that do not exist are passed over.
+    /// A container command selects all its subcommands. Unknown names are ignored.
     private Reply histogram(Session session, Request request) {
         List<String> wanted = request.words().stream().skip(2).map(word -> word.toLowerCase().toString()).toList();
         List<Reply.Entry> entries = new ArrayList<>();

@@ -21,13 +21,13 @@ import readis.protocol.command.HelpText;
 import readis.protocol.command.Session;
 import readis.storage.SipHash;
 
-/// HOTKEYS: the keys that are asked for most, and how often a second.
+/// HOTKEYS: the most requested keys and their requests per second.
 ///
-/// What was asked half a minute ago counts half, so the rates are those of the last minute or so. While
-/// `hotkeys-tracking` is off, nothing is counted and nothing is kept.
+/// Counts decay with a half-life of 30 seconds, so rates reflect about the last minute. While `hotkeys-tracking` is off,
+/// nothing is counted or stored.
 ///
-/// A busy server does not look at every key. When it has looked at many in a tenth of a second, it passes some over, as many
-/// as a lot says, and the next one stands for them too.
+/// A busy server samples. After 1,000 keys in one tick, it skips a random number of keys, and weights the next one
+/// accordingly.
 ///
 /// Differs from Redis in: 8.6 has a HOTKEYS that measures processor time and bytes between START and STOP. This one counts
 /// requests, and goes on for as long as it is switched on.
@@ -38,14 +38,14 @@ final class HotKeys {
     private static final int ROWS = 4;
     private static final int PLACES = 16_384;
 
-    /// So many keys are looked at between two ticks, before any is passed over.
+    /// The number of keys per tick after which sampling begins.
     private static final int KEYS_A_TICK = 1000;
     private static final double HALF_LIFE_MS = 30_000;
     private static final double LIFE_SECONDS = HALF_LIFE_MS / 1000 / Math.log(2);
     private static final long USUAL_COUNT = 10;
     private static final long LARGEST_COUNT = 64;
 
-    /// Of how many requests a key must have one to be hot: with fewer it may have a counter by chance.
+    /// A hot key has at least one in this many requests. A rarer key may hold a counter by chance.
     private static final double MOST_REQUESTS = 1000;
 
     private static final Reply.Error OFF =
@@ -64,7 +64,7 @@ final class HotKeys {
     private int enough = 1;
     private long lot;
 
-    /// @param hashing hashes keys so that no client can foresee it
+    /// @param hashing a keyed hash function, so that clients cannot force collisions
     HotKeys(InstantSource clock, SipHash hashing) {
         this.clock = clock;
         this.hashing = hashing;
@@ -78,7 +78,7 @@ final class HotKeys {
         return isOn;
     }
 
-    /// Begins or ends to count, if the setting says so now.
+    /// Starts or stops tracking after the setting has changed.
     void follow() {
         if (isOn != tracking.value()) {
             isOn = tracking.value();
@@ -93,9 +93,9 @@ final class HotKeys {
         seconds = 0;
     }
 
-    /// A command has run in this database. What a script calls is counted, and not the script itself.
+    /// Counts a command's keys. For a script, the commands that it calls are counted instead.
     ///
-    /// @param isRetry whether it was tried before, and blocked its client
+    /// @param isRetry whether this is the retry of a blocked command
     void ran(int database, Command command, Request request, boolean isRetry) {
         if (!isOn || isRetry || command.has(CommandFlag.SKIP_MONITOR)) {
             return;
@@ -117,19 +117,18 @@ final class HotKeys {
         }
     }
 
-    /// From 1 to 16. It comes from a linear congruential generator, of which the highest bits are the best.
+    /// A number from 1 to 16, from the high bits of a linear congruential generator, which are its most random.
     private int drawn() {
         lot = lot * 6_364_136_223_846_793_005L + 1;
         return 1 + (int) (lot >>> 60);
     }
 
-    /// 64 bits that stand for a key: it is another one in each database.
+    /// A hash of the key and its database.
     private long identity(int database, Bytes key) {
         return hashing.hash(key) + database * DATABASE_STEP;
     }
 
-    /// Lets what was counted fade with the time that has passed. The seconds in which it was counted fade alike, so that
-    /// their ratio is a rate from the first second on.
+    /// Decays the counts. The observed time decays by the same factor, so their ratio is a rate from the first second on.
     void tick() {
         lookedAt = 0;
         enough = 1;
@@ -201,7 +200,7 @@ final class HotKeys {
         return readable.isEveryKey() || key.length() <= HotKeySketch.LONGEST_KEY && readable.contains(key);
     }
 
-    /// In the first second there is no rate yet: what was counted counts as that of a whole one.
+    /// During the first second, the count is treated as that of a whole second.
     private Reply described(HotKey hot) {
         return new Reply.Map(List.of(
                 Reply.entry("key", Reply.bulk(hot.key())),

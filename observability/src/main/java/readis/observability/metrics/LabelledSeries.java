@@ -9,14 +9,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Series with labels: one for each command, database, error, replica. Their fields hold several figures, as in
+/// Labelled series: one per command, database, error code or replica. Their INFO fields hold several values, as in
 /// `db0:keys=3,expires=1`.
 final class LabelledSeries {
 
     private static final double MICROS = 1e6;
     private static final double MILLIS = 1e3;
     private static final String PERCENTILES = "latency_percentiles_usec_";
-    /// What redis_exporter tells of a server beside its figures.
+    /// The labels of redis_exporter's `instance_info`.
     private static final List<String> INSTANCE = List.of("role", "redis_version", "redis_build_id", "redis_mode", "os",
             "maxmemory_policy", "tcp_port", "run_id", "process_id", "master_replid");
 
@@ -30,19 +30,19 @@ final class LabelledSeries {
 
     void addAll() {
         metrics.add("up", GAUGE, "Whether the server answers", Labels.EMPTY, 1);
-        metrics.add("instance_info", GAUGE, "What the server is", labels(INSTANCE), 1);
+        metrics.add("instance_info", GAUGE, "Role, version and identity", labels(INSTANCE), 1);
         fields.forEach((field, value) -> {
             if (field.matches("db[0-9]+")) {
                 addDatabase(Labels.of("db", field), figures(value));
             } else if (field.matches("slave[0-9]+")) {
                 addReplica(figures(value));
             } else if (field.startsWith("cmdstat_")) {
-                addCommand(Labels.of("cmd", behind("cmdstat_", field)), figures(value));
+                addCommand(Labels.of("cmd", after("cmdstat_", field)), figures(value));
             } else if (field.startsWith("errorstat_")) {
-                metrics.add("errors_total", COUNTER, "Errors by their code", Labels.of("err", behind("errorstat_", field)),
+                metrics.add("errors_total", COUNTER, "Errors by their code", Labels.of("err", after("errorstat_", field)),
                         number(figures(value), "count"));
             } else if (field.startsWith(PERCENTILES)) {
-                addPercentiles(behind(PERCENTILES, field), figures(value));
+                addPercentiles(after(PERCENTILES, field), figures(value));
             }
         });
         if (fields.containsKey("master_host")) {
@@ -50,7 +50,7 @@ final class LabelledSeries {
         }
     }
 
-    private static String behind(String prefix, String field) {
+    private static String after(String prefix, String field) {
         return field.substring(prefix.length());
     }
 
@@ -58,7 +58,7 @@ final class LabelledSeries {
         return Labels.of(names, names.stream().map(name -> fields.getOrDefault(name, "")).toList());
     }
 
-    /// The figures in `keys=3,expires=1`.
+    /// Parses `keys=3,expires=1`.
     private static Map<String, String> figures(String value) {
         Map<String, String> figures = new LinkedHashMap<>();
         for (String figure : value.split(",", -1)) {
@@ -74,14 +74,14 @@ final class LabelledSeries {
 
     private void addDatabase(Labels database, Map<String, String> figures) {
         metrics.add("db_keys", GAUGE, "Keys", database, number(figures, "keys"));
-        metrics.add("db_keys_expiring", GAUGE, "Keys with a deadline", database, number(figures, "expires"));
-        metrics.add("db_avg_ttl_seconds", GAUGE, "How long such keys still have on average", database,
+        metrics.add("db_keys_expiring", GAUGE, "Keys with a TTL", database, number(figures, "expires"));
+        metrics.add("db_avg_ttl_seconds", GAUGE, "Average TTL", database,
                 number(figures, "avg_ttl") / MILLIS);
     }
 
     private void addCommand(Labels command, Map<String, String> figures) {
         metrics.add("commands_total", COUNTER, "Calls", command, number(figures, "calls"));
-        metrics.add("commands_duration_seconds_total", COUNTER, "What calls took", command,
+        metrics.add("commands_duration_seconds_total", COUNTER, "Total duration of calls", command,
                 number(figures, "usec") / MICROS);
         metrics.add("commands_rejected_calls_total", COUNTER, "Calls that were refused before they ran", command,
                 number(figures, "rejected_calls"));
@@ -92,15 +92,15 @@ final class LabelledSeries {
     private void addReplica(Map<String, String> figures) {
         Labels replica = Labels.of("slave_ip", figures.get("ip"), "slave_port", figures.get("port"),
                 "slave_state", figures.get("state"));
-        metrics.add("connected_slave_offset_bytes", GAUGE, "How far a replica has come in the replication stream", replica,
+        metrics.add("connected_slave_offset_bytes", GAUGE, "A replica's acknowledged offset", replica,
                 number(figures, "offset"));
-        metrics.add("connected_slave_lag_seconds", GAUGE, "How long ago a replica was heard", replica,
+        metrics.add("connected_slave_lag_seconds", GAUGE, "Time since a replica's last acknowledgment", replica,
                 number(figures, "lag"));
     }
 
     private void addPercentiles(String command, Map<String, String> figures) {
         figures.forEach((percentile, micros) -> metrics.add("latency_percentiles_usec", UNTYPED,
-                "How long a command takes at most, for so many in a hundred calls",
+                "Latency percentiles per command",
                 Labels.of("cmd", command, "quantile", percentile.substring(1)), Double.parseDouble(micros)));
     }
 
@@ -108,12 +108,12 @@ final class LabelledSeries {
         Labels master = labels(List.of("master_host", "master_port"));
         metrics.add("master_link_up", GAUGE, "Whether this replica is connected to its master", master,
                 "up".equals(fields.get("master_link_status")) ? 1 : 0);
-        metrics.add("master_last_io_seconds_ago", GAUGE, "How long ago the master was heard", master,
+        metrics.add("master_last_io_seconds_ago", GAUGE, "Time since the last data from the master", master,
                 number(fields, "master_last_io_seconds_ago"));
         metrics.add("master_sync_in_progress", GAUGE, "Whether a snapshot comes from the master", master,
                 number(fields, "master_sync_in_progress"));
-        metrics.add("slave_repl_offset", GAUGE, "How far this replica has come in the replication stream", master,
+        metrics.add("slave_repl_offset", GAUGE, "This replica's replication offset", master,
                 number(fields, "slave_repl_offset"));
-        metrics.add("slave_info", GAUGE, "What the replica is", master.add("read_only", fields.get("slave_read_only")), 1);
+        metrics.add("slave_info", GAUGE, "Replica settings", master.add("read_only", fields.get("slave_read_only")), 1);
     }
 }

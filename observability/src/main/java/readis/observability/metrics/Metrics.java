@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 
-/// Metrics as they are gathered: series of one name stand together, each with its own labels.
+/// Converts INFO into Prometheus metric families. A family holds the series of one name, each with its own labels.
 ///
-/// What INFO does not report, such as the link to a master where there is none, is missing.
+/// A field that INFO omits, such as the master link on a master, has no series.
 public final class Metrics {
 
     private static final String PREFIX = "redis_";
@@ -45,9 +45,9 @@ public final class Metrics {
     private Metrics() {
     }
 
-    /// All that can be told.
+    /// Returns all metrics.
     ///
-    /// @param sections of INFO, by name, each with its fields
+    /// @param sections INFO's fields, by section
     public static MetricSnapshots of(Map<String, Map<String, String>> sections) {
         Metrics metrics = new Metrics();
         Map<String, String> fields = new LinkedHashMap<>();
