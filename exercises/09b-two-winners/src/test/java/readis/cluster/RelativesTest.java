@@ -1,5 +1,7 @@
 package readis.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Test;
 
 /// Your tests against bugs of the same family: votes that count where they should not, and votes that are never given.
