@@ -67,6 +67,11 @@ public final class Cluster implements Subsystem {
         }
     }
 
+    /// The `cluster-announce-ip` setting; empty if unset.
+    public String announcedIp() {
+        return settings.announced().ip().value();
+    }
+
     /// Whether this node is a replica.
     public boolean isReplica() {
         return context.isOn() && map.myself().isReplica();

@@ -16,7 +16,21 @@ class ObservabilityOracleTest extends OnBothServers {
             "EVAL \"redis.call('SET', 'x', 'y') return redis.call('GET', 'x')\" 0",
             "MULTI", "INCR n", "GET n", "EXEC", "AUTH secret", "CONFIG SET requirepass \"\"", "HELLO 2 AUTH default secret",
             "SADD s 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20 21 22 23 24 25 26 27 28 29 30 31 32 33",
-            "SET long " + "x".repeat(129), "SPOP s 100", "BLPOP none 0.01");
+            "SET long " + "x".repeat(129), "SPOP s 100", "BLPOP none 0.01",
+            "SELECT 3", "EVAL \"redis.call('SELECT', 4) redis.call('GET', 'x')\" 0", "MULTI", "SELECT 5", "EXEC",
+            "MULTI", "GET", "EXEC", "MULTI", "EXEC now", "EVALSHA none 0", "FCALL none 0", "RESET");
+
+    @Test
+    void latencyHistogramsComeInTheRequestedOrder() {
+        assertThat(histograms(toReadis)).isEqualTo(histograms(toRedis));
+    }
+
+    private static List<Object> histograms(WireClient client) {
+        CONVERSATION.forEach(client::call);
+        Reply reply = client.call("LATENCY HISTOGRAM set GET nosuch set client config|set lpush blpop exec eval");
+        return ((Reply.Array) reply).items().stream()
+                .<Object>map(item -> item instanceof Reply.Array(List<Reply> fields) ? fields.subList(0, 3) : item).toList();
+    }
 
     @Test
     void theSlowLogHasTheSameEntries() {
@@ -45,6 +59,7 @@ class ObservabilityOracleTest extends OnBothServers {
 
     private static List<String> monitored(WireClient client, WireClient monitor) {
         monitor.call("MONITOR");
+        monitor.send("MONITOR\r\n");
         CONVERSATION.forEach(client::call);
         client.call("ECHO end");
         List<String> lines = new ArrayList<>();

@@ -43,8 +43,10 @@ final class CommandMonitor {
         return Command.named("monitor").group("server").since("1.0.0")
                 .summary("Listens for all requests received by the server in real-time.").complexity("").arity(1)
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE).runs((session, _) -> {
-                    monitors.add(session);
-                    return Reply.OK;
+                    if (!session.mayBlock()) {
+                        return Reply.error("ERR MONITOR isn't allowed for DENY BLOCKING client");
+                    }
+                    return monitors.add(session) ? Reply.OK : Reply.NONE;
                 });
     }
 
@@ -69,22 +71,22 @@ final class CommandMonitor {
     /// A script is shown before the commands that it calls.
     void starts(Session session, Command command, Request request) {
         if (command.has(SKIP_MONITOR)) {
-            show(session, session.database(), command, request);
+            show(session, command, request);
         }
     }
 
     /// Other commands are shown after they have run. Administrative commands are never shown.
-    void ended(Session session, int database, Command command, Request request) {
+    void ended(Session session, Command command, Request request) {
         if (!command.has(SKIP_MONITOR) && !command.has(ADMIN)) {
-            show(session, database, command, request);
+            show(session, command, request);
         }
     }
 
-    private void show(Session session, int database, Command command, Request request) {
+    private void show(Session session, Command command, Request request) {
         Instant now = clock.instant();
         String words = Redaction.of(command, request).stream().map(Spelling::escaped).collect(Collectors.joining(" "));
         sender.send(monitors, Reply.simple("%d.%06d [%d %s] %s".formatted(now.getEpochSecond(), now.getNano() / 1000,
-                database, origin(session), words)));
+                session.database(), origin(session), words)));
     }
 
     private String origin(Session session) {

@@ -143,11 +143,14 @@ public final class LatencyMonitor {
     private Reply histogram(Session session, Request request) {
         List<String> wanted = request.words().stream().skip(2).map(word -> word.toLowerCase().toString()).toList();
         List<Reply.Entry> entries = new ArrayList<>();
-        commands.distributions().forEach((name, distribution) -> {
-            if (wanted.isEmpty() || wanted.contains(name) || wanted.contains(name.replaceFirst("\\|.*", ""))) {
-                entries.add(Reply.entry(name, described(distribution)));
-            }
-        });
+        Map<String, CommandLatencies.Distribution> distributions = commands.distributions();
+        for (String command : wanted.isEmpty() ? distributions.keySet() : wanted) {
+            distributions.forEach((name, distribution) -> {
+                if (name.equals(command) || !wanted.isEmpty() && name.startsWith(command + "|")) {
+                    entries.add(Reply.entry(name, described(distribution)));
+                }
+            });
+        }
         return new Reply.Map(entries);
     }
 

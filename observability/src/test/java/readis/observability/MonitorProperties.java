@@ -29,7 +29,7 @@ class MonitorProperties {
         List<String> expected = new ArrayList<>();
         boolean monitors = false;
         for (Step step : steps) {
-            take(step, commands);
+            take(step, commands, monitors);
             monitors = step == Step.MONITOR || monitors && step != Step.DISCONNECT;
             if (monitors) {
                 linesOf(step).forEach(line -> expected.add("1700000000.025000 " + line));
@@ -44,11 +44,11 @@ class MonitorProperties {
         assertThat(commands.passesGate(commands.session, "hello")).isTrue();
     }
 
-    private static void take(Step step, ObservedCommands commands) {
+    private static void take(Step step, ObservedCommands commands, boolean monitors) {
         Session client = new Session(step == Step.GET_BY_UNIX_SOCKET ? ObservedCommands.UNIX_SOCKET_ID : 2, true);
         client.select(3);
         switch (step) {
-            case MONITOR -> assertThat(commands.ask("monitor")).isEqualTo(Reply.OK);
+            case MONITOR -> assertThat(commands.ask("monitor")).isEqualTo(monitors ? Reply.NONE : Reply.OK);
             case DISCONNECT -> commands.observability.forget(commands.session);
             case GET, GET_BY_UNIX_SOCKET, RETRY -> commands.observe(client, "get a\n", 1, step == Step.RETRY);
             case ADMIN_COMMAND -> commands.observe(client, "slowlog len", 1, false);

@@ -158,6 +158,11 @@ public final class Replication implements Subsystem {
         return transfers;
     }
 
+    /// The `replica-announce-ip` setting; empty if unset.
+    public String announcedHost() {
+        return settings.announcedHost().value();
+    }
+
     /// `replica-read-only`.
     public boolean isReadOnly() {
         return replicaSettings.isReadOnly().value();

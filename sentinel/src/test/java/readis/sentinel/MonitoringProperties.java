@@ -5,6 +5,7 @@ import static readis.sentinel.ScriptedSentinel.ID;
 import static readis.sentinel.ScriptedSentinel.peer;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -117,7 +118,7 @@ class MonitoringProperties {
         sentinel.pass(100);
         sentinel.stub("a").info("role:master run_id:" + "2".repeat(40));
         sentinel.stub("a").replies.put("PING", Reply.error("LOADING"));
-        sentinel.await("+reboot");
+        assertThat(sentinel.await("+reboot")).isEqualTo(10_100);
         assertThat(sentinel.await("+sdown")).isEqualTo(600);
         assertThat(sentinel.run("SENTINEL MASTER m")).contains("flags=s_down,master,master_reboot ");
         sentinel.stub("a").replies.put("PING", Reply.PONG);
@@ -153,5 +154,33 @@ class MonitoringProperties {
         sentinel.pass(3000);
         assertThat(sentinel.stub("a").received("SUBSCRIBE")).hasSize(4);
         assertThat(sentinel.connections).containsOnlyKeys(1L);
+    }
+
+    @Example
+    void aLostConnectionCountsFromTheLastValidReply() {
+        ScriptedSentinel sentinel = started("down-after-milliseconds m 300");
+        sentinel.kill("a");
+        assertThat(sentinel.await("+sdown")).isEqualTo(400);
+    }
+
+    @Example
+    void aNewInstanceGetsTheFullTimeoutEvenIfItCannotBeContacted() {
+        ScriptedSentinel sentinel = started();
+        sentinel.run("SENTINEL MONITOR n b 0 2");
+        assertThat(sentinel.await("+sdown")).isEqualTo(30_100);
+        assertThat(sentinel.events).contains("+monitor master n b 0 quorum 2");
+        assertThat(sentinel.info()).contains("master1:name=n,status=sdown");
+    }
+
+    @Example
+    void reportsAboutTheOldMasterDoNotCountAgainstTheNewOne() {
+        ScriptedSentinel sentinel = started(peer("y"));
+        sentinel.stub("y").answers(true, "*", 0);
+        List.of("a", "b").forEach(sentinel::kill);
+        sentinel.await("+odown");
+        sentinel.hello("y", 2, "b", 2);
+        sentinel.kill("y");
+        sentinel.await("+sdown master m b");
+        assertThat(sentinel.events("+odown master m b")).isEmpty();
     }
 }

@@ -65,4 +65,12 @@ class ScriptQueueTest {
         assertThat(sentinel.info()).contains("running_scripts:16\r", "queue_length:256\r");
         assertThat(pending()).startsWith("argv=notify.sh +monitor");
     }
+
+    @Test
+    void scriptsMayEndInAnyOrder() {
+        sentinel.run("SENTINEL SET m quorum 3");
+        sentinel.pass(100);
+        sentinel.happen(new SentinelEvent.ScriptEnded(2, 0, 0));
+        assertThat(pending()).contains("+monitor").doesNotContain("+set");
+    }
 }

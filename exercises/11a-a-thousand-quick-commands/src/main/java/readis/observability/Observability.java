@@ -70,7 +70,14 @@ public final class Observability implements Subsystem {
             hotKeys.ran(database, command, request, isRetry);
         }
         if (monitor.isOn() && !isRetry) {
-            monitor.ended(session, database, command, request);
+            monitor.ended(session, command, request);
+        }
+    }
+
+    /// MONITOR omits rejected commands except EXEC, which ends a transaction whose MULTI it has shown.
+    public void rejected(Session session, Command command, Request request) {
+        if (monitor.isOn() && command.name().equals("exec")) {
+            monitor.ended(session, command, request);
         }
     }
 

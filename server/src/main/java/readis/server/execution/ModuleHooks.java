@@ -27,6 +27,11 @@ public record ModuleHooks(Transactions transactions, PubSub pubSub, Observabilit
     }
 
     @Override
+    public void rejected(Session session, Command command, Request request) {
+        observability.rejected(session, command, request);
+    }
+
+    @Override
     public boolean isCounted(Reply.Error error) {
         return scripting.isCounted(error);
     }

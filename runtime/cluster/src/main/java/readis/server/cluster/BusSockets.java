@@ -29,14 +29,16 @@ final class BusSockets implements ClusterNetwork {
     private final PeerNetwork network;
     private final LoopClock clock;
     private final Supplier<ClusterBus> bus;
+    private final Supplier<String> announcedIp;
     private final Map<Long, ServerConnection> connections = new HashMap<>();
     private final List<Message> kept = new ArrayList<>();
     private TcpListener listener = TcpListener.NONE;
 
-    BusSockets(PeerNetwork network, LoopClock clock, Supplier<ClusterBus> bus) {
+    BusSockets(PeerNetwork network, LoopClock clock, Supplier<ClusterBus> bus, Supplier<String> announcedIp) {
         this.network = network;
         this.clock = clock;
         this.bus = bus;
+        this.announcedIp = announcedIp;
     }
 
     /// Binds the bus port. Connections wait in the backlog until [#accept] is called.
@@ -115,6 +117,7 @@ final class BusSockets implements ClusterNetwork {
         @Override
         public void connected(String localIp) {
             clock.refresh();
+            network.checkAnnounced(announcedIp.get(), localIp);
             bus.get().connected(number, localIp);
         }
 

@@ -72,7 +72,7 @@ public final class ServerCluster implements Cluster.Surroundings {
         lock = new NodesFileLock(disk);
         lines = new MigrationLines(network, clock);
         this.pause = pause;
-        sockets = new BusSockets(network, clock, () -> module().bus());
+        sockets = new BusSockets(network, clock, () -> module().bus(), () -> module().announcedIp());
         module = new Cluster(this, sockets, keyspace, clock, random, ServerPersistence.NOTICES);
     }
 

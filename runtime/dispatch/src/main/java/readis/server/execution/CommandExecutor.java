@@ -88,6 +88,7 @@ public final class CommandExecutor {
             }
             case Gate.Verdict.Answer(Reply.Error error) -> {
                 statistics.rejected(command, error);
+                hooks.rejected(session, command, request);
                 yield origin.isNested() ? error : hooks.refused(session, Bytes.of(command.name()), error);
             }
             case Gate.Verdict.Answer(Reply reply) -> reply;

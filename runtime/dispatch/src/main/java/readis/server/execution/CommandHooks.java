@@ -16,6 +16,10 @@ public interface CommandHooks {
         return error;
     }
 
+    /// A gate has rejected a known command.
+    default void rejected(Session session, Command command, Request request) {
+    }
+
     /// Whether `error`, with which a command has ended, was counted before: it comes from a command inside a script.
     default boolean isCounted(Reply.Error error) {
         return false;

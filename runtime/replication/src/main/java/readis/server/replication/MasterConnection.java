@@ -104,6 +104,10 @@ final class MasterConnection implements ClientConnection, ServerConnection.Liste
         connection.disconnect();
     }
 
+    String localIp() {
+        return AddressText.host(connection.localAddress().getAddress());
+    }
+
     @Override
     public void resume() {
         events.accept(new ReplicationEvent.PauseEnded());

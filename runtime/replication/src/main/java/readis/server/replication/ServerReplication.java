@@ -107,6 +107,8 @@ public final class ServerReplication implements Replication.Port {
         clock.refresh();
         if (event instanceof ReplicationEvent.MasterLost) {
             forgetMaster();
+        } else if (event instanceof ReplicationEvent.MasterConnected) {
+            master.ifPresent(link -> network.checkAnnounced(module.announcedHost(), link.localIp()));
         }
         module.happen(event);
         if (module.hasMasterLink() && masterClient.isEmpty()) {
