@@ -14,7 +14,9 @@ import readis.laws.Law;
 import readis.laws.Mutants;
 import readis.laws.Rejects;
 import readis.protocol.Reply;
+import readis.protocol.Request;
 import readis.protocol.command.Command;
+import readis.protocol.command.Session;
 
 /// Law SCR-10: while it is loaded a library can register functions and nothing else, and not for long.
 class LibraryWorldProperties {
@@ -27,6 +29,15 @@ class LibraryWorldProperties {
     @Law("SCR-10")
     void aLibraryChangesNothingButTheFunctions(@ForAll("attacks") List<String> attacks) {
         changesNothing(attacks, Workshop::new);
+    }
+
+    @Example
+    void aReplayedLibraryHasNoTimeLimit() {
+        Workshop workshop = new Workshop();
+        Request slow = Request.of("FUNCTION", "LOAD",
+                "#!lua name=slow\nfor i = 1, 6e7 do end redis.register_function('f', function() end)");
+        assertThat(workshop.ask(workshop.session(), slow).toString()).contains("timeout");
+        assertThat(workshop.ask(Session.forReplay(), slow)).isEqualTo(Reply.bulk("slow"));
     }
 
     @Example

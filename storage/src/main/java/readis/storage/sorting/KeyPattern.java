@@ -1,9 +1,12 @@
 package readis.storage.sorting;
 
+import java.util.List;
 import java.util.Optional;
 import readis.protocol.Bytes;
+import readis.protocol.Request;
 import readis.storage.Database;
 import readis.storage.Value;
+import readis.storage.hashes.FieldBurial;
 import readis.storage.hashes.HashValue;
 import readis.storage.strings.StringValue;
 
@@ -42,14 +45,18 @@ final class KeyPattern {
     }
 
     /// What it leads to from `element`, if there is such a thing.
-    Optional<Bytes> follow(Database database, Bytes element) {
+    Optional<Bytes> follow(Database database, FieldBurial expiredFields, Bytes element) {
         if (itself || !starred) {
             return Optional.of(element).filter(_ -> itself);
         }
-        Optional<Value> value = database.read(key(element));
-        return field.isEmpty()
-                ? value.filter(StringValue.class::isInstance).map(string -> ((StringValue) string).bytes())
-                : value.filter(HashValue.class::isInstance).flatMap(hash -> ((HashValue) hash).find(field));
+        Bytes key = key(element);
+        Optional<Value> value = database.read(key);
+        if (field.isEmpty()) {
+            return value.filter(StringValue.class::isInstance).map(string -> ((StringValue) string).bytes());
+        }
+        // An expired field must be deleted, not just hidden: a replay of SORT ... STORE would still see it.
+        Optional<HashValue> hash = value.filter(HashValue.class::isInstance).map(HashValue.class::cast);
+        return expiredFields.touch(database, key, hash, Request.of(List.of(field)), 0, 1).flatMap(live -> live.find(field));
     }
 
     private Bytes key(Bytes element) {

@@ -26,6 +26,7 @@ import readis.storage.Database;
 import readis.storage.Keyspace;
 import readis.storage.KeyspaceEvent.Kind;
 import readis.storage.Value;
+import readis.storage.hashes.FieldBurial;
 import readis.storage.lists.ListValue;
 import readis.storage.sets.SetValue;
 import readis.storage.sortedsets.SortedSet;
@@ -44,11 +45,13 @@ public final class SortCommand {
             + "[order=ASC | DESC] [sorting:ALPHA]";
 
     private final Keyspace keyspace;
+    private final FieldBurial expiredFields;
     private final Function<List<Bytes>, ? extends Value> lists;
 
     /// @param lists makes a list of elements
     public SortCommand(Keyspace keyspace, Function<List<Bytes>, ? extends Value> lists) {
         this.keyspace = keyspace;
+        this.expiredFields = new FieldBurial(keyspace);
         this.lists = lists;
     }
 
@@ -93,11 +96,11 @@ public final class SortCommand {
         return new Reply.Array(items.end());
     }
 
-    private static List<Optional<Bytes>> followed(Database database, List<Bytes> elements, List<KeyPattern> patterns) {
+    private List<Optional<Bytes>> followed(Database database, List<Bytes> elements, List<KeyPattern> patterns) {
         List<Optional<Bytes>> found = new ArrayList<>(elements.size() * patterns.size());
         for (Bytes element : elements) {
             for (KeyPattern pattern : patterns) {
-                found.add(pattern.follow(database, element));
+                found.add(pattern.follow(database, expiredFields, element));
             }
         }
         return found;
@@ -116,7 +119,7 @@ public final class SortCommand {
     /// The elements that the client asked for, in the order it asked for.
     ///
     /// @param isKept whether they are stored, or a script may store them: then no order is left to chance
-    private static List<Bytes> elements(Database database, Value value, SortOptions options, boolean isKept) {
+    private List<Bytes> elements(Database database, Value value, SortOptions options, boolean isKept) {
         return switch (value) {
             case ListValue list -> options.unsorted() ? part(list, options) : sorted(database, all(list), options);
             case SortedSet set -> {
@@ -166,11 +169,11 @@ public final class SortCommand {
         return elements;
     }
 
-    private static List<Bytes> sorted(Database database, List<Bytes> elements, SortOptions options) {
+    private List<Bytes> sorted(Database database, List<Bytes> elements, SortOptions options) {
         List<Weighed> weighed = new ArrayList<>(elements.size());
         for (Bytes element : elements) {
             Optional<Bytes> weight = options.by().isEmpty() ? Optional.of(element)
-                    : options.by().get().follow(database, element);
+                    : options.by().get().follow(database, expiredFields, element);
             weighed.add(options.alphabetical() ? Weighed.byText(element, weight) : Weighed.byNumber(element, weight));
         }
         Comparator<Weighed> order = options.alphabetical() ? Weighed.BY_TEXT : Weighed.BY_NUMBER;
