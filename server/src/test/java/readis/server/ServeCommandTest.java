@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
 /// `readis server` as a process of its own: what it prints, how it ends.
+@Tag("ci")
 class ServeCommandTest {
 
     @TempDir

@@ -2,12 +2,14 @@ package readis.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 import readis.protocol.command.Directive;
 import readis.seed.Seed;
 import readis.server.Server;
@@ -20,8 +22,11 @@ class RedisConfTest {
     @Test
     @Tag("ci")
     @EnabledIfSystemProperty(named = "redis.conf", matches = ".+")
-    void usage() {
-        Configuration configuration = configurationOf(Path.of(System.getProperty("redis.conf")));
+    void usage(@TempDir Path folder) throws IOException {
+        // Only the installed package has these folders.
+        String text = Files.readString(Path.of(System.getProperty("redis.conf")))
+                .replaceAll("(/var/log|/var/lib|/run)/redis(?=/|\n)", folder.toString());
+        Configuration configuration = configurationOf(Files.writeString(folder.resolve("redis.conf"), text));
         assertThat(configuration.named("bind").orElseThrow().text()).isEqualTo("127.0.0.1 -::1");
         assertThat(configuration.named("daemonize").orElseThrow().text()).isEqualTo("yes");
     }

@@ -20,6 +20,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
@@ -71,11 +72,18 @@ class RewriteProperties {
         }
     }
 
-    @Property
+    @Property(tries = 100)
     @Law("SRV-13")
     void whatIsWrittenIsReadBack(@ForAll("stories") Story story) {
         Statistics.label("file").collect(story.name());
         everythingIsKept(UnaryOperator.identity(), story);
+    }
+
+    /// Each try waits for several fsyncs, so the full number is left to CI.
+    @Property
+    @Tag("ci")
+    void theSameHoldsForManyMoreFiles(@ForAll("stories") Story story) {
+        whatIsWrittenIsReadBack(story);
     }
 
     @Example
