@@ -20,10 +20,24 @@ record KeyRules(boolean all, List<Pattern> patterns) {
             java.util.regex.Pattern.compile("(?s)(?:~|%(R|W|RW|WR)~)(.*)", java.util.regex.Pattern.CASE_INSENSITIVE);
 
     /// The keys that match a pattern, and what may be done with them.
-    record Pattern(Bytes glob, KeyAccess access) {
+    ///
+    /// @param prefix the glob up to its first special character; it rules out most keys much faster than the glob does
+    record Pattern(Bytes glob, Bytes prefix, KeyAccess access) {
+
+        Pattern(Bytes glob, KeyAccess access) {
+            this(glob, literalPrefix(glob), access);
+        }
+
+        private static Bytes literalPrefix(Bytes glob) {
+            int end = 0;
+            while (end < glob.length() && "*?[\\".indexOf(glob.at(end)) < 0) {
+                end++;
+            }
+            return glob.slice(0, end);
+        }
 
         boolean allows(Bytes key, KeyAccess wanted) {
-            return access.covers(wanted) && Glob.of(glob).matches(key);
+            return key.startsWith(prefix) && access.covers(wanted) && Glob.of(glob).matches(key);
         }
 
         @Override
@@ -67,7 +81,12 @@ record KeyRules(boolean all, List<Pattern> patterns) {
     }
 
     boolean allow(Bytes key, KeyAccess wanted) {
-        return all || patterns.stream().anyMatch(pattern -> pattern.allows(key, wanted));
+        for (Pattern pattern : patterns) {
+            if (pattern.allows(key, wanted)) {
+                return true;
+            }
+        }
+        return all;
     }
 
     boolean allowEveryKey(KeyAccess wanted) {

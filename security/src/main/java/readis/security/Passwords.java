@@ -6,6 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Pattern;
 import readis.protocol.Bytes;
 
 /// A user's passwords, stored as SHA-256 hashes of 64 hexadecimal digits.
@@ -15,6 +16,7 @@ record Passwords(boolean any, List<String> hashes) {
 
     static final Passwords NONE = new Passwords(false, List.of());
     static final Passwords ANY = new Passwords(true, List.of());
+    private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
     static String hash(Bytes password) {
         try {
@@ -43,7 +45,7 @@ record Passwords(boolean any, List<String> hashes) {
     }
 
     private static String checked(String hash) {
-        if (!hash.matches("[0-9a-f]{64}")) {
+        if (!HASH.matcher(hash).matches()) {
             throw new InvalidRuleException("The password hash must be exactly 64 characters and contain only lowercase "
                     + "hexadecimal characters");
         }

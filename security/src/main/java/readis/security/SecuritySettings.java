@@ -2,8 +2,10 @@ package readis.security;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import readis.protocol.Bytes;
 import readis.protocol.InlineWords;
@@ -18,6 +20,8 @@ final class SecuritySettings {
 
     private final Supplier<Users> users;
     private final AclFile file;
+    /// The users of the `user` lines so far, to detect a duplicate without parsing every earlier line again.
+    private final Set<String> declaredNames = new HashSet<>();
     private final Directive<String> password = Directive.text("requirepass", "").absentWhenEmpty()
             .onChange(this::changePassword);
     private final Directive<String> fileName = Directive.text("aclfile", "").absentWhenEmpty().immutable();
@@ -77,7 +81,7 @@ final class SecuritySettings {
         }
         List<String> declared = new ArrayList<>(before);
         String name = name(line);
-        if (before.stream().anyMatch(other -> name(other).equals(name))) {
+        if (declaredNames.contains(name)) {
             throw new IllegalArgumentException("Error in user declaration '" + name + "': Duplicate user found. A user can "
                     + "only be defined once in config files");
         }
@@ -85,6 +89,7 @@ final class SecuritySettings {
             throw new IllegalArgumentException("Spaces not allowed in ACL usernames");
         }
         requireRules(line);
+        declaredNames.add(name);
         declared.add(line);
         return declared;
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import readis.protocol.Bytes;
 import readis.protocol.command.CommandTable;
@@ -22,6 +23,7 @@ record UserRules(boolean enabled, Passwords passwords, boolean sanitized, List<S
 
     /// The default user's initial rules: everything is allowed, without a password.
     static final UserRules DEFAULT = new UserRules(true, Passwords.ANY, true, List.of(Selector.ALL), Map.of());
+    private static final Pattern OF_MODULE = Pattern.compile("(?s)[A-Za-z-]+=.*");
 
     /// A new user's rules: disabled, with no permissions.
     static UserRules initial(RuleContext context) {
@@ -55,7 +57,7 @@ record UserRules(boolean enabled, Passwords passwords, boolean sanitized, List<S
             case '#' -> with(passwords.with(text));
             case '<' -> with(passwords.without(Passwords.hash(Bytes.ofLatin1(text))));
             case '!' -> with(passwords.without(text));
-            default -> rule.matches("(?s)[A-Za-z-]+=.*") ? withModuleRule(rule, context) : withSelectorRule(rule, context);
+            default -> OF_MODULE.matcher(rule).matches() ? withModuleRule(rule, context) : withSelectorRule(rule, context);
         };
     }
 

@@ -13,7 +13,10 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
 import readis.protocol.Bytes;
+import readis.protocol.Glob;
 import readis.protocol.Reply;
+import readis.protocol.Request;
+import readis.protocol.command.AllowedKeys;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
 import readis.security.PermissionModel.Ask;
@@ -96,6 +99,19 @@ class PermissionProperties {
             }
             assertThat(alice.mayReadEveryKey(ask.request())).isEqualTo(model.allows(ask, "other", "r"));
         }
+    }
+
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    void aKeyPatternMeansTheSameAsInKeys(@ForAll("globs") String glob) {
+        AllowedKeys readable = harness.alice(List.of("+select", "~" + glob)).readableKeys(Request.of("select", "0"));
+        for (String key : List.of("", "a", "b", "aa", "ab", "a*", "aab")) {
+            assertThat(readable.contains(Bytes.of(key))).as(key).isEqualTo(Glob.of(Bytes.of(glob)).matches(key));
+        }
+    }
+
+    @Provide
+    static Arbitrary<String> globs() {
+        return Arbitraries.of("a", "*", "?", "[ab]", "\\").list().ofMaxSize(3).map(parts -> String.join("", parts));
     }
 
     @Provide

@@ -102,7 +102,10 @@ public final class CommandTable {
 
     /// All commands with their subcommands.
     public Stream<Command> all() {
-        return commands.values().stream().flatMap(Command::withSubcommands);
+        return commands.values().stream().mapMulti((command, all) -> {
+            all.accept(command);
+            command.subcommands().forEach(all);
+        });
     }
 
     /// All commands, in the order of their rows; subcommands stand inside their containers.

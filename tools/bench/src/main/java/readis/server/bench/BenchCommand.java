@@ -90,6 +90,9 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Also time deleting 10,000 keys by tag and by name.")
     private boolean tags;
 
+    @CommandLine.Option(names = "--acl", description = "Also measure CPU time for 10,000 users and 5,000 key patterns.")
+    private boolean acl;
+
     @CommandLine.Option(names = "--against", defaultValue = "redis-server",
             description = "The redis-server to measure against (${DEFAULT-VALUE}).")
     private String binary;
@@ -138,6 +141,9 @@ public final class BenchCommand implements Callable<Integer> {
             }
             if (tags) {
                 tags(folder.path().resolve("tags"));
+            }
+            if (acl) {
+                acl(folder.path().resolve("acl"));
             }
         }
     }
@@ -298,6 +304,13 @@ public final class BenchCommand implements Callable<Integer> {
                 readis.round();
             }
             System.out.print("\n" + TagTrial.table(redis, readis));
+        }
+    }
+
+    private void acl(Path folder) throws IOException {
+        try (AclTrial redis = new AclTrial(redis(folder, NOTHING_KEPT));
+                AclTrial readis = new AclTrial(readis(folder, NOTHING_KEPT))) {
+            System.out.print("\n" + AclTrial.compare(redis, readis, rounds));
         }
     }
 
