@@ -27,7 +27,7 @@ class DebugDigestProperties {
 
     @Provide
     Arbitrary<List<String>> commands() {
-        return Arbitraries.of("SET a 1", "SET a 2", "SET b 1", "INCR a", "RPUSH a 1", "DEL a", "EXPIRE a 9", "SELECT 1")
+        return Arbitraries.of("SET a 1", "SET a 2", "SET b 1", "INCR a", "RPUSH a 1", "DEL a", "SET a 1 EX 9", "SELECT 1")
                 .list().ofMaxSize(3);
     }
 
