@@ -1,6 +1,5 @@
 package readis.client;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -8,16 +7,13 @@ import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.file.InvalidPathException;
+import java.util.List;
 import java.util.Optional;
-import readis.protocol.Decoded;
 import readis.protocol.Reply;
-import readis.protocol.ReplyDecoder;
 import readis.protocol.Request;
-import readis.protocol.RequestEncoder;
-import readis.protocol.WireBuffer;
+import readis.protocol.RespClient;
 
 /// A connection over TCP or a Unix domain socket.
 ///
@@ -25,15 +21,12 @@ import readis.protocol.WireBuffer;
 /// without blocking, to learn before a command is sent whether anyone is still there.
 final class SocketConnection implements Connection {
 
-    private static final int BUFFER_SIZE = 16 * 1024;
-
     private final SocketChannel channel;
-    private final ByteBuffer input = ByteBuffer.allocate(BUFFER_SIZE).limit(0);
-    private final WireBuffer output = new WireBuffer();
-    private final ReplyDecoder decoder = new ReplyDecoder();
+    private final RespClient client;
 
     private SocketConnection(SocketChannel channel) {
         this.channel = channel;
+        this.client = new RespClient(channel::read, pending -> pending.writeTo(channel));
     }
 
     /// Connects to `address`.
@@ -79,57 +72,21 @@ final class SocketConnection implements Connection {
 
     @Override
     public void send(Request request) throws IOException {
-        RequestEncoder.encode(request, output);
-        while (!output.isEmpty()) {
-            output.writeTo(channel);
-        }
+        client.send(List.of(request));
     }
 
     @Override
     public Reply receive() throws IOException {
-        while (true) {
-            Optional<Reply> reply = decoded();
-            if (reply.isPresent()) {
-                return reply.get();
-            }
-            fill();
-        }
+        return client.receive();
     }
 
     @Override
     public Optional<Reply> poll() throws IOException {
-        Optional<Reply> reply = decoded();
-        if (reply.isPresent()) {
-            return reply;
-        }
         channel.configureBlocking(false);
         try {
-            fill();
+            return client.poll();
         } finally {
             channel.configureBlocking(true);
-        }
-        return decoded();
-    }
-
-    private Optional<Reply> decoded() throws IOException {
-        return switch (decoder.decode(input)) {
-            case Decoded.Complete<Reply>(Reply reply) -> Optional.of(reply);
-            case Decoded.Incomplete<Reply>() -> Optional.empty();
-            case Decoded.Malformed<Reply>(var reason) -> throw new IOException(reason.toString());
-        };
-    }
-
-    /// When it fails, no earlier reply may look like a new one.
-    private void fill() throws IOException {
-        input.clear();
-        int count;
-        try {
-            count = channel.read(input);
-        } finally {
-            input.flip();
-        }
-        if (count < 0) {
-            throw new EOFException("Server closed the connection");
         }
     }
 

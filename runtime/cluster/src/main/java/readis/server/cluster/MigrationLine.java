@@ -1,16 +1,13 @@
 package readis.server.cluster;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import readis.cluster.Courier;
-import readis.protocol.Decoded;
 import readis.protocol.Reply;
-import readis.protocol.ReplyDecoder;
 import readis.protocol.Request;
-import readis.protocol.RequestEncoder;
+import readis.protocol.RespClient;
 import readis.protocol.WireBuffer;
 import readis.server.network.TransportSocket;
 import readis.server.network.TransportSocket.Interest;
@@ -18,11 +15,8 @@ import readis.server.network.TransportSocket.Interest;
 /// A blocking connection for MIGRATE. It stalls the command thread, so every step has a timeout, including writes.
 final class MigrationLine implements Courier.Line {
 
-    private static final int READ_SIZE = 16 * 1024;
-
     private final TransportSocket socket;
-    private final ReplyDecoder decoder = new ReplyDecoder();
-    private final ByteBuffer input = ByteBuffer.allocate(READ_SIZE).limit(0);
+    private final RespClient client = new RespClient(this::read, this::write);
     private long database = -1;
     private int timeout;
 
@@ -71,36 +65,23 @@ final class MigrationLine implements Courier.Line {
 
     @Override
     public void send(List<Request> requests) throws IOException {
-        WireBuffer encoded = new WireBuffer();
-        requests.forEach(request -> RequestEncoder.encode(request, encoded));
-        while (!encoded.isEmpty()) {
-            if (encoded.writeTo(socket) == 0) {
-                await(Interest.WRITE);
-            }
-        }
+        client.send(requests);
     }
 
     @Override
     public Reply receive() throws IOException {
-        while (true) {
-            switch (decoder.decode(input)) {
-                case Decoded.Complete<Reply>(Reply reply) -> {
-                    return reply;
-                }
-                case Decoded.Incomplete<Reply> _ -> read();
-                case Decoded.Malformed<Reply>(var reason) -> throw new IOException(reason.toString());
-            }
+        return client.receive();
+    }
+
+    private void write(WireBuffer pending) throws IOException {
+        if (pending.writeTo(socket) == 0) {
+            await(Interest.WRITE);
         }
     }
 
-    private void read() throws IOException {
+    private int read(ByteBuffer buffer) throws IOException {
         await(Interest.READ);
-        input.clear();
-        int length = socket.read(input);
-        input.flip();
-        if (length < 0) {
-            throw new EOFException();
-        }
+        return socket.read(buffer);
     }
 
     @Override

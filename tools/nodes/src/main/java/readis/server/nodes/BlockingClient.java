@@ -4,21 +4,17 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import readis.protocol.Decoded;
+import java.util.List;
 import readis.protocol.Reply;
-import readis.protocol.ReplyDecoder;
 import readis.protocol.Request;
-import readis.protocol.RequestEncoder;
+import readis.protocol.RespClient;
 import readis.protocol.WireBuffer;
 
-/// A minimal synchronous RESP client.
+/// A [RespClient] on a TCP socket, for tools that treat an error reply as a failure.
 public final class BlockingClient implements AutoCloseable {
 
-    private static final int READ_SIZE = 64 * 1024;
-
     private final Socket socket;
-    private final ReplyDecoder decoder = new ReplyDecoder();
-    private final ByteBuffer input = ByteBuffer.allocate(READ_SIZE).limit(0);
+    private final RespClient client = new RespClient(this::read, this::send);
 
     /// Connects to the server at `port` of this machine.
     public BlockingClient(int port) throws IOException {
@@ -42,9 +38,7 @@ public final class BlockingClient implements AutoCloseable {
     ///
     /// @throws IOException on an error reply or a closed connection
     public Reply ask(String... words) throws IOException {
-        WireBuffer request = new WireBuffer();
-        RequestEncoder.encode(Request.of(words), request);
-        send(request);
+        client.send(List.of(Request.of(words)));
         return reply();
     }
 
@@ -57,24 +51,17 @@ public final class BlockingClient implements AutoCloseable {
     ///
     /// @throws IOException on an error reply, a timeout or a closed connection
     public Reply reply() throws IOException {
-        while (true) {
-            switch (decoder.decode(input)) {
-                case Decoded.Complete<Reply>(Reply.Error(var text)) -> throw new IOException("the server refused: " + text);
-                case Decoded.Complete<Reply>(var reply) -> {
-                    return reply;
-                }
-                case Decoded.Incomplete<Reply> _ -> read();
-                case Decoded.Malformed<Reply>(var reason) -> throw new IOException("malformed reply: " + reason);
-            }
+        Reply reply = client.receive();
+        if (reply instanceof Reply.Error error) {
+            throw new IOException("the server refused: " + error.text());
         }
+        return reply;
     }
 
-    private void read() throws IOException {
-        int length = socket.getInputStream().read(input.array());
-        if (length < 0) {
-            throw new IOException("the server ended the connection");
-        }
-        input.clear().limit(length);
+    private int read(ByteBuffer buffer) throws IOException {
+        int length = socket.getInputStream().read(buffer.array(), buffer.arrayOffset(), buffer.remaining());
+        buffer.position(Math.max(0, length));
+        return length;
     }
 
     @Override
