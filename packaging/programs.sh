@@ -12,24 +12,26 @@ common_flags='-XX:+UseCompactObjectHeaders -XX:AOTMode=auto
     -Xlog:disable -Xlog:all=warning,aot*=off,cds*=off,pagesize=off,trimnative=off:stderr'
 
 # - READIS_JAVA_OPTS may select another collector; the JVM rejects two.
-# - A young generation of 8 to 28 MB. Most garbage is short-lived requests and replies. Under writes of large values
-#   everything survives and is copied during the pause, which a small generation keeps near 10 ms.
+# - A young generation of 8 to 72 MB. It grows while requests and replies die young, and shrinks when most objects survive
+#   and are copied during the pause. A heap limit below 200 MB gets smaller sizes; the JVM rejects -Xms above -Xmx.
 # - An object that survives two collections is stored data, so it is promoted.
 # - The server triggers concurrent collections itself (OldGeneration). Heap occupancy does not, and the heap grows only when
 #   it is full.
 # - Old regions are collected in many short pauses (MixedGCCountTarget).
-# - Remembered sets are mostly updated during pauses (RSetUpdating); concurrent refinement costs 25% more CPU time.
+# - Remembered sets are mostly updated during pauses (RSetUpdating), because concurrent refinement costs more CPU time.
 # - Free heap is returned to the system.
 # - A large stack, because scripts may encode or return deeply nested tables.
 # - The heap grows to three quarters of the memory: the rest is for sockets, compiled code and the system.
 collector=-XX:+UseG1GC
+heap_sizes='-Xms128m -XX:MaxNewSize=72m'
 for option in ${READIS_JAVA_OPTS:-}; do
     case $option in
         -XX:+Use[PSZ]*GC) collector= ;;
+        -Xmx??[mM] | -Xmx1??[mM]) heap_sizes='-Xms64m -XX:MaxNewSize=28m' ;;
     esac
 done
-server_flags="-Xss16m $common_flags $collector -XX:G1HeapRegionSize=2m -Xms64m
-    -XX:NewSize=8m -XX:MaxNewSize=28m -XX:SurvivorRatio=5 -XX:MaxTenuringThreshold=1 -XX:MaxGCPauseMillis=10
+server_flags="-Xss16m $common_flags $collector -XX:G1HeapRegionSize=2m $heap_sizes
+    -XX:NewSize=8m -XX:SurvivorRatio=4 -XX:MaxTenuringThreshold=1 -XX:MaxGCPauseMillis=10
     -XX:+ExplicitGCInvokesConcurrent -XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPercent=100 -XX:GCTimeRatio=1
     -XX:G1MixedGCCountTarget=48 -XX:G1HeapWastePercent=2 -XX:G1RSetUpdatingPauseTimePercent=60
     -XX:MinHeapFreeRatio=5 -XX:MaxHeapFreeRatio=10 -XX:MaxRAMPercentage=75"

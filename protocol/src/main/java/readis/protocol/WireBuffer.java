@@ -1,6 +1,7 @@
 package readis.protocol;
 
-/// A [ChunkQueue] of RESP: the encoders write numbers and line ends into it.
+/// A [ChunkQueue] of RESP: the encoders write numbers and line ends into it, besides the inherited
+/// [#writeByte] and [#write(Bytes)].
 ///
 /// Owned by one thread.
 public final class WireBuffer extends ChunkQueue {

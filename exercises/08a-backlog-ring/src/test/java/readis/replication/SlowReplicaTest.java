@@ -49,6 +49,7 @@ class SlowReplicaTest {
     void theRingIsShortAgainWhenItHasCaughtUp() {
         appendWhileNeeded(0);
         text.append("xyz", NOBODY);
+        assertThat(text.backlog().start()).isEqualTo(29_903);
         assertThat(text.backlog().capacity()).isLessThanOrEqualTo(4096);
         assertThat(text.from(29_903)).isEqualTo(ALL.substring(29_903) + "xyz");
     }

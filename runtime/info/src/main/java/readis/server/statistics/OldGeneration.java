@@ -9,18 +9,14 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/// Has the old generation cleaned before its garbage outweighs the data.
+/// Starts a concurrent collection before the old generation's garbage outweighs the data.
 ///
-/// What survives two collections is old, and most of that is data. But each SET of a key leaves its former value behind, and
-/// the collector lets such garbage pile up until the heap is full. How much of it there is, only a server can tell early: it
-/// knows how large its data are. So it asks for a concurrent cycle, during which clients are served. The collections after
-/// that reap what the cycle has found, a little each; a new cycle would end that, so it waits until the generation grows
-/// again. When it does not, the cycle has found nothing, and there is hardly more to find.
+/// Overwritten and deleted values are garbage in the old generation, which G1 would let grow until the heap is full. The
+/// server knows the size of its live data, so it can request a marking cycle earlier. The following young collections each
+/// reclaim part of what was found. A new cycle would interrupt them, so it waits until the generation grows again.
 ///
-/// A cycle also gives back memory that the heap no longer needs. While requests come fast the collector takes a little more
-/// after every few collections, used or not, and never returns it by itself.
-///
-/// Asks for nothing under a collector that would stop the server for it: see docs/decisions/0001-jvm-flags.md.
+/// A cycle also returns free heap to the system, which G1 otherwise keeps. Nothing is requested of a collector that would
+/// stop the server for it: see docs/decisions/0001-jvm-flags.md.
 ///
 /// Owned by the command thread.
 final class OldGeneration {
@@ -28,36 +24,37 @@ final class OldGeneration {
     /// Beside the data the generation holds the server's own objects.
     static final long OWN = 10 << 20;
 
-    /// With which young collection after a cycle the generation begins to shrink.
+    /// The number of young collections after a cycle until the generation starts to shrink.
     static final int REAPING = 3;
 
-    /// From so many bytes on it grows.
+    /// The increase, in bytes, that counts as growth.
     static final long GROWTH = 4 << 20;
 
-    /// After so many young collections it is looked through again although it has not grown: then the last harvest is in.
+    /// After this many young collections, a cycle may start even without growth.
     static final int PATIENCE = 50;
 
-    /// So much garbage may lie there, however small the data are.
+    /// This much garbage is tolerated however small the data is.
     static final long LITTLE = 32 << 20;
 
-    /// It may grow by so much in this time that a look at each tick would be too few.
+    /// The interval between checks; ticks are too rare under heavy writes.
     static final long BETWEEN_LOOKS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /// While the data shrinks by this much between two checks, as in a mass expiry, an idle generation can wait: a cycle
-    /// would compete with the deletions for the processor, and would have to be repeated after them.
-    private static final long SHRINKING = 16 * 1024;
+    /// No cycle starts while the data is this far below its moving average, as in a mass expiry. It would compete with the
+    /// deletions for the processor, and would have to be repeated after them.
+    private static final long SHRINKING = 2 << 20;
+    private static final int AVERAGED_CHECKS = 16;
 
     private static final double GARBAGE = 0.5;
 
     private final Heap heap;
     private final Executor background;
-    private long previousData;
+    private long averageData;
     private volatile boolean isCleaning;
     private volatile long cleanedAt = -PATIENCE;
     private volatile long smallest = Long.MAX_VALUE;
     private long lookedAt = System.nanoTime();
 
-    /// What there is to know of the heap, and to ask of it.
+    /// The heap operations that the policy needs.
     interface Heap {
 
         /// How many bytes the old generation holds; 0 when no cycle may be asked for.
@@ -69,7 +66,7 @@ final class OldGeneration {
         /// How many young collections there were.
         long collections();
 
-        /// Returns when the old generation has been looked through.
+        /// Runs a marking cycle, and returns when it has finished.
         void clean();
     }
 
@@ -92,17 +89,17 @@ final class OldGeneration {
         return isDue;
     }
 
-    /// @param data how many bytes of the heap are no garbage
+    /// @param data the bytes of live data
     void tick(long data) {
-        if (isCleaning) {
+        averageData += (data - averageData) / AVERAGED_CHECKS;
+        if (isCleaning || data < averageData - SHRINKING) {
             return;
         }
         long old = heap.old();
         smallest = Math.min(smallest, old);
         long collections = heap.collections() - cleanedAt;
         boolean grows = collections >= REAPING && old > smallest + GROWTH;
-        boolean rests = collections >= PATIENCE && data > previousData - SHRINKING;
-        previousData = data;
+        boolean rests = collections >= PATIENCE;
         if ((grows || rests) && outweighs(old - OWN, data) || rests && outweighs(heap.taken(), data)) {
             clean();
         }
