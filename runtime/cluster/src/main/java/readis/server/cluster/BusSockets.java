@@ -32,6 +32,7 @@ final class BusSockets implements ClusterNetwork {
     private final Supplier<String> announcedIp;
     private final Map<Long, ServerConnection> connections = new HashMap<>();
     private final List<Message> kept = new ArrayList<>();
+    private final Map<Long, Long> keptBytes = new HashMap<>();
     private TcpListener listener = TcpListener.NONE;
 
     BusSockets(PeerNetwork network, LoopClock clock, Supplier<ClusterBus> bus, Supplier<String> announcedIp) {
@@ -80,6 +81,7 @@ final class BusSockets implements ClusterNetwork {
     @Override
     public void send(long number, byte[] message) {
         kept.add(new Message(number, message));
+        keptBytes.merge(number, (long) message.length, Long::sum);
     }
 
     @Override
@@ -87,11 +89,13 @@ final class BusSockets implements ClusterNetwork {
         kept.forEach(message -> Optional.ofNullable(connections.get(message.link()))
                 .ifPresent(connection -> connection.send(message.bytes())));
         kept.clear();
+        keptBytes.clear();
     }
 
     @Override
     public long waiting(long number) {
-        return Optional.ofNullable(connections.get(number)).map(ServerConnection::waiting).orElse(0L);
+        return Optional.ofNullable(connections.get(number)).map(ServerConnection::waiting).orElse(0L)
+                + keptBytes.getOrDefault(number, 0L);
     }
 
     @Override
