@@ -3,12 +3,14 @@ package readis.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.ReplyText;
+import readis.protocol.Request;
 import readis.protocol.command.Directive;
 import readis.protocol.command.Session;
 
@@ -145,5 +147,19 @@ class SecurityTest {
                 .containsExactly("user default on nopass sanitize-payload ~* &* +@all -get");
         harness.set("aclfile", "users.acl");
         assertThat(harness.setting("user").lines()).isEmpty();
+    }
+
+    @Test
+    void removingThePasswordAdmitsAClientThatIsAlreadyConnected() {
+        harness.set("requirepass", "secret");
+        Session client = harness.connect();
+        harness.set("requirepass", "");
+        assertThat(harness.ask(client, "GET a")).isEqualTo(Reply.OK);
+    }
+
+    @Test
+    void aRequestWithoutItsKeyIsLeftForTheCommandToReject() {
+        Request request = Request.of("GET");
+        assertThat(harness.alice(List.of("+get")).mayRun(harness.command(request), request)).isTrue();
     }
 }
