@@ -208,7 +208,7 @@ public final class ReplicationNode implements Effects.Listener {
 
     private void tick(long now) {
         if (isMaster()) {
-            if (seconds++ % settings.pingSeconds().value() == 0 && masterRole.hasReplicas() && !isFrozen()) {
+            if (++seconds % settings.pingSeconds().value() == 0 && masterRole.hasReplicas() && !isFrozen()) {
                 masterRole.broadcast(PING);
             }
         } else {

@@ -109,6 +109,22 @@ class GateProperties {
         assertThat(server.keyspace.mayEvict()).isEqualTo(role == Role.MASTER || !ignoresMaxmemory);
     }
 
+    /// The master set TTLs and removed them in time. `LateReplayProperties` does the same on complete servers.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("REP-15")
+    void lagDoesNotChangeWhatTheStreamDoes(@ForAll @IntRange(max = 3) int lagSeconds,
+            @ForAll @IntRange(max = 5) int stalledAt) {
+        ScriptedServer replica = server(Role.CONNECTED_REPLICA);
+        String ttl = " PXAT " + (replica.clock.millis() + 1000);
+        List<String> stream = List.of("SET k 1" + ttl, "HSETEX h" + ttl + " FIELDS 1 f 1", "GETEX k" + ttl, "INCR k",
+                "GETEX k PERSIST", "HGETEX h PERSIST FIELDS 1 f");
+        replica.replication.apply(() -> stream.subList(0, stalledAt).forEach(line -> run(replica, line)));
+        replica.passSeconds(lagSeconds);
+        replica.replication.apply(() -> stream.subList(stalledAt, stream.size()).forEach(line -> run(replica, line)));
+        assertThat(run(replica, "GET k")).isEqualTo(Reply.bulk("2"));
+        assertThat(run(replica, "HGET h f")).isEqualTo(Reply.bulk("1"));
+    }
+
     @Example
     void aWritableReplicaStopsTrackingKeysThatAreNoLongerItsOwn() {
         List<Consumer<ScriptedServer>> changes = List.of(server -> run(server, "FLUSHDB"),

@@ -187,7 +187,7 @@ class MasterRoleTest {
     @Test
     void pingsUnlessAFailoverHasFrozenTheOffset() {
         master.withReplica(1).set("repl-ping-replica-period 2");
-        master.passSeconds(3);
+        master.passSeconds(2);
         assertThat(master.read(1)).isEqualTo(resp("PING"));
         master.isClusterFailover = true;
         master.passSeconds(2);

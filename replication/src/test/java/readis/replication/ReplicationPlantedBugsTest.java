@@ -141,4 +141,11 @@ class ReplicationPlantedBugsTest {
         PlantedBug.in(ReplicaExpirations.class).replace("&& policy.mayBury()", "|| policy.mayBury()")
                 .assertCaughtBy(GateProperties.class, "onlyTheServerThatSetATtlDeletesTheKey");
     }
+
+    @Test
+    @Rejects("REP-15")
+    void theMastersCommandsSeeKeysExpire() {
+        PlantedBug.in(Replication.class).replace("isApplying = true;", "")
+                .assertCaughtBy(GateProperties.class, "lagDoesNotChangeWhatTheStreamDoes");
+    }
 }
