@@ -1,6 +1,7 @@
 package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -83,10 +84,10 @@ final class StageRunner {
         host = maker.start(settings.isEmpty() ? new String[0] : inFolder(settings).split("\\s+"));
         String ready = settings.contains("--appendonly yes") ? "aof_enabled:1" : "loading:0";
         try (WireClient client = host.connect()) {
-            String report = "";
-            while (!report.contains(ready) || !report.contains("loading:0")) {
-                report = client.call("INFO persistence").toString();
-            }
+            await(() -> {
+                String report = client.call("INFO persistence").toString();
+                return report.contains(ready) && report.contains("loading:0");
+            });
         }
     }
 

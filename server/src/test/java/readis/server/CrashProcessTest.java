@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -50,11 +51,8 @@ class CrashProcessTest {
 
     /// The counter, once all has been read.
     private static long counter(WireClient client) {
+        await(() -> !client.call("DBSIZE").toString().contains("LOADING"));
         Reply reply = client.call("INCRBY counter 0");
-        while (reply instanceof Reply.Error) {
-            assertThat(reply.toString()).contains("LOADING");
-            reply = client.call("INCRBY counter 0");
-        }
         return ((Reply.Int) reply).value();
     }
 

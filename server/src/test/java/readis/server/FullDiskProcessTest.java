@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -71,10 +72,8 @@ class FullDiskProcessTest {
     }
 
     private static long appendUntilAccepted(WireClient client) {
-        Reply reply = client.call("APPEND journal " + WORD);
-        while (reply instanceof Reply.Error) {
-            reply = client.call("APPEND journal " + WORD);
-        }
+        await(() -> client.call("APPEND journal " + WORD) instanceof Reply.Int);
+        Reply reply = client.call("STRLEN journal");
         return ((Reply.Int) reply).value();
     }
 

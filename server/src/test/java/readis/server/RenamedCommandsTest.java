@@ -2,6 +2,7 @@ package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static readis.build.Await.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,10 +50,8 @@ class RenamedCommandsTest {
             client.call("REMOVE b");
         }
         try (TestServer server = TestServer.start(settings); WireClient client = server.connect()) {
+            await(() -> !client.call("KEYS *").toString().contains("LOADING"));
             Reply keys = client.call("KEYS *");
-            while (keys.toString().contains("LOADING")) {
-                keys = client.call("KEYS *");
-            }
             assertThat(keys).isEqualTo(Reply.array(Reply.bulk("c")));
         }
     }

@@ -24,11 +24,8 @@ class SaveTest {
 
     /// Waits until no snapshot is being written.
     private static String persistence(WireClient client) {
-        String info = info(client);
-        while (info.contains("rdb_bgsave_in_progress:1")) {
-            info = info(client);
-        }
-        return info;
+        await(() -> !info(client).contains("rdb_bgsave_in_progress:1"));
+        return info(client);
     }
 
     private static String info(WireClient client) {

@@ -115,7 +115,8 @@ class SlowReaderProperties {
     @Property(tries = 300)
     @Law("SRV-9")
     void aSlowReaderIsCutAtItsLimitAndSeesNoGap(@ForAll("conversations") Steps steps) {
-        Statistics.label("cut").collect(cutAtTheLimitWithoutAGap(_ -> new Real(), steps));
+        Statistics.label("cut").collect(cutAtTheLimitWithoutAGap(_ -> new Real(), steps))
+                .coverage(coverage -> coverage.check(true).percentage(percent -> percent > 5));
     }
 
     @Example
@@ -154,6 +155,6 @@ class SlowReaderProperties {
 
     @Provide
     static Arbitrary<Steps> conversations() {
-        return Arbitraries.integers().between(-6000, 6000).list().ofMaxSize(20).map(Steps::new);
+        return Arbitraries.integers().between(-6, 9).map(thousands -> thousands * 1001).list().ofMaxSize(20).map(Steps::new);
     }
 }

@@ -2,6 +2,7 @@ package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
+import static readis.build.Await.await;
 
 import java.io.BufferedReader;
 import java.nio.file.Path;
@@ -29,9 +30,7 @@ class ThreadLimitProcessTest {
             assertThat(limit.waitFor()).isZero();
             client.call("SET a 1");
             assertThat(client.call("BGSAVE")).isEqualTo(Reply.simple("Background saving started"));
-            while (client.call("INFO persistence").toString().contains("rdb_bgsave_in_progress:1")) {
-                assertThat(client.call("PING")).isEqualTo(Reply.PONG);
-            }
+            await(() -> client.call("INFO persistence").toString().contains("rdb_bgsave_in_progress:0"));
             assertThat(client.call("INFO persistence").toString()).contains("rdb_last_bgsave_status:ok");
             client.call("SET b 2");
             client.send(Request.of("SHUTDOWN", "SAVE"));

@@ -184,11 +184,7 @@ class AdminPagesTest {
         try (AdminHarness pages = new AdminHarness("--busy-reply-threshold", "1");
                 WireClient script = pages.server().connect()) {
             script.send(Request.of("EVAL", "while true do end", "0"));
-            int status = 200;
-            while (status == 200) {
-                status = pages.send(pages.request("/health?x=" + escaped("é"))).statusCode();
-            }
-            assertThat(status).isEqualTo(503);
+            await(() -> pages.send(pages.request("/health?x=" + escaped("é"))).statusCode() == 503);
             pages.call("SCRIPT KILL");
             assertThat(pages.get("/health").getString("status")).isEqualTo("ok");
         }

@@ -41,9 +41,10 @@ class ServerClusterTest {
                 """.formatted(MYSELF, OTHER));
         server = join();
         client = server.connect();
-        while (!client.call("CLUSTER INFO").toString().contains("cluster_state:ok")) {
+        await(() -> {
             server.clock().advance(Duration.ofSeconds(1));
-        }
+            return client.call("CLUSTER INFO").toString().contains("cluster_state:ok");
+        });
     }
 
     private TestServer join() {
