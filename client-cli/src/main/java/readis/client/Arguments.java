@@ -64,18 +64,18 @@ final class Arguments {
                 .addOption(OptionSpec.builder("-p").paramLabel("PORT").type(Integer.class)
                         .description("Server port (default: 6379).").build())
                 .addOption(option("SOCKET", "Server socket (overrides hostname and port).", "-s"))
-                .addOption(option("PASSWORD", "Password; safer in the variable REDISCLI_AUTH.", "-a", "--pass"))
-                .addOption(option("NAME", "User whose password it is. Needs -a.", "--user"))
+                .addOption(option("PASSWORD", "Password. Setting REDISCLI_AUTH is safer.", "-a", "--pass"))
+                .addOption(option("NAME", "ACL username. Requires -a.", "--user"))
                 .addOption(option("URI", "Server URI: redis://user:password@host:port/database.", "-u"))
                 .addOption(OptionSpec.builder("-n").paramLabel("DB").type(Integer.class)
                         .description("Database number.").build())
-                .addOption(flag("Go to the node of a cluster that has the keys (follow -ASK and -MOVED).", "-c"))
+                .addOption(flag("Cluster mode: follow -ASK and -MOVED redirections.", "-c"))
                 .addOption(flag("Read the last argument of the command from the standard input.", "-x"))
-                .addOption(option("TAG", "Read the argument that is TAG from the standard input.", "-X"))
+                .addOption(option("TAG", "Replace the argument TAG with the standard input.", "-X"))
                 .addOption(flag("Start the session in RESP2 (default).", "-2"))
                 .addOption(flag("Start the session in RESP3.", "-3"))
                 .addOption(flag("Exit with status 1 when the command fails.", "-e"))
-                .addOption(flag("Bare values (default when the output is not a terminal).", "--raw"))
+                .addOption(flag("Raw replies (default when the output is not a terminal).", "--raw"))
                 .addOption(flag("Formatted replies even when the output is not a terminal.", "--no-raw"))
                 .addOption(flag("Replies as JSON (starts the session in RESP3 unless -2).", "--json"))
                 .addOption(flag("Do not warn of a password on the command line.", "--no-auth-warning"))
@@ -83,7 +83,7 @@ final class Arguments {
                         .description("Leaving the REPL stops the server, so Ctrl-C asks first.").build())
                 .addPositional(PositionalParamSpec.builder().paramLabel("COMMAND").arity("0..*").type(List.class)
                         .auxiliaryTypes(String.class).description("One command; without it the REPL opens.").build());
-        spec.usageMessage().description("Talk to a Redis or Readis server.");
+        spec.usageMessage().description("Command-line client for Redis and Readis.");
         return spec;
     }
 

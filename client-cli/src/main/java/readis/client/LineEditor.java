@@ -29,7 +29,7 @@ import org.jline.utils.AttributedString;
 /// wait for ENTER.
 final class LineEditor {
 
-    private static final String LAST_WARNING = "(Ctrl-C once more leaves, and stops the server)";
+    private static final String LAST_WARNING = "(Press Ctrl-C again to exit and stop the server)";
 
     private final LineReader reader;
     private final boolean asksBeforeLeaving;

@@ -11,7 +11,7 @@ import readis.protocol.Request;
 ///     127.0.0.1:6379(master)>                         it has replicas; a server alone has no such word
 ///     127.0.0.1:6380(replica)>                        it has applied all that it has got from its master
 ///     127.0.0.1:6380(replica, 4096 bytes behind)>     more has come than it has applied
-///     127.0.0.1:6380(replica, cut off for 12 s)>      nothing comes from its master
+///     127.0.0.1:6380(replica, link down for 12 s)>      nothing comes from its master
 final class ReplicaStatus {
 
     /// What a server is asked.
@@ -30,7 +30,7 @@ final class ReplicaStatus {
         }
         if (!fields.getOrDefault("master_link_status", "up").equals("up")) {
             long seconds = number(fields, "master_link_down_since_seconds");
-            return seconds > 0 ? "(replica, cut off for " + seconds + " s)" : "(replica, cut off)";
+            return seconds > 0 ? "(replica, link down for " + seconds + " s)" : "(replica, link down)";
         }
         long behind = number(fields, "slave_read_repl_offset") - number(fields, "slave_repl_offset");
         return behind > 0 ? "(replica, " + behind + " bytes behind)" : "(replica)";

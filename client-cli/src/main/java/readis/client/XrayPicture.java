@@ -9,9 +9,9 @@ import readis.protocol.Reply;
 
 /// The answer of XRAY as a picture for people: the way of a command from top to bottom, with the time that each part took.
 ///
-///        17322 ns   27 bytes come in: GET
+///        17322 ns   27 bytes read: GET
 ///            |
-///        22523 ns   18 gates let it pass
+///        22523 ns   18 gates passed
 ///
 /// @param values how keys and the reply of the command itself look
 record XrayPicture(ReplyFormatter values) implements ReplyFormatter {
@@ -36,7 +36,7 @@ record XrayPicture(ReplyFormatter values) implements ReplyFormatter {
         List<ReplyFields> gates = xray.steps("gates");
         boolean passes = gates.stream().allMatch(gate -> gate.number("passes") == 1);
         List<String> lines = new ArrayList<>();
-        lines.add(part(xray, "read", moved(xray.number("bytes-read"), "come in", "comes in")));
+        lines.add(part(xray, "read", count(xray.number("bytes-read")) + " read"));
         lines.add(MARGIN);
         gates(xray, gates, passes, lines);
         lines.add(MARGIN);
@@ -46,17 +46,13 @@ record XrayPicture(ReplyFormatter values) implements ReplyFormatter {
             effects(xray, lines);
             lines.add(MARGIN);
         }
-        lines.add(part(xray, "write", moved(xray.number("bytes-written"), "go out", "goes out")));
+        lines.add(part(xray, "write", count(xray.number("bytes-written")) + " written"));
         return lines.stream().map(line -> line.stripTrailing() + "\n").collect(Collectors.joining()) + "\n"
                 + values.format(xray.value("reply"));
     }
 
     private static String part(ReplyFields xray, String name, String what) {
         return "%9d ns   %s".formatted(ReplyFields.of(xray.value("nanoseconds")).number(name), what);
-    }
-
-    private static String moved(long bytes, String many, String one) {
-        return count(bytes) + " " + (bytes == 1 ? one : many);
     }
 
     private static String count(long bytes) {
@@ -69,8 +65,8 @@ record XrayPicture(ReplyFormatter values) implements ReplyFormatter {
             lines.add(part(xray, "gates", "the gate '" + last + "' stops it, and the command does not run"));
             return;
         }
-        lines.add(part(xray, "gates", gates.size() == 1 ? "1 gate lets it pass"
-                : gates.size() + " gates let it pass, one after the other"));
+        lines.add(part(xray, "gates", gates.size() == 1 ? "1 gate passed"
+                : gates.size() + " gates passed, in this order"));
         StringBuilder line = new StringBuilder(MARGIN);
         for (ReplyFields gate : gates) {
             String name = gate.text("gate");
@@ -103,32 +99,32 @@ record XrayPicture(ReplyFormatter values) implements ReplyFormatter {
 
     private String lookup(ReplyFields lookup) {
         String where = switch (lookup.text("table")) {
-            case "keys" -> "table of keys";
-            case "deadlines" -> "table of deadlines";
-            default -> "value itself, which is a table";
+            case "keys" -> "key table";
+            case "deadlines" -> "expiry table";
+            default -> "value's hash table";
         };
-        return "looks for %s in the %s: bucket %d of %d, %s, %s".formatted(shown(lookup.value("key")), where,
+        return "looks up %s in the %s: bucket %d of %d, %s, %s".formatted(shown(lookup.value("key")), where,
                 lookup.number("bucket"), lookup.number("buckets"), compared(lookup.number("compared")),
-                lookup.number("found") == 1 ? "found" : "not there");
+                lookup.number("found") == 1 ? "found" : "not found");
     }
 
     private static String compared(long entries) {
-        return entries == 0 ? "which is empty" : entries == 1 ? "1 entry compared" : entries + " entries compared";
+        return entries == 0 ? "empty" : entries == 1 ? "1 entry compared" : entries + " entries compared";
     }
 
     private String value(ReplyFields value) {
         String key = shown(value.value("key"));
-        return value.text("type").equals("none") ? "there is no " + key + " now" : "%s is a %s now, stored as %s in %s"
+        return value.text("type").equals("none") ? key + " does not exist" : "%s is a %s, encoded as %s in %s"
                 .formatted(key, value.text("type"), value.text("encoding"), count(value.number("bytes")));
     }
 
     private void effects(ReplyFields xray, List<String> lines) {
         List<Reply> effects = ReplyFields.items(xray.value("effects"));
         if (effects.isEmpty()) {
-            lines.add(part(xray, "propagate", "nothing has changed, so nothing goes to the AOF and to replicas"));
+            lines.add(part(xray, "propagate", "no effects to propagate to the AOF or replicas"));
             return;
         }
-        lines.add(part(xray, "propagate", "%s for the AOF, %d for replicas: what repeats the change".formatted(
+        lines.add(part(xray, "propagate", "effects: %s for the AOF, %d for replicas".formatted(
                 count(xray.number("aof-bytes")), xray.number("replica-bytes"))));
         effects.stream().limit(MOST_LINES).forEach(effect -> lines.add(MARGIN + ReplyFields.items(effect).stream()
                 .map(this::shown).collect(Collectors.joining(" "))));

@@ -108,10 +108,10 @@ class ReplTest {
     @Test
     void controlCAsksFirstWhereLeavingStopsTheServer() throws Exception {
         try (Person person = new Person(true)) {
-            person.sees(PROMPT).presses(CTRL_C).sees("Ctrl-C once more leaves, and stops the server");
-            person.sees(PROMPT).presses("GET a" + ENTER).sees("OK").sees(PROMPT).presses(CTRL_C).sees("once more");
+            person.sees(PROMPT).presses(CTRL_C).sees("Press Ctrl-C again to exit and stop the server");
+            person.sees(PROMPT).presses("GET a" + ENTER).sees("OK").sees(PROMPT).presses(CTRL_C).sees("again to exit");
             person.sees(PROMPT).presses("GET b").sees("GET b").presses(CTRL_C);
-            person.sees(PROMPT).presses(CTRL_C).sees("once more");
+            person.sees(PROMPT).presses(CTRL_C).sees("again to exit");
             person.sees(PROMPT).presses(CTRL_C).leaves();
         }
         assertThat(typed()).containsExactly("GET a");

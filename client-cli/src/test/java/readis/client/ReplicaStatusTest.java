@@ -19,9 +19,9 @@ class ReplicaStatusTest {
                 .isEqualTo("(replica)");
         assertThat(shown("role:slave master_link_status:up slave_read_repl_offset:70 slave_repl_offset:7"))
                 .isEqualTo("(replica, 63 bytes behind)");
-        assertThat(shown("role:slave master_link_status:down")).isEqualTo("(replica, cut off)");
+        assertThat(shown("role:slave master_link_status:down")).isEqualTo("(replica, link down)");
         assertThat(shown("role:slave master_link_status:down master_link_down_since_seconds:12"))
-                .isEqualTo("(replica, cut off for 12 s)");
+                .isEqualTo("(replica, link down for 12 s)");
     }
 
     @Test

@@ -15,8 +15,8 @@ class XrayPictureTest {
 
     @Test
     void usage() {
-        assertThat(drawn(xray(1, 1, Reply.bulk("hello"))).lines()).startsWith("       17 ns   27 bytes come in", "        |",
-                "       23 ns   1 gate lets it pass").endsWith("        5 ns   1 byte goes out", "", "\"hello\"");
+        assertThat(drawn(xray(1, 1, Reply.bulk("hello"))).lines()).startsWith("       17 ns   27 bytes read", "        |",
+                "       23 ns   1 gate passed").endsWith("        5 ns   1 byte written", "", "\"hello\"");
     }
 
     @Test

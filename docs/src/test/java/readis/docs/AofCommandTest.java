@@ -105,7 +105,7 @@ class AofCommandTest {
         assertThat(log).hasBinaryContent(whole);
         assertThat(log.resolveSibling(log.getFileName() + ".backup")).hasBinaryContent(damaged);
         assertThat(fix(log, "")).isZero();
-        assertThat(shown.toString()).endsWith("The file is whole: there is nothing to fix.\n");
+        assertThat(shown.toString()).endsWith("The file is intact: there is nothing to fix.\n");
         assertThat(keysAfterStart()).isEqualTo(Reply.integer(3));
     }
 
@@ -118,9 +118,9 @@ class AofCommandTest {
     @Test
     void manifestsAndBasesAreShown() {
         assertThat(run(directory.resolve("appendonlydir/appendonly.aof.manifest").toString())).isZero();
-        assertThat(shown.toString()).contains("appendonly.aof.1.incr.aof: what was done since, number 1");
+        assertThat(shown.toString()).contains("appendonly.aof.1.incr.aof: incremental file, sequence 1");
         shown.reset();
         assertThat(run(directory.resolve("appendonlydir/appendonly.aof.1.base.rdb").toString())).isZero();
-        assertThat(shown.toString()).contains("magic").contains("checksum, right");
+        assertThat(shown.toString()).contains("magic").contains("checksum, valid");
     }
 }

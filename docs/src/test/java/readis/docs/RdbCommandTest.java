@@ -55,7 +55,7 @@ class RdbCommandTest {
     void usage() {
         assertThat(run(file.toString())).isZero();
         assertThat(shown.toString()).startsWith("00000000  52 45 44 49 53             magic" + System.lineSeparator())
-                .contains("key \"greeting\"", "value \"hello\"", "listpack: \"a\" \"b\" 1", "checksum, right");
+                .contains("key \"greeting\"", "value \"hello\"", "listpack: \"a\" \"b\" 1", "checksum, valid");
     }
 
     /// The order of the keys is chance: the entries are compared as a set.

@@ -42,12 +42,12 @@ final class CardText {
             if (!result.isPassed()) {
                 Integer before = told.putIfAbsent(complaints(result), result.task().number());
                 text.append('\n').append(before == null ? explanation(result, MOST_LINES) + others(result)
-                        : " Task %d: as task %d.\n".formatted(result.task().number(), before));
+                        : " Task %d: same failure as task %d.\n".formatted(result.task().number(), before));
             }
         }
         if (card.score() == card.most()) {
-            text.append("\n All points.").append(Files.exists(card.exercise().folder().resolve("AFTER.md"))
-                    ? " How the house does it, and what else there is to ask: AFTER.md\n" : "\n");
+            text.append("\n Full score.").append(Files.exists(card.exercise().folder().resolve("AFTER.md"))
+                    ? " See AFTER.md for how Readis does it and for further questions.\n" : "\n");
         }
         return text.toString();
     }
@@ -66,7 +66,7 @@ final class CardText {
     }
 
     private String compileErrors() {
-        StringBuilder text = new StringBuilder("\n It does not compile, so nothing could be tried.\n");
+        StringBuilder text = new StringBuilder("\n The code does not compile, so no tests were run.\n");
         String folder = card.exercise().folder().toString();
         card.errors().forEach(error -> text.append('\n').append(indented(error.text(folder).lines().toList(), 2)));
         return text.toString();
@@ -85,7 +85,7 @@ final class CardText {
     String explanation(TaskResult result, int mostLines) {
         String name = " Task " + result.task().number() + ": ";
         if (result.isPassed()) {
-            return name + "all is well.\n";
+            return name + "passed.\n";
         }
         if (!result.stub().isEmpty()) {
             return name + "not written yet (" + result.stub() + ")\n";
@@ -108,7 +108,7 @@ final class CardText {
         if (!failure.sample().isEmpty()) {
             String shrunk = failure.shrunkFrom() > failure.sample().size()
                     ? " (shrunk from %d lines to %d)".formatted(failure.shrunkFrom(), failure.sample().size()) : "";
-            text.append(" goes wrong").append(shrunk).append(":\n").append(indented(cut(failure.sample(), mostLines), 4));
+            text.append(" fails").append(shrunk).append(":\n").append(indented(cut(failure.sample(), mostLines), 4));
         } else {
             text.append(failure.place().isEmpty() ? "" : " (" + failure.place() + ")").append(":\n");
         }

@@ -41,7 +41,7 @@ public record Course(Path root) {
     /// The exercise whose folder this is.
     Exercise exerciseIn(Path folder) {
         return exercises().stream().filter(exercise -> exercise.folder().equals(folder)).findFirst().orElseThrow(
-                () -> new KitException("which exercise? ./readis grade 01a, for instance, or ./readis grade --all"));
+                () -> new KitException("name an exercise, as in ./readis grade 01a, or use ./readis grade --all"));
     }
 
     private static boolean isCalled(Exercise exercise, String name) {

@@ -57,7 +57,7 @@ final class Examination implements AutoCloseable {
             child.outputWriter(StandardCharsets.UTF_8).append(gson.toJson(order)).append('\n').flush();
             return new Result(outcomes, hear(outcomes, seconds));
         } catch (IOException ended) {
-            return new Result(outcomes, "the program ended before the test began");
+            return new Result(outcomes, "the JVM exited before the test started");
         } catch (InterruptedException interrupted) {
             throw new IllegalStateException(interrupted);
         }
@@ -70,7 +70,7 @@ final class Examination implements AutoCloseable {
         while (System.nanoTime() < end && cpuTime().compareTo(busyEnd) < 0) {
             String line = heard.poll(LOOK_MS, TimeUnit.MILLISECONDS);
             if (END_OF_CHILD.equals(line)) {
-                return "the program ended in the middle of a test, with exit status " + child.waitFor();
+                return "the JVM exited during a test, with exit status " + child.waitFor();
             }
             if (line != null) {
                 News news = gson.fromJson(line, News.class);
@@ -82,7 +82,7 @@ final class Examination implements AutoCloseable {
         }
         String place = Whereabouts.of(child);
         child.destroyForcibly().waitFor();
-        return "no end after %d s%s".formatted(seconds, place.isEmpty() ? "" : "; it was in " + place);
+        return "timed out after %d s%s".formatted(seconds, place.isEmpty() ? "" : "; it was in " + place);
     }
 
     /// Lets the child start, while the caller has other things to do.
@@ -110,7 +110,7 @@ final class Examination implements AutoCloseable {
         if (!ready) {
             String trouble = hear(new ArrayList<>(), MOST_SECONDS_TO_START);
             if (!trouble.isEmpty()) {
-                throw new KitException("the program that runs the tests did not start: " + trouble);
+                throw new KitException("the test JVM did not start: " + trouble);
             }
             ready = true;
         }

@@ -43,16 +43,16 @@ final class ExerciseForm {
 
     private void checkTasks() {
         int points = exercise.tasks().stream().mapToInt(ExerciseTask::points).sum();
-        require(points == ALL_POINTS, "the points make %d, not %d".formatted(points, ALL_POINTS));
-        require(exercise.level() >= 1 && exercise.level() <= 5, "the level is from 1 to 5");
+        require(points == ALL_POINTS, "the points add up to %d, not %d".formatted(points, ALL_POINTS));
+        require(exercise.level() >= 1 && exercise.level() <= 5, "the level must be from 1 to 5");
         LawTexts laws = new LawTexts(course.root());
         for (ExerciseTask task : exercise.tasks()) {
-            require(task.title().length() <= LONGEST_TITLE, "the title of task %d has %d letters, at most %d".formatted(
+            require(task.title().length() <= LONGEST_TITLE, "the title of task %d has %d characters, at most %d".formatted(
                     task.number(), task.title().length(), LONGEST_TITLE));
             task.laws().forEach(law -> require(laws.isKnown(law), "there is no law " + law));
             String page = task.read().replaceFirst("#.*", "");
             require(!page.isEmpty() && Files.exists(course.root().resolve(page)),
-                    "task.%d.read does not say where to read on".formatted(task.number()));
+                    "task.%d.read names no page to read".formatted(task.number()));
         }
     }
 

@@ -43,10 +43,10 @@ final class Gates implements AutoCloseable {
     List<String> solution() {
         long before = grader.cpuSeconds();
         List<String> complaints = new ArrayList<>(
-                wrongPoints("the right solution", variant("solution", Starter.solution(course, exercise)), Set.of()));
+                wrongPoints("the reference solution", variant("solution", Starter.solution(course, exercise)), Set.of()));
         long seconds = grader.cpuSeconds() - before;
         if (seconds >= MOST_SECONDS) {
-            complaints.add("to grade it takes %d s, and may take %d".formatted(seconds, MOST_SECONDS));
+            complaints.add("grading takes %d s; the limit is %d s".formatted(seconds, MOST_SECONDS));
         }
         return complaints;
     }

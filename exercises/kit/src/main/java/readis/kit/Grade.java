@@ -15,46 +15,46 @@ import readis.kit.ScoreCard.TaskResult;
 
 /// The program behind `./readis grade` and `exercises/grade`.
 @CommandLine.Command(name = "grade", mixinStandardHelpOptions = true, sortOptions = false,
-        description = "The score card of an exercise. Exit status: 0, or 1 when there are fewer points than --min asks for.")
+        description = "Grade an exercise and print its score card. Exits with 1 if the score is below --min.")
 public final class Grade implements Callable<Integer> {
 
     private static final int MOST_LINES = 60;
 
     @Parameters(arity = "0..1", paramLabel = "EXERCISE",
-            description = "its short name, such as 02a; in its folder it may be left out")
+            description = "exercise ID, such as 02a; optional inside the exercise's folder")
     private String name = "";
 
-    @Option(names = "--all", description = "all exercises, as one table")
+    @Option(names = "--all", description = "grade all exercises and print one table")
     private boolean all;
 
-    @Option(names = "--explain", paramLabel = "TASK", description = "everything that went wrong in this task")
+    @Option(names = "--explain", paramLabel = "TASK", description = "show every failure of this task")
     private int explained;
 
-    @Option(names = "--min", paramLabel = "POINTS", description = "how many points are enough")
+    @Option(names = "--min", paramLabel = "POINTS", description = "minimum passing score")
     private int enough;
 
-    @Option(names = "--overlay", paramLabel = "DIR", description = "a folder with more, or other, tests for the exercises")
+    @Option(names = "--overlay", paramLabel = "DIR", description = "a folder of additional or replacement tests")
     private Path overlay;
 
     @Option(names = "--submission", paramLabel = "DIR",
-            description = "grade the Java files in this folder, and not those in the exercise's own")
+            description = "grade the Java files in this folder instead of the exercise's own")
     private Path handedIn;
 
     @Option(names = "--handout", paramLabel = "ZIP",
-            description = "pack the exercise, or all, for students: starters, tests and the house as jars")
+            description = "package one or all exercises for students: starters, tests and the server's jars")
     private Path handout;
 
-    @Option(names = "--gradescope", paramLabel = "ZIP", description = "pack an autograder for Gradescope")
+    @Option(names = "--gradescope", paramLabel = "ZIP", description = "package an autograder for Gradescope")
     private Path autograder;
 
     @Option(names = "--serve", arity = "0..1", fallbackValue = "6379", paramLabel = "PORT",
             description = "start the server with the student's classes in it, on this port (default: ${FALLBACK-VALUE})")
     private int port;
 
-    @Option(names = "--starter", description = "write the starter anew: what stands in the exercise is lost")
+    @Option(names = "--starter", description = "regenerate the starter, overwriting your work on the exercise")
     private boolean starter;
 
-    @Option(names = "--check", description = "run the gates: for those who write exercises")
+    @Option(names = "--check", description = "validate the starter, solution and mutants (for exercise authors)")
     private boolean check;
 
     private final Course course = Course.here();
@@ -161,7 +161,7 @@ public final class Grade implements Callable<Integer> {
             gates.mutants().forEach(mutant -> complaints.addAll(gates.mutant(mutant)));
         }
         complaints.forEach(out::println);
-        out.println(complaints.isEmpty() ? exercise.id() + ": all gates passed" : complaints.size() + " complaints");
+        out.println(complaints.isEmpty() ? exercise.id() + ": all checks passed" : complaints.size() + " problems");
         return complaints.isEmpty() ? 0 : 1;
     }
 }

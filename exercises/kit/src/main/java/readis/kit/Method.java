@@ -9,7 +9,7 @@ record Method(String type, String name) {
     static Method parse(String text) {
         int mark = text.indexOf('#');
         if (mark < 0) {
-            throw new KitException("'%s' is no method: write package.Class#method".formatted(text));
+            throw new KitException("'%s' is not a method: write package.Class#method".formatted(text));
         }
         return new Method(text.substring(0, mark), text.substring(mark + 1));
     }

@@ -46,7 +46,7 @@ final class MissingImports {
     /// One error for each file that lacks imports: it names the lines to add.
     List<CompileError> errors() {
         return importsByFile.entrySet().stream().map(missing -> new CompileError(missing.getKey().toString(), 0, 0,
-                "classes have moved since this file was begun. Add to its imports:\n"
+                "classes have moved since this file was created. Add to its imports:\n"
                         + String.join("\n", missing.getValue().stream().map("    import %s;"::formatted).toList()),
                 "")).toList();
     }

@@ -39,7 +39,7 @@ record Mutant(String name, boolean isSolution, Set<Integer> loses, List<Edit> ed
                 }
             }
             if (places.size() != 1) {
-                throw new KitException("these lines stand %d times in %s, not once:\n%s".formatted(
+                throw new KitException("these lines occur %d times in %s, not once:\n%s".formatted(
                         places.size(), type, String.join("\n", before)));
             }
             List<String> place = lines.subList(places.getFirst(), places.getFirst() + before.size());
@@ -82,12 +82,12 @@ record Mutant(String name, boolean isSolution, Set<Integer> loses, List<Edit> ed
             String type = placeBefore(name, place, fence.start());
             List<String> before = fence.group(1).lines().toList();
             if (!fence.find()) {
-                throw new KitException(name + ": a fence says what is there, the next what becomes of it; one is missing");
+                throw new KitException(name + ": code blocks come in pairs, original then replacement; one is missing");
             }
             edits.add(new Edit(type, before, fence.group(1).lines().toList()));
         }
         if (edits.isEmpty()) {
-            throw new KitException(name + ": there is no fence ```java");
+            throw new KitException(name + ": there is no ```java code block");
         }
         return edits;
     }
@@ -99,7 +99,7 @@ record Mutant(String name, boolean isSolution, Set<Integer> loses, List<Edit> ed
             type = place.group(1);
         }
         if (type.isEmpty()) {
-            throw new KitException(name + ": say where: In `package.Class`:");
+            throw new KitException(name + ": name the class to change: In `package.Class`:");
         }
         return type;
     }

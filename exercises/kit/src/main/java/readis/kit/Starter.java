@@ -46,7 +46,7 @@ final class Starter {
         return files(course, exercise).entrySet().stream().filter(file -> {
             Path present = exercise.folder().resolve(file.getKey());
             return !Files.exists(present) || !Sources.read(present).equals(file.getValue());
-        }).map(file -> "%s is not what the generator makes: ./readis grade %s --starter writes it anew".formatted(
+        }).map(file -> "%s differs from the generated starter: ./readis grade %s --starter regenerates it".formatted(
                 file.getKey(), exercise.id())).toList();
     }
 

@@ -31,12 +31,12 @@ public record Trial(String testClass, String where, List<Path> classes) {
 
     /// The class to run; say on what.
     public static Trial of(String testClass) {
-        return new Trial(testClass, "the house", List.of());
+        return new Trial(testClass, "the reference implementation", List.of());
     }
 
     /// On the house as it is.
     public Trial onTheHouse() {
-        return new Trial(testClass, "the house", List.of());
+        return new Trial(testClass, "the reference implementation", List.of());
     }
 
     /// On what the student has written.
@@ -70,7 +70,7 @@ public record Trial(String testClass, String where, List<Path> classes) {
     public void assertFails() {
         List<Outcome> outcomes = outcomes();
         if (outcomes.stream().allMatch(Outcome::passed)) {
-            throw new AssertionError("%s does not notice %s: all %d of its tests pass".formatted(
+            throw new AssertionError("%s does not detect %s: all %d of its tests pass".formatted(
                     testClass, where, outcomes.size()));
         }
     }
@@ -78,7 +78,7 @@ public record Trial(String testClass, String where, List<Path> classes) {
     /// The same for one test of the class; others may fail as well.
     public void assertFailsIn(String method) {
         if (outcomes().stream().noneMatch(outcome -> !outcome.passed() && outcome.test().endsWith("." + method))) {
-            throw new AssertionError("%s.%s does not notice %s".formatted(testClass, method, where));
+            throw new AssertionError("%s.%s does not detect %s".formatted(testClass, method, where));
         }
     }
 

@@ -39,7 +39,7 @@ class BadExercisesTest {
     void aStarterThatSomebodyHasChanged() {
         toy.handIn("", "");
         assertThat(Starter.drift(toy.course(), toy.exercise())).singleElement().asString()
-                .startsWith("src/main/java/toy/Counter.java is not");
+                .startsWith("src/main/java/toy/Counter.java differs");
     }
 
     @Test
@@ -61,7 +61,7 @@ class BadExercisesTest {
     void testsThatTheRightSolutionFails() {
         String answer = "answer/src/main/java/toy/Counter.java";
         toy.write(answer, Sources.read(toy.folder().resolve(answer)).replace("return 3;", "return 4;"));
-        assertThat(complaints(Gates::solution)).singleElement().asString().startsWith("the right solution loses task 3");
+        assertThat(complaints(Gates::solution)).singleElement().asString().startsWith("the reference solution loses task 3");
     }
 
     @Test
@@ -106,7 +106,7 @@ class BadExercisesTest {
     @Test
     void pointsThatMakeMoreThanAHundred() {
         toy.write(Manifest.FILE, Sources.read(toy.folder().resolve(Manifest.FILE)).replace("= 50", "= 60"));
-        assertThat(ExerciseForm.complaints(toy.course(), toy.exercise())).contains("the points make 110, not 100");
+        assertThat(ExerciseForm.complaints(toy.course(), toy.exercise())).contains("the points add up to 110, not 100");
     }
 
     @Test

@@ -58,7 +58,7 @@ class GatesTest {
         try (Gates gates = new Gates(course, exercise)) {
             verdicts.add(new Verdict("its pages have the fixed form", ExerciseForm.complaints(course, exercise)));
             verdicts.add(new Verdict("the starter compiles and has no points", gates.starter()));
-            verdicts.add(new Verdict("the right solution has all points, in time", gates.solution()));
+            verdicts.add(new Verdict("the reference solution has all points, in time", gates.solution()));
             verdicts.add(new Verdict("each task is lost by some mutant", gates.toothless()));
             gates.mutants().forEach(mutant -> verdicts.add(new Verdict(
                     "mutant " + mutant.name() + " loses " + mutant.loses(), gates.mutant(mutant))));

@@ -53,7 +53,8 @@ class GraderTest {
                     @org.junit.jupiter.api.Test @readis.kit.Task(3) void three() { }
                 }
                 """);
-        assertThat(toy.card()).containsOnlyOnce("not one").endsWith(" Task 2: as task 1.\n\n Task 3: as task 1.\n");
+        assertThat(toy.card()).containsOnlyOnce("not one")
+                .endsWith(" Task 2: same failure as task 1.\n\n Task 3: same failure as task 1.\n");
     }
 
     @Test
@@ -62,7 +63,7 @@ class GraderTest {
         ScoreCard card = toy.grade();
         assertThat(card.lost()).containsExactly(2);
         assertThat(new CardText(card, new LawTexts(root)).text())
-                .contains("Task 2: no end after 5 s; it was in Counter.two(Counter.java:");
+                .contains("Task 2: timed out after 5 s; it was in Counter.two(Counter.java:");
     }
 
     @Test
@@ -71,7 +72,7 @@ class GraderTest {
         ScoreCard card = toy.grade();
         assertThat(card.lost()).containsExactly(1);
         assertThat(new CardText(card, new LawTexts(root)).text())
-                .contains("Task 1: the program ended in the middle of a test, with exit status 0.");
+                .contains("Task 1: the JVM exited during a test, with exit status 0.");
     }
 
     @Test
@@ -97,7 +98,7 @@ class GraderTest {
                  X  2  Two                                                  0/30
                  X  3  Three                                                0/20
 
-                 It does not compile, so nothing could be tried.
+                 The code does not compile, so no tests were run.
 
                   src/main/java/toy/Counter.java:11: cannot find symbol
                           return two;
@@ -111,7 +112,7 @@ class GraderTest {
     void aFileThatWasBegunBeforeAClassMovedIsToldWhichLinesItLacks() {
         toy.handIn("return 2;", "ClientState state = null; return new Oops() == state ? 1 : 2;");
         assertThat(toy.card()).contains("""
-                  src/main/java/toy/Counter.java: classes have moved since this file was begun. Add to its imports:
+                  src/main/java/toy/Counter.java: classes have moved since this file was created. Add to its imports:
                       import readis.server.client.ClientState;
                 """).contains("symbol:   class Oops");
     }

@@ -92,7 +92,7 @@ class TrialTest {
     void propertiesThatAreTrueOfEverythingNoticeNothing() {
         ToyCourse toy = prove();
         toy.write("src/test/java/toy/CounterProperties.java", PROPERTIES.replace("Counter.two() != 2", "false"));
-        assertThat(toy.card()).contains(" 50 / 100").contains("toy.CounterProperties does not notice the bug 'bug'");
+        assertThat(toy.card()).contains(" 50 / 100").contains("toy.CounterProperties does not detect the bug 'bug'");
     }
 
     @Test

@@ -164,7 +164,7 @@ class ConsoleBrowserTest {
             Page page = browser.open(pages, "overview", WIDE);
             page.locator("#token").fill("wrong");
             page.keyboard().press("Enter");
-            assertThat(page.locator("#token-error")).hasText("That is not the token.");
+            assertThat(page.locator("#token-error")).hasText("Incorrect token.");
             page.locator("#token").fill("0123456789abcdef");
             page.keyboard().press("Enter");
             assertThat(page.locator("#state")).hasText("live");

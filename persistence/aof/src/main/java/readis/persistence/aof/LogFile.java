@@ -36,9 +36,9 @@ record LogFile(String name, long sequence, Kind kind) {
     /// What the line says, for people.
     String meaning() {
         return switch (kind) {
-            case BASE -> name + ": all that there was, number " + sequence;
-            case INCREMENT -> name + ": what was done since, number " + sequence;
-            case HISTORY -> name + ": nobody needs it any more";
+            case BASE -> name + ": base file, sequence " + sequence;
+            case INCREMENT -> name + ": incremental file, sequence " + sequence;
+            case HISTORY -> name + ": history file, no longer needed";
         };
     }
 

@@ -46,7 +46,7 @@ public final class LogWalk {
                     return end(from);
                 }
                 case LogItem.Torn() -> {
-                    return torn(from, "the file ends in the middle of this");
+                    return torn(from, "unexpected end of file");
                 }
                 case LogItem.Corrupt(long offset, String reason) -> {
                     reader.part(offset, offset + 1, 0, "corrupt: " + reason);
@@ -68,12 +68,12 @@ public final class LogWalk {
         int depth = inTransaction ? 1 : 0;
         if (request.name().equalsIgnoreCase("select") && request.size() > 1) {
             database = request.word(1).toString();
-            reader.part(from, log.offset(), depth, "what follows is about database " + database);
+            reader.part(from, log.offset(), depth, "selects database " + database);
         } else if (request.name().equalsIgnoreCase("multi")) {
             inTransaction = true;
-            reader.part(from, log.offset(), depth, "MULTI: what follows happens as one");
+            reader.part(from, log.offset(), depth, "MULTI: begins a transaction");
         } else if (isEnd) {
-            reader.part(from, log.offset(), depth, "EXEC: now it has happened");
+            reader.part(from, log.offset(), depth, "EXEC: commits the transaction");
         } else {
             reader.part(from, log.offset(), depth, "[" + database + "] " + typed(request));
         }
@@ -98,13 +98,13 @@ public final class LogWalk {
 
     private boolean end(long from) {
         if (inTransaction) {
-            return torn(from, "EXEC is missing: what stands behind MULTI has not happened");
+            return torn(from, "EXEC is missing: the commands after MULTI are discarded");
         }
         return true;
     }
 
     private boolean torn(long from, String reason) {
-        reader.part(from, log.offset(), 0, "torn: " + reason + "; a start cuts the file off at " + whole);
+        reader.part(from, log.offset(), 0, "torn: " + reason + "; loading truncates the file at " + whole);
         return false;
     }
 }

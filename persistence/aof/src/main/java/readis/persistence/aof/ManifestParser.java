@@ -49,7 +49,7 @@ final class ManifestParser {
             if (says) {
                 take(number, line, whole);
             }
-            reader.line(start, Math.min(end + 1, text.length()), says ? last.meaning() : "a remark");
+            reader.line(start, Math.min(end + 1, text.length()), says ? last.meaning() : "comment");
             start = end + 1;
             number++;
         }

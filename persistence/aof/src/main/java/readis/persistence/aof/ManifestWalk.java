@@ -36,7 +36,7 @@ public final class ManifestWalk {
             return true;
         } catch (ManifestException senseless) {
             String reason = senseless.getMessage().strip().replaceAll("\\s*\n\\s*", "; ");
-            reader.part(0, text.length(), 0, "no manifest: " + reason);
+            reader.part(0, text.length(), 0, "invalid manifest: " + reason);
             return false;
         }
     }

@@ -13,7 +13,7 @@ public enum RdbType {
     SORTED_SET(3, "sorted set, scores as text"),
     HASH(4, "hash of strings"),
     SORTED_SET_2(5, "sorted set, binary scores"),
-    MODULE_1(6, "module value of Redis 4.0 before its release"),
+    MODULE_1(6, "module value (Redis 4.0 pre-release)"),
     MODULE(7, "module value"),
     HASH_ZIPMAP(9, "hash in a zipmap"),
     LIST_ZIPLIST(10, "list in a ziplist"),
@@ -28,10 +28,10 @@ public enum RdbType {
     STREAM_2(19, "stream with counts"),
     SET_LISTPACK(20, "set in a listpack"),
     STREAM_3(21, "stream with counts and active times"),
-    MORTAL_HASH_1(22, "hash with deadlines of Redis 7.4 before its release"),
-    MORTAL_HASH_LISTPACK_1(23, "hash with deadlines in a listpack, of Redis 7.4 before its release"),
-    MORTAL_HASH(24, "hash with deadlines"),
-    MORTAL_HASH_LISTPACK(25, "hash with deadlines in a listpack");
+    MORTAL_HASH_1(22, "hash with field TTLs (Redis 7.4 pre-release)"),
+    MORTAL_HASH_LISTPACK_1(23, "hash with field TTLs in a listpack (Redis 7.4 pre-release)"),
+    MORTAL_HASH(24, "hash with field TTLs"),
+    MORTAL_HASH_LISTPACK(25, "hash with field TTLs in a listpack");
 
     private static final RdbType[] BY_CODE = new RdbType[26];
 

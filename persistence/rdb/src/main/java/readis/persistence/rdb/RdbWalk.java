@@ -59,7 +59,7 @@ public final class RdbWalk {
     private String version() throws IOException {
         String digits = input.readBytes(DIGITS).toLatin1();
         if (!digits.matches("[0-9]+")) {
-            throw input.corrupt("a version that is none");
+            throw input.corrupt("invalid version");
         }
         part(ABOUT_FILE, "version " + Integer.parseInt(digits));
         return digits;
@@ -78,22 +78,22 @@ public final class RdbWalk {
 
     private void mark(int code, int version) throws IOException {
         switch (code) {
-            case Opcode.EXPIRES_S -> part(ABOUT_ENTRY, "dies at " + moment(input.readLittleEndian(Integer.BYTES) * 1000));
-            case Opcode.EXPIRES_MS -> part(ABOUT_ENTRY, "dies at " + moment(input.readLong()));
-            case Opcode.FREQUENCY -> part(ABOUT_ENTRY, "used so often: " + input.readByte());
+            case Opcode.EXPIRES_S -> part(ABOUT_ENTRY, "expires at " + moment(input.readLittleEndian(Integer.BYTES) * 1000));
+            case Opcode.EXPIRES_MS -> part(ABOUT_ENTRY, "expires at " + moment(input.readLong()));
+            case Opcode.FREQUENCY -> part(ABOUT_ENTRY, "LFU counter: " + input.readByte());
             case Opcode.IDLE -> part(ABOUT_ENTRY, "idle for " + number() + " s");
             case Opcode.SELECT -> part(ABOUT_FILE, "database " + number());
-            case Opcode.RESIZE -> part(ABOUT_FILE, "keys: " + number() + ", with a deadline: " + number());
-            case Opcode.SLOT_INFO -> part(ABOUT_FILE, "slot " + number() + ", keys: " + number() + ", with a deadline: "
+            case Opcode.RESIZE -> part(ABOUT_FILE, "keys: " + number() + ", with a TTL: " + number());
+            case Opcode.SLOT_INFO -> part(ABOUT_FILE, "slot " + number() + ", keys: " + number() + ", with a TTL: "
                     + number());
-            case Opcode.AUXILIARY -> part(ABOUT_FILE, "about the file: " + ValueWalk.shown(input.readString()) + " is "
+            case Opcode.AUXILIARY -> part(ABOUT_FILE, "metadata: " + ValueWalk.shown(input.readString()) + " is "
                     + ValueWalk.shown(input.readString()));
             case Opcode.MODULE_AUXILIARY -> {
                 String module = ModuleData.name(input.readLength());
                 ModuleData.skip(input);
-                part(ABOUT_FILE, "what the module " + module + " keeps");
+                part(ABOUT_FILE, "auxiliary data of module " + module);
             }
-            case Opcode.FUNCTION -> part(ABOUT_FILE, "library of functions " + ValueWalk.shown(input.readString()));
+            case Opcode.FUNCTION -> part(ABOUT_FILE, "function library " + ValueWalk.shown(input.readString()));
             case Opcode.END -> end(version);
             default -> throw input.corrupt("unknown type or opcode " + code);
         }
@@ -109,19 +109,19 @@ public final class RdbWalk {
 
     private void end(int version) throws IOException {
         over = true;
-        part(ABOUT_FILE, "the end");
+        part(ABOUT_FILE, "end of file");
         if (version >= FIRST_WITH_SUM) {
             long sum = input.sum();
             long told = input.readLong();
-            part(ABOUT_FILE, told == 0 ? "no checksum" : told == sum ? "checksum, right"
-                    : "checksum, wrong: it should be %016x".formatted(Long.reverseBytes(sum)));
+            part(ABOUT_FILE, told == 0 ? "no checksum" : told == sum ? "checksum, valid"
+                    : "checksum, invalid: expected %016x".formatted(Long.reverseBytes(sum)));
         }
         Bytes rest = Bytes.EMPTY;
         while (!input.isAtEnd()) {
             rest = Bytes.of(input.readByte());
         }
         if (!rest.isEmpty()) {
-            part(ABOUT_FILE, "what stands behind the file");
+            part(ABOUT_FILE, "trailing bytes");
         }
     }
 }

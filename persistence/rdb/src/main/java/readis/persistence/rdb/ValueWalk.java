@@ -107,7 +107,7 @@ final class ValueWalk {
 
     private long earliest() throws IOException {
         long earliest = input.readLong();
-        listener.part(1, "the first field dies at " + RdbWalk.moment(earliest));
+        listener.part(1, "the first field expires at " + RdbWalk.moment(earliest));
         return earliest;
     }
 
@@ -116,7 +116,7 @@ final class ValueWalk {
         for (long left = count("fields"); left != 0; left--) {
             long told = input.readLength();
             listener.part(DEEP, shown(input.readString()) + " is " + shown(input.readString())
-                    + (told == 0 ? "" : ", dies at " + RdbWalk.moment(base + told)));
+                    + (told == 0 ? "" : ", expires at " + RdbWalk.moment(base + told)));
         }
     }
 
@@ -137,7 +137,7 @@ final class ValueWalk {
         for (int i = 0; i < Math.min(ELEMENTS_SHOWN, numbers.size()); i++) {
             shown.add(String.valueOf(numbers.at(i)));
         }
-        return listed("intset, %d bytes a number".formatted(numbers.width()), shown, numbers.size());
+        return listed("intset, %d bytes per integer".formatted(numbers.width()), shown, numbers.size());
     }
 
     private static String elements(String form, Listpack pack) {
@@ -182,21 +182,21 @@ final class ValueWalk {
 
     private void group(RdbType type) throws IOException {
         string(1, "group");
-        listener.part(1, "it was last given " + id());
+        listener.part(1, "last delivered id " + id());
         if (type != RdbType.STREAM) {
-            listener.part(1, "entries that it has read: " + input.readLength());
+            listener.part(1, "entries read: " + input.readLength());
         }
         for (long left = count("pending entries"); left != 0; left--) {
             listener.part(DEEP, rawId() + " since " + RdbWalk.moment(input.readLong())
-                    + ", given so often: " + input.readLength());
+                    + ", delivery count: " + input.readLength());
         }
         for (long left = count("consumers"); left != 0; left--) {
             string(1, "consumer");
             listener.part(1, "seen at " + RdbWalk.moment(input.readLong()));
             if (type == RdbType.STREAM_3) {
-                listener.part(1, "last given anything at " + RdbWalk.moment(input.readLong()));
+                listener.part(1, "last active at " + RdbWalk.moment(input.readLong()));
             }
-            for (long ids = count("entries that it has"); ids != 0; ids--) {
+            for (long ids = count("its pending entries"); ids != 0; ids--) {
                 listener.part(DEEP, rawId());
             }
         }

@@ -43,13 +43,13 @@ class RdbFormatTest {
         house.ask("SELECT 1");
         house.ask("SET other x PX 100");
         assertThat(saved()).containsSequence(
-                "database 0", "keys: 1, with a deadline: 0",
+                "database 0", "keys: 1, with a TTL: 0",
                 "string", "key \"k\"", "value \"v\"",
-                "database 1", "keys: 1, with a deadline: 1",
-                "dies at 2023-11-14T22:13:20.100Z", "string", "key \"other\"", "value \"x\"",
-                "the end", "checksum, right");
-        assertThat(saved()).contains("version 11", "about the file: \"redis-ver\" is \"7.2.4\"",
-                "about the file: \"ctime\" is \"1700000000\"", "about the file: \"aof-base\" is \"0\"");
+                "database 1", "keys: 1, with a TTL: 1",
+                "expires at 2023-11-14T22:13:20.100Z", "string", "key \"other\"", "value \"x\"",
+                "end of file", "checksum, valid");
+        assertThat(saved()).contains("version 11", "metadata: \"redis-ver\" is \"7.2.4\"",
+                "metadata: \"ctime\" is \"1700000000\"", "metadata: \"aof-base\" is \"0\"");
     }
 
     @Test
@@ -58,7 +58,7 @@ class RdbFormatTest {
         assertThat(saved("rdb-save-version", "10")).contains("version 10", "set of strings");
         assertThat(saved()).contains("version 11", "set in a listpack");
         house.ask("HSETEX h PX 100 FIELDS 1 f x");
-        assertThat(saved()).contains("version 12", "hash with deadlines in a listpack");
+        assertThat(saved()).contains("version 12", "hash with field TTLs in a listpack");
         assertThatThrownBy(() -> saved("rdb-save-version", "10")).isInstanceOf(UnsupportedOperationException.class)
                 .hasMessage("RDB version 10 cannot keep the deadlines of fields");
         house.pass(200);
@@ -70,14 +70,14 @@ class RdbFormatTest {
     @Test
     void aDeadlineAtTheEndOfTimeIsOne() {
         house.ask("SET k v PXAT 9223372036854775807");
-        assertThat(saved()).contains("dies at 9223372036854775806 ms");
+        assertThat(saved()).contains("expires at 9223372036854775806 ms");
         assertThat(Archive.load(Archive.save(house), List.of()).holds("k").orElseThrow().deadline())
                 .contains(Long.MAX_VALUE - 1);
     }
 
     @Test
     void withoutAChecksumThereAreZeros() {
-        assertThat(saved("rdbchecksum", "no")).endsWith("the end", "no checksum");
+        assertThat(saved("rdbchecksum", "no")).endsWith("end of file", "no checksum");
     }
 
     @Test
@@ -108,7 +108,7 @@ class RdbFormatTest {
         };
         Bytes file = Archive.save(house,
                 new RdbFormat(house.keyspace(), libraries, new RdbSettings(), new RdbFacts("7.2.4", 0, 0, true)));
-        assertThat(meanings(file)).contains("about the file: \"aof-base\" is \"1\"", "library of functions \"two\"");
+        assertThat(meanings(file)).contains("metadata: \"aof-base\" is \"1\"", "function library \"two\"");
         new RdbReader(new ByteArrayInputStream(file.toArray()), house.keyspace(),
                 Archive.encodings(house.keyspace(), house.clock(), List.of()), libraries, STRICT, _ -> { }).readAll();
         assertThat(loaded).containsExactly(Bytes.of("one"), Bytes.of("two"));
@@ -133,7 +133,7 @@ class RdbFormatTest {
         house.ask("SET k v");
         Value value = house.keyspace().databases().getFirst().find(Bytes.of("k")).orElseThrow();
         house.keyspace().accessClock().recallFrequency(value, 77);
-        assertThat(saved()).contains("used so often: 77");
+        assertThat(saved()).contains("LFU counter: 77");
         Conversation other = new Conversation(Archive.rooms());
         count(other);
         Archive.load(Archive.save(house), other, List.of(), STRICT);

@@ -51,7 +51,7 @@ class WalkProperties {
             place = part.to();
         }
         assertThat(place).isEqualTo(length);
-        assertThat(parts.getLast().meaning()).isEqualTo("checksum, right");
+        assertThat(parts.getLast().meaning()).isEqualTo("checksum, valid");
     }
 
     private static List<Part> parts(Bytes file) throws IOException {

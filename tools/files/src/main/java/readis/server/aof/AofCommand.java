@@ -18,8 +18,8 @@ import readis.server.rdb.HexDump;
 
 /// `./readis aof FILE`: what is in a file of the log, a line each command, or in its manifest.
 @CommandLine.Command(name = "aof", sortOptions = false,
-        description = "Show what is in a file of the log, or in its manifest.",
-        footer = {"", "It prints the bytes with what they mean. The last line says when the file is torn or corrupt.", "",
+        description = "Inspect or repair an append-only file (AOF), or inspect its manifest.",
+        footer = {"", "Prints an annotated hex dump. If the file is torn or corrupt, the last line says so.", "",
             "Stop the server before you fix a file."})
 public final class AofCommand implements Callable<Integer> {
 
@@ -28,8 +28,8 @@ public final class AofCommand implements Callable<Integer> {
     @CommandLine.Parameters(paramLabel = "FILE", description = "The file, such as appendonlydir/appendonly.aof.1.incr.aof.")
     private Path file;
 
-    @CommandLine.Option(names = "--fix", description = "Cut off what is torn or corrupt, after showing it and asking, and "
-            + "keep a copy. With a manifest: in its last file.")
+    @CommandLine.Option(names = "--fix", description = "Show the torn or corrupt tail, truncate it if you confirm, and "
+            + "keep a backup. Given a manifest, repairs its last file.")
     private boolean fixes;
 
     @CommandLine.Option(names = "--help", usageHelp = true, description = "Show this help.")
@@ -107,7 +107,7 @@ public final class AofCommand implements Callable<Integer> {
         }
         try (InputStream bytes = new BufferedInputStream(Files.newInputStream(damaged))) {
             if (isCompact(bytes)) {
-                throw new IOException(damaged + " is an RDB: a snapshot without its end is none. Take an older copy.");
+                throw new IOException(damaged + " is an RDB file, which truncation cannot repair. Restore a backup.");
             }
         }
         return new AofRepair(damaged, out, answers).run();

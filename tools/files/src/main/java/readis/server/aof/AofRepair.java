@@ -36,7 +36,7 @@ final class AofRepair {
         long size = disk.size(file);
         long whole = walk((_, _, _, _) -> { });
         if (whole == size) {
-            out.println("The file is whole: there is nothing to fix.");
+            out.println("The file is intact: there is nothing to fix.");
             return true;
         }
         try (HexDump dump = new HexDump(file, out)) {
@@ -54,7 +54,7 @@ final class AofRepair {
         }
         Path copy = copy();
         cut(whole);
-        out.printf("Done. The file as it was: %s%n", copy);
+        out.printf("Done. Backup of the original: %s%n", copy);
         return true;
     }
 

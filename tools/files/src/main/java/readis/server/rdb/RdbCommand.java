@@ -13,9 +13,9 @@ import picocli.CommandLine;
 import readis.persistence.rdb.CorruptRdbException;
 
 /// `./readis rdb FILE`: what is in an RDB file, byte by byte, key by key, or by type.
-@CommandLine.Command(name = "rdb", sortOptions = false, description = "Show what is in an RDB file.",
+@CommandLine.Command(name = "rdb", sortOptions = false, description = "Inspect an RDB file.",
         footer = {"",
-            "Without an option it prints the bytes with what they mean. The last line says when the file is broken."})
+            "Prints an annotated hex dump by default. If the file is corrupt, the last line says so."})
 public final class RdbCommand implements Callable<Integer> {
 
     @CommandLine.Parameters(paramLabel = "FILE", description = "The file, such as dump.rdb.")
@@ -29,10 +29,10 @@ public final class RdbCommand implements Callable<Integer> {
 
     /// At most one of these.
     static final class Form {
-        @CommandLine.Option(names = "--json", description = "Print the keys and values as JSON, a line each.")
+        @CommandLine.Option(names = "--json", description = "Print the keys and values as JSON, one key per line.")
         private boolean json;
 
-        @CommandLine.Option(names = "--summary", description = "Print how many keys and bytes there are of each type.")
+        @CommandLine.Option(names = "--summary", description = "Print the number of keys and bytes per type.")
         private boolean summary;
     }
 

@@ -50,7 +50,7 @@ final class Summary implements Listing.Reader {
                 .forEach(kind -> table.append(row(kind.getKey(), kind.getValue())));
         table.append(row("all", all));
         return libraries == 0 ? table.toString()
-                : table.append("%d libraries of functions%n".formatted(libraries)).toString();
+                : table.append("%d function libraries%n".formatted(libraries)).toString();
     }
 
     private static String row(String kind, Sum sum) {

@@ -27,7 +27,7 @@ async function answer(path, options) {
 function askForToken() {
   login ??= new Promise(done => {
     const dialog = byId('token-dialog');
-    byId('token-error').textContent = sessionStorage.getItem(TOKEN) ? 'That is not the token.' : '';
+    byId('token-error').textContent = sessionStorage.getItem(TOKEN) ? 'Incorrect token.' : '';
     byId('token-form').onsubmit = () => {
       sessionStorage.setItem(TOKEN, byId('token').value.trim());
       byId('token').value = '';

@@ -55,7 +55,7 @@ async function report(work) {
     await work;
     return true;
   } catch (failed) {
-    state('down', failed instanceof TypeError ? 'no answer' : failed.message);
+    state('down', failed instanceof TypeError ? 'no response' : failed.message);
     return false;
   }
 }

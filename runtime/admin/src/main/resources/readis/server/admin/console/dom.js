@@ -46,7 +46,7 @@ export function visible(value, hasLines = false) {
   }
   nodes.push(text.slice(end));
   if (typeof value === 'object') {
-    nodes.push(element('i', {class: 'cut'}, ` … ${bytes(value.length)} in all`));
+    nodes.push(element('i', {class: 'cut'}, ` … ${bytes(value.length)} total`));
   }
   return nodes;
 }

@@ -35,7 +35,7 @@ export function find() {
 async function more(own) {
   let found = 0;
   let steps = 0;
-  byId('key-note').textContent = 'Looking …';
+  byId('key-note').textContent = 'Scanning …';
   const pattern = byId('key-pattern').value;
   do {
     const page = await get(`keys?db=${database()}&count=${pattern ? 1000 : PAGE}&cursor=${cursor}`
@@ -50,7 +50,7 @@ async function more(own) {
   } while (cursor !== '0' && found < PAGE && steps < MOST_STEPS);
   const all = byId('key-list').children.length;
   byId('key-more').hidden = cursor === '0';
-  byId('key-note').textContent = cursor === '0' ? (all === 0 ? 'No such keys.' : amount(all, 'key'))
+  byId('key-note').textContent = cursor === '0' ? (all === 0 ? 'No matching keys.' : amount(all, 'key'))
     : `${count(all)} keys so far`;
 }
 

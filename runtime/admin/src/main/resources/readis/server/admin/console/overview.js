@@ -58,7 +58,7 @@ export function sample(info) {
 export function drawRates() {
   const seconds = Math.max(LEAST_SECONDS, rates.length);
   byId('rate').textContent = count(rates.at(-1) ?? 0);
-  byId('rate-note').textContent = rates.length > 1 ? `at most ${count(Math.max(...rates))} in ${rates.length} s` : '';
+  byId('rate-note').textContent = rates.length > 1 ? `peak ${count(Math.max(...rates))} in ${rates.length} s` : '';
   show('rate-chart', ...chart(rates, seconds, count));
   show('gauges', GAUGES.map(([title, , format], index) => {
     const latest = courses[index].at(-1);
@@ -74,7 +74,7 @@ export async function drawMemory(info) {
     .map(([name, text]) => [Number(name.slice(2)), Number(text.match(/keys=(\d+)/)[1])]).sort((a, b) => b[1] - a[1]);
   if (databases.length === 0) {
     show('memory', nothing('There are no keys yet. Try SET greeting hello on the command line.'));
-    show('largest', nothing('The largest keys of a sample stand here.'));
+    show('largest', nothing('The largest keys of a sample appear here.'));
     return;
   }
   const [database, all] = databases[0];
@@ -102,7 +102,7 @@ function showTypes(types, seen, all, database) {
   const sum = order.reduce((total, [, {bytes}]) => total + bytes, 0);
   const of = seen < all ? `A sample of ${count(seen)} of ${count(all)} keys` : amount(all, 'key');
   show('memory', bar(order.map(([type, size]) => [type, size.bytes, `${type}: ${bytes(size.bytes)}`])),
-    table(['Type', 'Share', 'Keys', 'A key'], order.map(([type, size]) => element('tr', {},
+    table(['Type', 'Share', 'Keys', 'Per key'], order.map(([type, size]) => element('tr', {},
       element('td', {}, typeMark(type)), element('td', {class: 'number'}, `${(100 * size.bytes / sum).toFixed(1)} %`),
       element('td', {class: 'number'}, `${(100 * size.keys / seen).toFixed(1)} %`),
       element('td', {class: 'number'}, bytes(size.bytes / size.keys)))), 'Memory by type'),
@@ -149,12 +149,12 @@ export async function drawHot() {
     const begin = element('button', {type: 'button', click: async () => {
       await run('CONFIG SET hotkeys-tracking yes');
       await drawHot();
-    }}, 'Count them');
-    show('hot', nothing('Hot keys are not counted now.'), element('p', {class: 'actions'}, begin));
+    }}, 'Enable tracking');
+    show('hot', nothing('Hot key tracking is off.'), element('p', {class: 'actions'}, begin));
     return;
   }
   const keys = plain(reply);
-  show('hot', keys.length === 0 ? nothing('No key stands out.') : ranks(keys.map(hot => ({key: hot.key,
+  show('hot', keys.length === 0 ? nothing('No hot keys.') : ranks(keys.map(hot => ({key: hot.key,
     database: hot.database, size: hot.percent, text: `${count(hot['requests-per-second'])}/s`}))));
 }
 

@@ -17,13 +17,13 @@ function drawReplication(replication, own) {
     const isUp = replication.master_link_status === 'up';
     return element('div', {class: 'tree'},
       server(`${replication.master_host}:${replication.master_port}`, 'master', isUp ? 'up' : 'down'),
-      element('ul', {}, element('li', {}, server('This server', isUp ? 'replica, in step'
+      element('ul', {}, element('li', {}, server('This server', isUp ? 'replica, in sync'
         : `replica, link down${replication.master_sync_in_progress === '1' ? ', loading a snapshot' : ''}`, isUp ? 'up' : 'down'))));
   }
   const replicas = Object.entries(replication).filter(([name]) => /^slave\d+$/.test(name))
     .map(([, text]) => Object.fromEntries(text.split(',').map(field => field.split('='))));
   if (replicas.length === 0) {
-    return nothing(`No replica follows this master. Type REPLICAOF with its address and port ${own.tcp_port} on another server.`);
+    return nothing(`This master has no replicas. Run REPLICAOF with its address and port ${own.tcp_port} on another server.`);
   }
   return element('div', {class: 'tree'}, server('This server', `master, offset ${count(replication.master_repl_offset)}`, 'up'),
     element('ul', {}, replicas.map(replica => element('li', {}, server(`${replica.ip}:${replica.port}`,
@@ -32,7 +32,7 @@ function drawReplication(replication, own) {
 }
 
 function lag(behind, seconds) {
-  return behind <= 0 ? 'in step' : `${bytes(behind)} behind, heard ${seconds} s ago`;
+  return behind <= 0 ? 'in sync' : `${bytes(behind)} behind, last ACK ${seconds} s ago`;
 }
 
 // Slots from left to right, each in the colour of its shard.

@@ -23,7 +23,7 @@ export function drawWay(reply) {
   const refused = way.gates.find(gate => !gate.passes);
   const steps = [
     ['Request', [amount(way['bytes-read'], 'byte')]],
-    ['Gates', refused ? [`“${refused.gate}” answers`] : [amount(way.gates.length, 'gate'), 'all let it pass'], way.gates.map(
+    ['Gates', refused ? [`stopped by “${refused.gate}”`] : [amount(way.gates.length, 'gate'), 'all passed'], way.gates.map(
       gate => [`${gate.gate} `, element('i', {}, nanos(gate.nanoseconds))])],
     ['Command', refused ? ['does not run'] : [...way.lookups.map(lookUp), ...way.values.map(value)]],
     ['Changes', way.events.length + way.effects.length === 0 ? ['none'] : [
@@ -38,7 +38,7 @@ export function drawWay(reply) {
       lines.map(line => element('p', {}, line)), more ? details(more) : []))));
 }
 
-const details = lines => element('details', {}, element('summary', {}, 'Each one'), lines.map(line => element('p', {}, line)));
+const details = lines => element('details', {}, element('summary', {}, 'Details'), lines.map(line => element('p', {}, line)));
 
 const lookUp = look => [`${look.found ? 'found' : 'missing'} in “${look.table}”: bucket ${count(look.bucket)} of `
   + `${count(look.buckets)}, ${amount(look.compared, 'key')} compared`];
