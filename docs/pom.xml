@@ -90,7 +90,7 @@
 
   <build>
     <plugins>
-      <!-- There are no classes but the tests. -->
+      <!-- This module contains only tests. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

@@ -57,7 +57,7 @@
       <artifactId>tools-files</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Modules that come with Readis (below) are built before the server, which knows none of their classes: "pom". -->
+    <!-- Type "pom" builds the bundled modules (below) before the server, without adding them to its class path. -->
     <dependency>
       <groupId>readis</groupId>
       <artifactId>tagging</artifactId>
@@ -156,7 +156,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Tests of the console page in a browser. Playwright has 200 MB, which nobody else should have to fetch. -->
+    <!-- Browser tests of the console. A separate profile, because Playwright is a 200 MB download. -->
     <profile>
       <id>browser</id>
       <dependencies>
@@ -194,7 +194,7 @@
     <profile>
       <id>jmh</id>
       <build>
-        <!-- What it compiles has a list of benchmarks, which other builds do not write. -->
+        <!-- Its output includes a benchmark list that other builds do not generate. -->
         <directory>${project.basedir}/target/jmh</directory>
         <plugins>
           <plugin>

@@ -32,7 +32,7 @@
   </scm>
 
   <properties>
-    <!-- People's projects are older than this one: docs/decisions/0005-java-of-tests.md. -->
+    <!-- Users' projects may run an older Java: docs/decisions/0005-java-of-tests.md. -->
     <maven.compiler.release>21</maven.compiler.release>
     <maven.deploy.skip>false</maven.deploy.skip>
   </properties>
@@ -60,7 +60,7 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- A published module stands for itself: its pom names no parent, and nothing that only the build needs. -->
+      <!-- A published pom is self-contained: it has no parent and no build-only settings. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>

@@ -23,7 +23,7 @@
       <artifactId>commonmark-ext-gfm-tables</artifactId>
       <version>${commonmark.version}</version>
     </dependency>
-    <!-- Colours for code; its one file is packed into the site. -->
+    <!-- Syntax highlighting; its single file is bundled with the site. -->
     <dependency>
       <groupId>org.webjars</groupId>
       <artifactId>highlightjs</artifactId>

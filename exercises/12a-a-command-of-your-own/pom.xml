@@ -13,7 +13,7 @@
 
   <properties>
     <warnings.are>-Xlint:none</warnings.are>
-    <!-- A loop that never ends is ended after so many seconds. -->
+    <!-- Timeout in seconds, to stop infinite loops. -->
     <surefire.timeout>300</surefire.timeout>
   </properties>
 

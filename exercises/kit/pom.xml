@@ -144,7 +144,7 @@
   </dependencies>
 
   <properties>
-    <!-- How many inputs the properties of an exercise try in its gates; 0 for as many as they want. -->
+    <!-- The tries per property when an exercise is validated; 0 keeps each property's own number. -->
     <gates.tries>100</gates.tries>
   </properties>
 

@@ -12,12 +12,12 @@
   <description>A Redis server in the process of a test, on a free port, with a clock that the test puts forward.</description>
 
   <properties>
-    <!-- It uses classes that are for 25. What goes into the jar is made fit for 21 below. -->
+    <!-- Compiles against Java 25 classes. The jar's content is converted to Java 21 below. -->
     <maven.compiler.release>25</maven.compiler.release>
   </properties>
 
   <dependencies>
-    <!-- What the server needs of it goes into this jar: a project that depends on it gets Lua, and no other library. -->
+    <!-- The needed classes are copied into this jar, so its only transitive dependency is Lua. -->
     <dependency>
       <groupId>readis</groupId>
       <artifactId>server</artifactId>

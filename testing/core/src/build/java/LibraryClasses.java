@@ -23,20 +23,20 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Gathers what goes into the jar for other people's tests: the classes of Readis that a server needs, without those that
-/// are there for the program alone and would bring its libraries along.
+/// Collects the classes for the test library's jar: those that a server needs, without the command-line classes and their
+/// dependencies.
 ///
-/// The program `readis server` sets the locale of its process, so that numbers have the same digits in every country. A
-/// guest must not; so here each `formatted` becomes a `format` that names the locale.
+/// `readis server` sets the process's locale so that numbers always use ASCII digits. A library must not do that, so each
+/// `formatted` call is rewritten to `format` with an explicit locale.
 ///
-/// The compiler writes classes for the JDK that Readis is built with. The JVM of 21 knows the same instructions, but wants
-/// the number of its own version in each file, and takes the value of a `switch` over types only as an `Object`. Whether all
-/// methods of the JDK that the server calls are there as well, the sample projects show, which run on a JDK 21.
+/// The compiler targets the JDK that builds Readis. Java 21 has the same instructions, but requires its own class file
+/// version and accepts the selector of a type `switch` only as an `Object`. The sample projects run on JDK 21 to check that
+/// the JDK methods called exist there.
 ///
-/// Arguments: the folder to fill, one for the sources, then a class path.
+/// Arguments: the output folder for classes, the one for sources, and a class path.
 final class LibraryClasses {
 
-    /// What people type on the command line.
+    /// The command-line entry points.
     private static final Pattern PROGRAMS = Pattern.compile(
             "readis/server/((aof|bench|demo|rdb)/.*|(Main|ServeCommand|SentinelCommand)(\\$.*)?\\.(class|java))");
 
@@ -58,7 +58,7 @@ final class LibraryClasses {
                 call.bootstrapMethod(), "typeSwitch", type, call.bootstrapArgs().toArray(ConstantDesc[]::new)));
     }
 
-    /// The text and its values are on the stack; the locale goes beneath them.
+    /// The format string and its arguments are on the stack; insert the locale below them.
     private static void formatWithPlainDigits(CodeBuilder code) {
         code.getstatic(LOCALE, "ROOT", LOCALE).dup_x2().pop().invokestatic(ConstantDescs.CD_String, "format", FORMAT);
     }
@@ -87,7 +87,7 @@ final class LibraryClasses {
         }
     }
 
-    /// What an earlier build has left there may have no source any more.
+    /// An earlier build may have left stale files.
     private static Path emptied(String name) throws IOException {
         Path folder = Files.createDirectories(Path.of(name));
         try (Stream<Path> old = Files.walk(folder)) {

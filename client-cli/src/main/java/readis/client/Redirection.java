@@ -6,15 +6,14 @@ import java.util.regex.Pattern;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 
-/// The answer of a cluster's node that does not serve a key: another one does.
+/// A MOVED or ASK reply from a cluster node.
 ///
-/// @param isForOnce whether only this one request goes there, since the slot is still on its way
+/// @param isForOnce true for ASK: the slot is migrating, so only this request is redirected
 record Redirection(boolean isForOnce, int slot, Address address) {
 
     private static final Pattern TEXT = Pattern.compile("(MOVED|ASK) ([0-9]{1,5}) (.*):([0-9]{1,5})");
 
-    /// Where `reply` sends a client of the server at `asked`. A node that does not know how clients reach the other one
-    /// leaves out the host: it is the same.
+    /// Parses `reply` from the server at `asked`. An empty host, sent when the node knows no endpoint, means the same host.
     static Optional<Redirection> of(Reply reply, Address asked) {
         if (!(reply instanceof Reply.Error(Bytes text)) || !(asked instanceof Address.Tcp here)) {
             return Optional.empty();
@@ -28,7 +27,7 @@ record Redirection(boolean isForOnce, int slot, Address address) {
                 new Address.Tcp(host, Integer.parseInt(matcher.group(4)))));
     }
 
-    /// For people.
+    /// The message shown to the user.
     @Override
     public String toString() {
         return "-> Redirected to slot [%d] located at %s".formatted(slot, address);

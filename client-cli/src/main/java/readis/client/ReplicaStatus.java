@@ -6,21 +6,21 @@ import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
-/// What the prompt says of servers that replicate: which of them this is, and how old its data may be.
+/// The replication status in the prompt: the server's role and lag.
 ///
-///     127.0.0.1:6379(master)>                         it has replicas; a server alone has no such word
+///     127.0.0.1:6379(master)>                         it has replicas; a standalone server shows no role
 ///     127.0.0.1:6380(replica)>                        it has applied all that it has got from its master
-///     127.0.0.1:6380(replica, 4096 bytes behind)>     more has come than it has applied
-///     127.0.0.1:6380(replica, link down for 12 s)>      nothing comes from its master
+///     127.0.0.1:6380(replica, 4096 bytes behind)>     it has received more than it has applied
+///     127.0.0.1:6380(replica, link down for 12 s)>    it is disconnected from its master
 final class ReplicaStatus {
 
-    /// What a server is asked.
+    /// The request for the status.
     static final Request QUESTION = Request.of("INFO", "replication");
 
     private ReplicaStatus() {
     }
 
-    /// What the prompt shows after this reply; nothing for a server that is alone, or does not tell.
+    /// The prompt text for this reply; empty if the server does not replicate or report its status.
     static String of(Reply reply) {
         Map<String, String> fields = text(reply).toLatin1().lines().filter(line -> line.contains(":"))
                 .collect(Collectors.toMap(line -> line.substring(0, line.indexOf(':')),

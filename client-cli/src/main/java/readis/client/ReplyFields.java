@@ -24,7 +24,7 @@ record ReplyFields(Map<String, Reply> byName) {
         return new ReplyFields(fields);
     }
 
-    /// The items of an array; none of anything else.
+    /// The items of an array; empty for other types.
     static List<Reply> items(Reply reply) {
         return reply instanceof Reply.Array(List<Reply> items) ? items : List.of();
     }
@@ -49,7 +49,7 @@ record ReplyFields(Map<String, Reply> byName) {
         return text(value(name));
     }
 
-    /// A whole number; 0 when it is none.
+    /// An integer field; 0 if it is not an integer.
     long number(String name) {
         return value(name) instanceof Reply.Int(long number) ? number : 0;
     }

@@ -10,8 +10,8 @@ import readis.protocol.SurrogateEscape;
 
 /// The words of a command line as the bytes that were typed.
 ///
-/// The JVM decodes them as the locale says, and what it has no letter for is lost: a key that is no text, or under `LANG=C`
-/// any letter beyond ASCII. Linux still has the bytes, which pass through [SurrogateEscape].
+/// The JVM decodes arguments by the locale and loses undecodable bytes: binary keys, or any non-ASCII character under
+/// `LANG=C`. Linux keeps the original bytes, which are read through [SurrogateEscape].
 final class TypedWords {
 
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
@@ -19,7 +19,7 @@ final class TypedWords {
     private TypedWords() {
     }
 
-    /// @param decoded the same words, as `main` gets them; where a system does not keep the bytes, they have to do
+    /// @param decoded the arguments of `main`, used if the original bytes are unavailable
     static String[] of(String... decoded) {
         try {
             List<String> all = split(Files.readAllBytes(COMMAND_LINE));
@@ -30,7 +30,7 @@ final class TypedWords {
         }
     }
 
-    /// A zero byte stands behind each word.
+    /// Each argument is NUL-terminated.
     private static List<String> split(byte[] commandLine) {
         List<String> words = new ArrayList<>();
         int start = 0;

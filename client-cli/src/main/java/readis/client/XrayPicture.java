@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 
-/// The answer of XRAY as a picture for people: the way of a command from top to bottom, with the time that each part took.
+/// Renders an XRAY reply as a timeline, with the duration of each stage.
 ///
 ///        17322 ns   27 bytes read: GET
 ///            |
 ///        22523 ns   18 gates passed
 ///
-/// @param values how keys and the reply of the command itself look
+/// @param values formats keys and the traced command's reply
 record XrayPicture(ReplyFormatter values) implements ReplyFormatter {
 
     private static final int WIDTH = 96;
@@ -25,7 +25,7 @@ record XrayPicture(ReplyFormatter values) implements ReplyFormatter {
         return true;
     }
 
-    /// What is no X-ray, such as an error, looks as always.
+    /// Other replies, such as errors, are formatted as usual.
     @Override
     public Bytes format(Reply reply) {
         ReplyFields xray = ReplyFields.of(reply);

@@ -9,7 +9,7 @@ import readis.protocol.InlineWords;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
-/// What a connection knows that takes the place of a lost one.
+/// The session state that is restored after a reconnect.
 class DialogueTest {
 
     private final ScriptedServer server = new ScriptedServer(DialogueTest::answer);
@@ -40,7 +40,7 @@ class DialogueTest {
         assertThat(afterLosing("MULTI", "AUTH queued", "EXEC")).containsExactly("AUTH queued");
     }
 
-    /// What the next connection begins with, when the one on which `lines` were typed is lost.
+    /// The first commands sent after losing the connection on which `lines` were typed.
     private List<String> afterLosing(String... lines) {
         List.of(lines).forEach(line -> dialogue.ask(request(line)));
         dialogue.ask(Request.of("LOST"));

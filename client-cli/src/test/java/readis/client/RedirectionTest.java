@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
-/// A client of a cluster whose nodes know their ports, and not much else.
+/// A client against minimal fake cluster nodes.
 class RedirectionTest {
 
     private final List<String> heard = new ArrayList<>();
@@ -88,7 +88,7 @@ class RedirectionTest {
         assertThat(dialogue(false).ask(Request.of("GET", "bob"))).contains(Reply.error("MOVED 8955 127.0.0.1:7001"));
     }
 
-    /// Elsewhere the next command of a transaction would be carried out at once.
+    /// Another node would run the transaction's next command immediately.
     @Test
     void aTransactionStaysWhereItIs() {
         Dialogue dialogue = dialogue(true);

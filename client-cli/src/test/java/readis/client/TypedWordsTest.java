@@ -13,7 +13,7 @@ import readis.protocol.SurrogateEscape;
 
 class TypedWordsTest {
 
-    /// Types letters beyond ASCII, a byte that is no letter at all, and an empty word.
+    /// Passes non-ASCII characters, an invalid byte and an empty argument.
     private static final String TYPE = "exec \"$@\" \"$(printf 'gr\\303\\274n \\377')\" ''";
 
     @Test

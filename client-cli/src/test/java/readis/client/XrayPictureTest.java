@@ -30,7 +30,7 @@ class XrayPictureTest {
         assertThat(drawn(xray(1, 1000, Reply.NULL)).lines()).hasSizeLessThan(30).anyMatch(line -> line.contains("992 more"));
     }
 
-    /// What RESP2 makes of a map.
+    /// RESP2 flattens a map into an array.
     @Test
     void anOlderClientSeesTheSame() {
         Reply.Map reply = xray(1, 1, Reply.bulk("hello"));
@@ -44,7 +44,7 @@ class XrayPictureTest {
         }
     }
 
-    /// What a server says that is not ours may lack anything.
+    /// Another server's reply may lack any field.
     @Test
     void aPictureWithHolesIsStillDrawn() {
         Reply empty = new Reply.Map(List.of(Reply.entry("gates", Reply.EMPTY_ARRAY), Reply.entry("nanoseconds", Reply.OK)));
@@ -82,7 +82,7 @@ class XrayPictureTest {
         };
     }
 
-    /// So that the bytes of a key cannot draw in the picture.
+    /// Control characters in a key must not corrupt the output.
     @Test
     void aKeyIsQuoted() {
         assertThat(picture.format(xray(1, 1, Reply.OK))).isNotEqualTo(Bytes.EMPTY).asString().contains("\"k\\x00\"");

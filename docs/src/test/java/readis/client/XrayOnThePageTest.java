@@ -14,7 +14,7 @@ import readis.protocol.Reply;
 import readis.server.TestServer;
 import readis.server.WireClient;
 
-/// The X-rays of the book are taken anew, and must look as they do there, but for times and the number of a bucket.
+/// Reruns the book's XRAY samples and compares the output, ignoring times and bucket numbers.
 class XrayOnThePageTest {
 
     private static final Pattern SHOWN = Pattern.compile("(?s)\n```xray\n(.*?)```\n");

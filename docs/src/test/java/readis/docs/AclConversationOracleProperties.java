@@ -25,8 +25,8 @@ import readis.server.Oracle;
 import readis.server.TestServer;
 import readis.server.WireClient;
 
-/// The user ann talks to redis-server and to Readis while an administrator changes her rules. Requests, transactions and
-/// scripts are allowed and refused alike, in the same words; ACL LOG and INFO tell the same of it.
+/// The user ann sends commands to redis-server and Readis while an administrator changes her rules. Requests, transactions
+/// and scripts get the same replies, and ACL LOG and INFO agree.
 class AclConversationOracleProperties {
 
     private static final String ADMIN = "ADMIN ";
@@ -51,7 +51,7 @@ class AclConversationOracleProperties {
             "EVAL_RO \"return redis.call('CONFIG', 'GET', 'hz')\" 0",
             "EVAL \"return redis.call('SORT', 'ac', 'BY', 'w*')\" 1 ac");
 
-    /// In a transaction 7.2 leaves out the reply of one that fails, and its client waits for ever.
+    /// In a transaction, Redis 7.2 omits the reply to a failed authentication, and the client hangs.
     private static final Pattern AUTHENTICATION = Pattern.compile("^(AUTH|HELLO) ");
 
     private static Oracle oracle;
@@ -140,7 +140,7 @@ class AclConversationOracleProperties {
                 .isEqualTo(part.apply(adminAtRedis.call(line)));
     }
 
-    /// The reply without numbers of versions and clients.
+    /// The reply without version numbers and client IDs.
     private static String text(Reply reply) {
         return reply.toString().replaceFirst("(?<=value=version\\], ).*(?=, Bulk\\[value=mode)", "");
     }
@@ -155,7 +155,7 @@ class AclConversationOracleProperties {
         return String.join("\n", entries);
     }
 
-    /// How often something has been refused since the start, by INFO; a thousandfold for each next kind.
+    /// The denial counters of INFO, packed into one number in base 1000.
     private static long denied(WireClient admin) {
         return ((Reply.Bulk) admin.call("INFO stats")).value().toString().lines()
                 .filter(line -> line.startsWith("acl_access_denied"))

@@ -18,7 +18,7 @@ import readis.server.Oracle;
 import readis.server.TestServer;
 import readis.server.WireClient;
 
-/// Random users and random commands: redis-server and Readis allow the same, and say the same where they refuse.
+/// For random users and commands, redis-server and Readis make the same decisions, with the same errors.
 class AclOracleProperties {
 
     private static final List<String> RULES = List.of("+get", "-get", "+set", "+mget", "+@read", "-@read", "+@write",

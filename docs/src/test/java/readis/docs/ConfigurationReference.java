@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import readis.protocol.command.Directive;
 
-/// The configuration that comes with an installed server: `packaging/readis.conf`. People write its explanations; what the
-/// settings are called and which value each has is compared with the table of settings.
+/// Checks the names and defaults in `packaging/readis.conf`, the installed configuration, against the settings table. Its
+/// explanations are not generated.
 ///
-/// A setting that is not set is a comment without a blank behind the `#`: so it can be told from the text around it.
+/// A commented-out setting has no space after the `#`, which distinguishes it from prose.
 final class ConfigurationReference {
 
     private static final Pattern UNSET = Pattern.compile("#([a-z_-]+)( .*|)");
@@ -25,12 +25,12 @@ final class ConfigurationReference {
                 .forEach(directive -> explained.put(directive.name(), directive));
     }
 
-    /// Not those that change nothing, take no other value, or serve tests.
+    /// Excludes settings that have no effect, have only one value, or exist for tests.
     private static boolean isWorthExplaining(Directive<?> directive) {
         return directive.whyWithoutEffect().isEmpty() && !directive.isSingular() && !directive.isHidden();
     }
 
-    /// The file as it should be: with each setting's default in the place where `text` has the setting first.
+    /// The expected file: `text` with each setting's default at its first occurrence.
     String corrected(String text) {
         List<String> lines = new ArrayList<>();
         Set<String> names = new HashSet<>();
@@ -45,7 +45,7 @@ final class ConfigurationReference {
         return String.join("\n", lines) + "\n";
     }
 
-    /// What has no default keeps the words that say what belongs there.
+    /// A setting without a default keeps its placeholder.
     private static List<String> defaults(Directive<?> directive, String line) {
         return directive.lines().isEmpty() || directive.isOnlyInFiles() ? List.of(line)
                 : directive.lines().stream().map(written -> "#" + written.text()).toList();

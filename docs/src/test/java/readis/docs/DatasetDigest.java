@@ -4,7 +4,7 @@ import readis.protocol.Reply;
 import readis.server.Server;
 import readis.server.debug.DebugDigest;
 
-/// What DEBUG DIGEST answers, also of a server inside the test, where that command is not allowed.
+/// Computes DEBUG DIGEST, even for an in-process server where that command is disabled.
 final class DatasetDigest {
 
     private DatasetDigest() {

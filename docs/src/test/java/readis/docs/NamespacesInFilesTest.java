@@ -12,7 +12,7 @@ import readis.server.TestServer;
 import readis.server.WireClient;
 import readis.server.modules.ModuleJars;
 
-/// Namespaces come back from files, and are at a replica, which keeps to them when it becomes a master.
+/// Namespaces are persisted and replicated, and a promoted replica enforces them.
 class NamespacesInFilesTest {
 
     @TempDir

@@ -43,7 +43,7 @@ class NamespacesOnServerProperties {
     private static final int USERS = 3;
     private static final Differences DIFFERENCES = Differences.read(Repository.here());
 
-    /// What tells of the server, of the moment or of the connection, and not of keys.
+    /// Commands whose replies depend on the server, the time or the connection rather than on keys.
     private static final Set<String> ABOUT_THE_SERVER = Set.of("time", "client", "command", "acl", "lolwut");
 
     private static Path jar;
@@ -140,7 +140,7 @@ class NamespacesOnServerProperties {
                     .isNotInstanceOf(Reply.Error.class);
         }
 
-        /// A client that has left its user by RESET comes back at once; one that waits for something says nothing.
+        /// A client authenticates again immediately after RESET. A blocked client sends nothing.
         Reply ask(Line line) {
             Session session = sessions.get(line.client());
             if (session.isBlocked()) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
 import readis.server.WireClient;
 
-/// What SLOWLOG and MONITOR tell of the same conversation, times aside.
+/// SLOWLOG and MONITOR match Redis for the same transcript, ignoring times.
 class ObservabilityOracleTest extends OnBothServers {
 
     private static final List<String> CONVERSATION = List.of(

@@ -16,8 +16,7 @@ import readis.server.TestServer;
 import readis.server.modules.ModuleJars;
 import readis.tagging.Tagging;
 
-/// The page for people who come from other servers: the commands that these promise are here. Its links are looked at with
-/// those of all pages, by [BookTest].
+/// Checks that the commands on the page for users of other servers exist. [BookTest] checks its links.
 class PromisesTest {
 
     /// What the three READMEs call commands.

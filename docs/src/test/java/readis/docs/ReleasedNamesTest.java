@@ -24,8 +24,8 @@ import readis.server.Oracle;
 import readis.server.TestServer;
 import readis.server.WireClient;
 
-/// What a program outside may name, because a release had it: commands, settings, fields of INFO, exercises, and in Java
-/// types and members. The lists in `released/` only grow.
+/// Released names still exist: commands, settings, INFO fields, exercises, and Java types and members. The lists in
+/// `released/` only grow.
 class ReleasedNamesTest {
 
     private static final Pattern EXERCISE = Pattern.compile("\\d\\d[a-z]");

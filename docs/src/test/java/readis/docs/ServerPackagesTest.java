@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// The packages of `server` can be read one after the other, since none needs a later one.
+/// The packages of `server` have no dependency cycles, so they can be read in order.
 class ServerPackagesTest {
 
-    /// Names the tools beside the server, which stand above it.
+    /// The entry point refers to the tools, which depend on the server.
     private static final String ENTRY = "readis.server.Main";
 
-    /// The project itself may stand in a folder called "test".
+    /// The checkout itself may be in a folder called "test".
     private static final Pattern TEST_CLASSES = Pattern.compile(".*(/test(-classes)?/readis/|-tests\\.jar!).*");
 
     /// Each package is a slice of its own.

@@ -10,8 +10,8 @@ import readis.protocol.command.Argument;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandTable;
 
-/// Random requests for every command that there is, made from its syntax: so they also ask for a command of which no other
-/// test knows yet. Numbers are small, and keys few.
+/// Generates random requests for every command from its syntax, so new commands are covered automatically. Uses small
+/// numbers and few keys.
 final class SyntaxArbitraries {
 
     private SyntaxArbitraries() {

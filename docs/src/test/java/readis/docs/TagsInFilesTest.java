@@ -13,7 +13,7 @@ import readis.server.WireClient;
 import readis.server.modules.ModuleJars;
 import readis.tagging.Tagging;
 
-/// Tags come back with their keys, from an RDB file and from both forms of the AOF.
+/// Tags are restored with their keys, from an RDB file and from both forms of the AOF.
 class TagsInFilesTest {
 
     @TempDir
@@ -39,7 +39,7 @@ class TagsInFilesTest {
         }
     }
 
-    /// A file as it was saved when tags were new.
+    /// A file saved by the first version with tags.
     @Test
     void aStoredFileKeepsItsTags() throws IOException {
         Files.copy(ReleasedFiles.path("tags.rdb"), folder.resolve("dump.rdb"));

@@ -17,7 +17,7 @@ import readis.server.modules.ModuleJars;
 import readis.server.replication.ReplicaServer;
 import readis.tagging.Tagging;
 
-/// Tags where servers do something by themselves: they evict keys, and replace each other.
+/// Tags under eviction and failover.
 class TagsOnServersTest {
 
     @TempDir
@@ -54,7 +54,7 @@ class TagsOnServersTest {
         return Long.parseLong(used.group(1));
     }
 
-    /// The index counts for the limit, and what is evicted takes its tags along.
+    /// The index counts against the limit, and evicting a key removes its tags.
     @Test
     void evictionTakesTheTagsAlong() {
         try (TestServer server = TestServer.start("--loadmodule", jar(), "--maxmemory-policy", "allkeys-random");
@@ -79,7 +79,7 @@ class TagsOnServersTest {
         }
     }
 
-    /// A server that does not know tags takes the key without.
+    /// A server without the tagging module accepts the key without its tags.
     @Test
     void aKeyThatMovesToAnotherServerTakesItsTagsAlong() {
         String jar = jar();

@@ -15,7 +15,7 @@ import readis.server.WireClient;
 import readis.server.modules.ModuleJars;
 import readis.tagging.Tagging;
 
-/// An admin page tells which keys bear a tag.
+/// An admin page lists the keys with a tag.
 class TagsPageTest {
 
     @TempDir

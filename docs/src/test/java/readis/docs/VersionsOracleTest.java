@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import readis.protocol.Reply;
 
-/// Where the versions of Redis answer differently, Readis answers as the one that is asked.
+/// Where Redis versions differ, Readis matches the oracle's version.
 class VersionsOracleTest extends OnBothServers {
 
     VersionsOracleTest() {
@@ -34,7 +34,7 @@ class VersionsOracleTest extends OnBothServers {
                 List.of("HELLO 3", "SUBSCRIBE a", "PUBLISH a x"));
     }
 
-    /// HELLO only chooses the protocol here: it tells versions and numbers of connections.
+    /// HELLO only selects the protocol here, because its reply contains versions and connection IDs.
     @ParameterizedTest
     @MethodSource("conversations")
     void bothAnswerAlike(List<String> conversation) {

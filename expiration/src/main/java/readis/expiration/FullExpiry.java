@@ -7,8 +7,8 @@ import readis.protocol.Bytes;
 import readis.storage.Database;
 import readis.storage.Keyspace;
 
-/// Deletes everything that has expired at once, the earliest deadline first. That takes as long as there are keys with a
-/// deadline, so it is for tests that have put the clock forward; a server that serves has [ActiveExpiry].
+/// Deletes all expired keys at once, earliest first. It visits every key with a TTL, so it is for tests that advance the
+/// clock. A production server uses [ActiveExpiry].
 ///
 /// Owned by the command thread.
 final class FullExpiry {

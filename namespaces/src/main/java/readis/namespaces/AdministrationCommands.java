@@ -16,7 +16,7 @@ import readis.protocol.command.Session;
 import readis.storage.Database;
 import readis.storage.modules.ModuleContext;
 
-/// The commands by which an administrator makes, changes and deletes namespaces: NSCREATE, NSLIMIT, NSDEL.
+/// The commands that create, change and delete namespaces: NSCREATE, NSLIMIT, NSDEL.
 final class AdministrationCommands {
 
     private static final String LIMITS = "[MAXKEYS keys:integer] [MAXMEMORY bytes] [TTL seconds:integer]";
@@ -70,7 +70,7 @@ final class AdministrationCommands {
         return (int) index;
     }
 
-    /// The first database without keys and name. Number 0 is where clients are that have not chosen.
+    /// The first empty, unnamed database. Database 0 is reserved as the clients' default.
     private int free() {
         return server.keyspace().databases().stream().skip(1)
                 .filter(database -> database.size() == 0 && table.in(database.index()).isEmpty()).findFirst()
@@ -111,8 +111,8 @@ final class AdministrationCommands {
         return Reply.OK;
     }
 
-    /// A user without its namespace could do nothing; and when the database gets another name, a client that still waits
-    /// there would notice what others do.
+    /// A user whose namespace is deleted could do nothing. And if the database were reused, a client still blocked there
+    /// would see another tenant's writes.
     private void requireNoUsers(Namespace namespace) {
         for (Permissions user : server.users()) {
             if (!server.isReplaying() && user.rule(HomeRule.NAME).filter(namespace.name()::equals).isPresent()) {

@@ -5,8 +5,8 @@ import readis.protocol.command.Command;
 import readis.protocol.command.CommandFlag;
 import readis.protocol.command.UserRule;
 
-/// The rule `namespace=shop` of ACL SETUSER: this user belongs there, and runs no command that can reach further than a
-/// client's own database. Which commands those are follows from their rows, so that the next one is not forgotten.
+/// The ACL SETUSER rule `namespace=shop`. It confines a user to that namespace and denies commands that reach beyond the
+/// selected database. Those are derived from the command table, so new commands are covered.
 class HomeRule implements UserRule {
 
     static final String NAME = "namespace";

@@ -10,20 +10,20 @@ import readis.protocol.command.CommandException;
 import readis.protocol.command.Errors;
 import readis.protocol.command.MemorySize;
 
-/// What a namespace may hold. 0 means that there is no limit.
+/// The quotas of a namespace; 0 means no limit.
 ///
 /// @param keys how many keys
 /// @param memory how many bytes of the Java heap, tables included
-/// @param ttl after how many seconds a key expires for which its client has said nothing
+/// @param ttl the default TTL in seconds, for keys written without one
 record Limits(long keys, long memory, long ttl) {
 
     static final Limits NONE = new Limits(0, 0, 0);
 
     private static final long LONGEST_TTL = Long.MAX_VALUE / 4000;
 
-    /// These limits, with those that the words of `request` from `first` on set: `MAXKEYS 100 TTL 60`.
+    /// A copy updated with the options of `request` from index `first`, such as `MAXKEYS 100 TTL 60`.
     ///
-    /// @throws CommandException when a word is none of a limit
+    /// @throws CommandException if an option is invalid
     Limits with(Request request, int first) {
         if ((request.size() - first) % 2 != 0) {
             throw new CommandException(Errors.SYNTAX);
@@ -57,7 +57,7 @@ record Limits(long keys, long memory, long ttl) {
         }
     }
 
-    /// The words that set them all.
+    /// The arguments that set all of these limits.
     List<Bytes> words() {
         List<Bytes> words = new ArrayList<>();
         List.of("MAXKEYS", Long.toString(keys), "MAXMEMORY", Long.toString(memory), "TTL", Long.toString(ttl))

@@ -59,7 +59,7 @@ final class NamespaceCommands {
         return number(session, namespace);
     }
 
-    /// To a client that sees no other database its own is number 0.
+    /// A confined client sees its own database as number 0.
     private static Reply number(Session session, Namespace namespace) {
         return Reply.integer(session.isConfined() ? 0 : namespace.database());
     }

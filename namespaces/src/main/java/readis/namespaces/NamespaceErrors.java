@@ -4,7 +4,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.command.Errors;
 
-/// What clients are told when something is wrong, and what they can do about it.
+/// The error replies, which also say how to fix the problem.
 final class NamespaceErrors {
 
     static final Reply.Error INVALID_NAME = Reply.error(

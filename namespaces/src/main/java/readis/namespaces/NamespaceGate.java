@@ -15,8 +15,7 @@ import readis.protocol.command.Session;
 import readis.storage.Database;
 import readis.storage.Keyspace;
 
-/// Looks at each command before it runs: a client whose user belongs to a namespace is in it and in no other (law NSP-1),
-/// and no namespace takes more than it may (law NSP-2).
+/// Checks each command before it runs, to confine users to their namespace (law NSP-1) and enforce its limits (law NSP-2).
 class NamespaceGate implements Gate {
 
     private final NamespaceTable table;
@@ -56,7 +55,7 @@ class NamespaceGate implements Gate {
                 ? Optional.of(NamespaceErrors.tooManyKeys(namespace)) : Optional.empty();
     }
 
-    /// Why a key that comes from another database has to stay there.
+    /// The reason, if any, to refuse a key from another database.
     Optional<Reply.Error> refusal(Namespace namespace, Bytes key) {
         Limits limits = namespace.limits();
         Database database = keyspace.databases().get(namespace.database());
@@ -67,8 +66,8 @@ class NamespaceGate implements Gate {
                 ? Optional.of(NamespaceErrors.tooManyKeys(namespace)) : Optional.empty();
     }
 
-    /// How many keys the request can add, at most: those that it may write and that are not there yet. A key that has
-    /// expired and is still there counts, as it does for DBSIZE.
+    /// An upper bound on the keys that the request adds: those it may write that do not exist yet. Expired keys count as
+    /// existing until they are deleted, as in DBSIZE.
     int newKeys(Database database, Command command, Request request) {
         if (!command.has(CommandFlag.WRITE)) {
             return 0;
@@ -87,8 +86,8 @@ class NamespaceGate implements Gate {
         return missing.size();
     }
 
-    /// What needs memory can make the keys that it writes. Of the others only SMOVE can: it adds to a value, while RENAME
-    /// overwrites one, and takes away as many keys as it makes.
+    /// Commands that may use more memory can create the keys they write. Among the others only SMOVE can, because it adds
+    /// to a value; RENAME overwrites one and removes as many keys as it creates.
     private static boolean makesKeys(Command command, List<String> flags) {
         return command.has(CommandFlag.DENYOOM) ? flags.contains("insert") || flags.contains("update")
                 : flags.contains("RW") && flags.contains("insert");

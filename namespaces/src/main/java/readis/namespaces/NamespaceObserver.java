@@ -13,10 +13,9 @@ import readis.storage.KeyspaceListener;
 import readis.storage.Place;
 import readis.storage.modules.ModuleContext;
 
-/// Gives keys the deadline for which their clients have not asked (law NSP-3), and looks at those that come from another
-/// database.
+/// Applies the default TTL (law NSP-3), and checks keys that arrive from another database.
 ///
-/// A deadline waits until the command is over, which may set one itself. Replicas and the AOF see it as that of an EXPIRE.
+/// The TTL is applied after the command, which may set one itself. It is propagated like an EXPIRE.
 class NamespaceObserver implements KeyspaceListener {
 
     private final ModuleContext server;
@@ -45,8 +44,8 @@ class NamespaceObserver implements KeyspaceListener {
         }
     }
 
-    /// Whether the key has lost the deadline that it may have had: it is new, or its value is. A value that only changes
-    /// leaves the deadline, and PERSIST is a client's wish.
+    /// Whether the key was created or overwritten, which clears any TTL. An in-place update keeps the TTL, and an explicit
+    /// PERSIST is respected.
     private static boolean hasNewValue(KeyspaceEvent event) {
         return event.kind() == KeyspaceEvent.Kind.NEW || event.name().equals("set") || event.name().endsWith("store");
     }

@@ -11,7 +11,7 @@ import readis.protocol.command.Session;
 
 /// All namespaces, by name and by the number of their database.
 ///
-/// A client that is [confined][Session#isConfined()] to one sees no other: here, and so everywhere.
+/// A [confined][Session#isConfined()] client sees only its own namespace. Enforcing that here covers every command.
 final class NamespaceTable {
 
     private final Map<String, Namespace> byName = new TreeMap<>();
@@ -33,18 +33,18 @@ final class NamespaceTable {
 
     /// The namespace of that name, for a command of a client.
     ///
-    /// @throws CommandException when the client sees none
+    /// @throws CommandException if it does not exist or is hidden from the client
     Namespace named(String name, Session session) {
         return visibleTo(session).stream().filter(namespace -> namespace.name().equals(name)).findFirst()
                 .orElseThrow(() -> new CommandException(NamespaceErrors.unknown(name)));
     }
 
-    /// The namespace that the database with this number is, if it is one.
+    /// The namespace of this database, if any.
     Optional<Namespace> in(int database) {
         return byDatabase.isEmpty() ? Optional.empty() : Optional.ofNullable(byDatabase.get(database));
     }
 
-    /// Whether a namespace gives deadlines to keys.
+    /// Whether any namespace has a default TTL.
     boolean hasTtl() {
         return hasTtl;
     }
@@ -53,7 +53,7 @@ final class NamespaceTable {
         hasTtl = byName.values().stream().anyMatch(namespace -> namespace.limits().ttl() > 0);
     }
 
-    /// Puts one in the place of that with the same name, or adds it.
+    /// Adds a namespace, or replaces the one with the same name.
     void put(Namespace namespace) {
         byName.put(namespace.name(), namespace);
         byDatabase.put(namespace.database(), namespace);

@@ -17,7 +17,7 @@ import readis.storage.modules.ModuleIdentity;
 
 /// Namespaces: databases with names and limits, to which users can belong.
 ///
-/// It is a module, and uses nothing of the server but its [ModuleContext].
+/// This module accesses the server only through its [ModuleContext].
 public class Namespaces implements LoadableModule {
 
     private final NamespaceTable table = new NamespaceTable();
@@ -43,7 +43,7 @@ public class Namespaces implements LoadableModule {
                 .flatMap(List::stream).toList();
     }
 
-    /// Without it nothing would keep the limits, and no name would be saved.
+    /// Without the module, limits would not be enforced and names would not be saved.
     @Override
     public void unload() {
         table.all().stream().findFirst().ifPresent(namespace -> {
@@ -52,7 +52,7 @@ public class Namespaces implements LoadableModule {
         });
     }
 
-    /// What follows the keys of namespaces.
+    /// The observer of the namespaces' keys.
     NamespaceObserver observer(ModuleContext server, NamespaceTable namespaces, NamespaceGate limits) {
         return new NamespaceObserver(server, namespaces, limits);
     }
@@ -82,7 +82,7 @@ public class Namespaces implements LoadableModule {
         table.clear();
     }
 
-    /// A line for each namespace, as those of the section Keyspace are.
+    /// One line per namespace, in the format of the Keyspace section.
     @Override
     public void report(InfoPage page) {
         for (Namespace namespace : table.all()) {

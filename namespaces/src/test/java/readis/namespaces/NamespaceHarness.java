@@ -25,10 +25,10 @@ import readis.storage.SipHash;
 import readis.storage.Step;
 import readis.storage.modules.ModuleHarness;
 
-/// What the module gets of a server, without the server: commands of `storage`, the module's gate before them, and users.
+/// Hosts the module without a server: the `storage` commands, the module's gate, and users.
 final class NamespaceHarness implements ModuleHarness {
 
-    /// The reply to what the rule of a user forbids.
+    /// The reply to a command that the user's rule denies.
     static final Reply DENIED = Reply.error("NOPERM");
 
     private final HandClock clock = new HandClock();
@@ -50,7 +50,7 @@ final class NamespaceHarness implements ModuleHarness {
         keyspace.effects().listen(effects::add);
     }
 
-    /// What replicas are told: it belongs to a module of which this one knows nothing.
+    /// The command propagated to replicas. The real one is in a module that this one does not depend on.
     private Command pexpireat() {
         return Command.named("pexpireat").syntax("key time").runs((session, request) -> {
             keyspace.of(session).setDeadline(request.word(1), Long.parseLong(request.word(2).toString()));
@@ -87,12 +87,12 @@ final class NamespaceHarness implements ModuleHarness {
         return session;
     }
 
-    /// What a client that may do everything is answered.
+    /// Runs a command as an unrestricted client.
     Reply ask(String line) {
         return ask(administrator, Request.of(line.split(" ")));
     }
 
-    /// Takes a step of a conversation, and gives the reply if it is a question.
+    /// Runs one step of a transcript, and returns the reply if it is a command.
     Optional<Reply> take(Step step) {
         return switch (step) {
             case Step.Ask(Request request) -> Optional.of(ask(administrator, request));
@@ -103,7 +103,7 @@ final class NamespaceHarness implements ModuleHarness {
         };
     }
 
-    /// The database in which the administrator is.
+    /// The administrator's selected database.
     Database selected() {
         return keyspace.of(administrator);
     }
@@ -146,7 +146,7 @@ final class NamespaceHarness implements ModuleHarness {
         return heard;
     }
 
-    /// Does what another server has done.
+    /// Replays another server's effects.
     void replay(List<List<Effect>> groups) {
         isReplaying = true;
         Session replay = Session.forReplay();

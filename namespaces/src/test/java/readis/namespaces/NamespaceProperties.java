@@ -26,7 +26,7 @@ import readis.storage.Step;
 import readis.storage.StepArbitraries;
 import readis.storage.modules.ModuleContext;
 
-/// What holds in two namespaces, whatever clients say about keys.
+/// Invariants of two namespaces under arbitrary key commands.
 class NamespaceProperties {
 
     private static final long MOST_KEYS = 2;
@@ -54,7 +54,7 @@ class NamespaceProperties {
         }, story));
     }
 
-    /// Whether a command was refused on the way. SWAPDB brings as many keys as were allowed in the other one.
+    /// Returns whether any command was refused. SWAPDB can bring in as many keys as the other namespace allowed.
     private static boolean limitsHold(Namespaces module, List<Step> story) {
         NamespaceHarness server = serverWith(module, "MAXKEYS %d MAXMEMORY %d".formatted(MOST_KEYS, MOST_MEMORY));
         boolean wasFull = false;

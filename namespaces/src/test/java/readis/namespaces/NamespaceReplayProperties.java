@@ -20,7 +20,7 @@ import readis.laws.Rejects;
 import readis.storage.Database;
 import readis.storage.Effect;
 
-/// Law NSP-5: replicas and files know the same namespaces, with the same keys and deadlines.
+/// Law NSP-5: replicas and files reproduce the same namespaces, keys and expiry times.
 class NamespaceReplayProperties {
 
     @Property(tries = 40)

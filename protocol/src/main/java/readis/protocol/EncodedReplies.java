@@ -6,15 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The items of a long array as the bytes that will be sent: a million small strings then take the memory of their bytes,
-/// where objects would take ten times as much (Redis writes straight into the client's output buffer).
+/// The items of a long array, already encoded. A million small strings would take ten times as much memory as objects
+/// (Redis writes directly into the client's output buffer).
 ///
-/// Only what looks alike in RESP2 and RESP3 can be written before the client's version is known: strings, numbers, and
-/// arrays of them. Code that looks at single items, such as a script, gets them as objects, made at the first look.
+/// Only types with the same encoding in RESP2 and RESP3 can be encoded before the client's version is known: strings,
+/// numbers, and arrays of them. Items are decoded lazily for code that reads them, such as a script.
 public final class EncodedReplies extends AbstractList<Reply> {
 
-    /// Gathers replies one by one: a few as objects, and [#MANY] or more as bytes. With the first one that has two forms, or
-    /// holds a long string, which costs less as an object, all become objects again.
+    /// Collects replies as objects, or as bytes once there are [#MANY]. It reverts to objects at the first reply that
+    /// depends on the protocol version or holds a long string, which is cheaper as an object.
     public static final class Builder {
 
         private static final int MANY = 64;
@@ -54,7 +54,7 @@ public final class EncodedReplies extends AbstractList<Reply> {
             return this;
         }
 
-        /// Adds the string that stands in `source`. Among many it is copied only once, and never becomes an object.
+        /// Adds a string from `source`. In a long array it is copied once, without creating an object.
         public Builder addBulk(byte[] source, int offset, int stringLength) {
             if (form != Form.ENCODED || stringLength >= LONG) {
                 return add(Reply.bulk(Bytes.copyOf(source, offset, stringLength)));
@@ -104,7 +104,7 @@ public final class EncodedReplies extends AbstractList<Reply> {
             return size;
         }
 
-        /// All that was added. Nothing can be added any more.
+        /// Returns the replies. No more can be added.
         public List<Reply> end() {
             return form == Form.ENCODED ? encoded() : List.copyOf(objects);
         }
@@ -119,7 +119,7 @@ public final class EncodedReplies extends AbstractList<Reply> {
         this.size = size;
     }
 
-    /// `items`, which never change again: these, or a copy.
+    /// `items` if immutable, otherwise an immutable copy.
     static List<Reply> unchanging(List<Reply> items) {
         return items instanceof EncodedReplies ? items : List.copyOf(items);
     }

@@ -2,7 +2,7 @@ package readis.protocol;
 
 import java.util.random.RandomGenerator;
 
-/// The name that a server, a history or a node draws for itself, so that no two have the same (Redis: `getRandomHexChars`).
+/// A random ID for a server, a replication history or a node (Redis: `getRandomHexChars`).
 public final class RandomId {
 
     /// How many hexadecimal digits it has.
@@ -11,7 +11,7 @@ public final class RandomId {
     private RandomId() {
     }
 
-    /// A new one.
+    /// Generates an ID.
     public static String draw(RandomGenerator random) {
         StringBuilder digits = new StringBuilder(LENGTH);
         while (digits.length() < LENGTH) {

@@ -2,7 +2,7 @@ package readis.protocol;
 
 import java.util.Optional;
 
-/// Which Readis this is. Maven writes the version of `pom.xml` into each jar; classes that come from no jar have none.
+/// The Readis version, which Maven copies from `pom.xml` into each jar. Classes outside a jar have none.
 public final class ReleaseVersion {
 
     public static final String TEXT = Optional.ofNullable(ReleaseVersion.class.getPackage().getImplementationVersion())

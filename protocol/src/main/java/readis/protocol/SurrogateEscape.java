@@ -7,11 +7,11 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 
-/// Any bytes as a [String], and back without a loss.
+/// Lossless conversion between arbitrary bytes and a [String].
 ///
-/// Settings are text, and mostly UTF-8; but a password may have been typed in Latin-1, and must stay the bytes that it is.
-/// UTF-8 reads as itself, and each byte that is no part of it becomes a lone surrogate, `U+DC80` to `U+DCFF`, which no text
-/// contains. Python calls this `surrogateescape` (PEP 383).
+/// Settings are mostly UTF-8, but a password typed in Latin-1 must keep its exact bytes. Valid UTF-8 decodes normally, and
+/// each invalid byte becomes a lone surrogate, `U+DC80` to `U+DCFF`, which valid text never contains. Python calls this
+/// `surrogateescape` (PEP 383).
 public final class SurrogateEscape {
 
     private static final int ESCAPE = 0xdc00;
@@ -21,7 +21,7 @@ public final class SurrogateEscape {
     private SurrogateEscape() {
     }
 
-    /// The text that `bytes` are.
+    /// Decodes `bytes`, escaping invalid UTF-8.
     public static String decode(Bytes bytes) {
         ByteBuffer input = ByteBuffer.wrap(bytes.lend());
         CharBuffer text = CharBuffer.allocate(bytes.length());
@@ -36,7 +36,7 @@ public final class SurrogateEscape {
         return text.flip().toString();
     }
 
-    /// The bytes of which [#decode] made `text`; the UTF-8 bytes of any other text.
+    /// The inverse of [#decode]. Ordinary text is encoded as UTF-8.
     public static Bytes encode(String text) {
         if (text.chars().noneMatch(SurrogateEscape::isEscape)) {
             return Bytes.of(text);
@@ -52,7 +52,7 @@ public final class SurrogateEscape {
         return Bytes.owning(bytes.toByteArray());
     }
 
-    /// Whether `letter` stands for a byte that is no UTF-8.
+    /// Whether `letter` is an escaped byte.
     public static boolean isEscape(int letter) {
         return letter >= FIRST && letter <= LAST;
     }

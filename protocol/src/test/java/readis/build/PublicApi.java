@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a program may use of a type, one line a member, in the spelling of `released/api.txt`: a type as the JVM names it,
+/// A type's public API, one line per member, in the format of `released/api.txt`: the JVM's type name,
 /// `type#method(parameters) result`, `type#new(parameters)`, `type#field type`.
 public final class PublicApi {
 

@@ -4,8 +4,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/// The one seed of a test run, which Maven takes from `-Dseed=N`: properties draw their inputs from it, and tests what they
-/// draw themselves.
+/// The seed of a test run, set with `-Dseed=N`. It determines the inputs of properties and all other randomness in tests.
 ///
 /// Each test begins a sequence of its own, derived from the seed and the test's name. So a test that failed in a run of
 /// thousands gets the same numbers when it runs alone with the same seed.
@@ -20,7 +19,7 @@ public final class Seed {
     private Seed() {
     }
 
-    /// A generator for a test, or for what it tests. Each call gives another one.
+    /// Returns a new generator for a test or the code under test.
     public static synchronized RandomGenerator random() {
         return sequence.split();
     }

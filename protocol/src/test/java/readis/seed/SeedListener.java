@@ -6,8 +6,7 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
-/// Begins each test's sequence of random numbers, and says at the end of a run which [Seed] it had. JUnit finds this
-/// listener as a service.
+/// Seeds each test's random sequence, and prints the [Seed] at the end of the run. JUnit finds this listener as a service.
 public final class SeedListener implements TestExecutionListener {
 
     private final PrintStream out;

@@ -27,7 +27,7 @@ class SeedTest {
     private final String seedOfThisRun = System.getProperty(Seed.PROPERTY, "");
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
-    /// Draws in every way that a test can.
+    /// Uses every source of randomness available to a test.
     static class Draws {
 
         private final int field = Seed.random().nextInt();

@@ -5,7 +5,7 @@ import java.util.Set;
 import readis.protocol.Bytes;
 import readis.protocol.command.Session;
 
-/// What a client is subscribed to, for those who ask whether it still may be.
+/// A client's subscriptions, for rechecking its permissions.
 ///
 /// @param names of channels, shard channels included
 /// @param patterns of channels

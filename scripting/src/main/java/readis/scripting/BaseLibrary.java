@@ -1,17 +1,15 @@
 package readis.scripting;
 
-/// Functions of Lua's base library that are written in Java, since those of the C library end the process when they are
-/// called with the wrong arguments.
+/// Java replacements for the functions of Lua's base library whose C versions crash the process on bad arguments.
 final class BaseLibrary {
 
-    /// How many values a function may have on its stack; Lua's number.
+    /// Lua's limit on the stack slots of a function.
     private static final int MOST = 8000;
 
     private BaseLibrary() {
     }
 
-    /// The function `unpack`. C counts the values in 32 bits, and of more than 2^31 it pushes as many as the memory
-    /// behind the stack holds.
+    /// The function `unpack`. In C its 32-bit count overflows above 2^31 values, and it writes past the end of the stack.
     static int unpack(Stack stack) {
         if (!stack.isTable(1)) {
             throw Arguments.wrongType(stack, 1, "unpack", "table");

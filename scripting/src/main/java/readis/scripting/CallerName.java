@@ -6,11 +6,11 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import readis.protocol.Bytes;
 
-/// Asks Lua by which name the running function was called. Code in Lua has one for it; `pcall` and its like have none,
-/// and then errors say `?` (Lua: `luaL_argerror`).
+/// Finds the name by which the running function was called. Calls through `pcall` and similar functions have none, and
+/// errors then show `?` (Lua: `luaL_argerror`).
 final class CallerName {
 
-    /// More than a `lua_Debug` has, whose second field is the name.
+    /// Large enough for a `lua_Debug`, whose second field is the name.
     private static final int INFO_SIZE = 256;
 
     private CallerName() {

@@ -5,7 +5,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import readis.protocol.Bytes;
 
-/// Makes functions of source text (Lua's name: `lua_load`), and keeps from Lua's compiler what it cannot bear:
+/// Compiles source text (Lua: `lua_load`), and protects Lua's compiler from these hazards:
 ///
 /// - Compiled code. Lua checks it neither here nor when it runs, and bad code can read and write any memory.
 /// - Text of 2 GB and more. The compiler counts brackets and characters in 32 bits.
@@ -14,7 +14,7 @@ import readis.protocol.Bytes;
 ///   works, and it works on the whole text at once: no function of a script is called meanwhile.
 final class Compiler {
 
-    /// What cannot be compiled, in the compiler's words.
+    /// A compile error, with the compiler's message.
     static final class CompileException extends RuntimeException {
         private final transient Bytes text;
 
@@ -32,24 +32,25 @@ final class Compiler {
         this.guard = guard;
     }
 
-    /// Pushes the function that `text` makes.
+    /// Compiles `text` and pushes the function.
     ///
-    /// @param name as errors will show it, behind a character that says how
-    /// @throws CompileException when it is no program
+    /// @param name the chunk name for errors; its first character selects how it is shown
+    /// @throws CompileException if the text does not compile
     void load(Stack stack, Bytes text, String name) {
         try (Arena moment = Arena.ofConfined()) {
             load(stack, copy(text, moment), text.length(), copy(Bytes.of(name), moment));
         }
     }
 
-    /// Where `text` stands in memory for C, with a zero behind it, as long as `arena` lives.
+    /// Copies `text` to NUL-terminated native memory that lives as long as `arena`.
     static long copy(Bytes text, Arena arena) {
         MemorySegment copy = arena.allocate(text.length() + 1L);
         MemorySegment.copy(text.lend(), 0, copy, ValueLayout.JAVA_BYTE, 0, text.length());
         return copy.address();
     }
 
-    /// The function `loadstring`, which takes a text and perhaps a name; pushes a function, or nil and why there is none.
+    /// The function `loadstring`: takes source text and an optional name, and pushes a function, or nil and an error
+    /// message.
     int loadString(Stack stack) {
         Arguments.requireBytes(stack, 1, "loadstring");
         boolean hasName = stack.size() > 1 && stack.type(2) != LuaLibrary.NIL;
@@ -80,7 +81,7 @@ final class Compiler {
         VarargFunctions.secure(LuaLibrary.toPointer(stack.state(), -1));
     }
 
-    /// What a compiler says that knows no compiled code: the byte 1 is as strange to it as is 27.
+    /// The error of a compiler without bytecode support, for which byte 27 is as invalid as byte 1.
     private String complaint(Stack stack, long name) {
         try (Arena moment = Arena.ofConfined()) {
             compiles(stack, copy(Bytes.of("\1"), moment), 1, name);

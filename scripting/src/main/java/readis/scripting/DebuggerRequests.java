@@ -10,11 +10,10 @@ import readis.protocol.command.CommandException;
 import readis.protocol.command.CommandHandler;
 import readis.protocol.command.Session;
 
-/// SCRIPT DEBUG: there is no debugger, and a client that wants one is told.
+/// SCRIPT DEBUG: there is no debugger, so a request for one returns an error.
 ///
-/// `redis-cli --ldb` does not look at that reply and sends its script all the same. In Redis the script works on a copy of
-/// the data; here it would change them. So it does not run, and redis-cli is told in the way it understands that the session
-/// is over.
+/// `redis-cli --ldb` ignores that error and sends its script anyway. Redis would run it on a copy of the data, but here it
+/// would modify the real data. So the script is skipped, and redis-cli receives the end-of-session message.
 ///
 /// Owned by the command thread.
 final class DebuggerRequests {

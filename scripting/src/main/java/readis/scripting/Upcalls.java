@@ -12,27 +12,26 @@ import java.util.Arrays;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
-/// The two ways from Lua's C code into Java: one for functions written in Java, one for the allocator.
+/// The two upcall stubs from Lua's C code into Java: one for functions written in Java, one for the allocator.
 ///
-/// Such a way (Java's name: upcall stub) takes compiled code and keeps alive the object that it leads to. So a server
-/// makes these two once, and they lead to the interpreter that runs at the moment: SCRIPT FLUSH throws an interpreter
-/// away, and nothing of it stays.
+/// A stub occupies compiled code and keeps its target reachable. So a server creates them once, and they dispatch to the
+/// running interpreter. An interpreter that SCRIPT FLUSH discards can then be garbage collected.
 ///
 /// Owned by the command thread.
 final class Upcalls {
 
-    /// What C can ask of an interpreter. Nothing must be thrown from here.
+    /// An interpreter's callbacks from C. They must not throw.
     interface Callee {
 
         /// Calls the function written in Java that runs in the Lua thread `state`; returns how many results it has pushed.
         int call(long state);
 
-        /// Makes a block larger or smaller; a new one was 0 bytes large before, and a block of 0 bytes is no more.
-        /// Returns its address, or 0 when there is no memory for it.
+        /// Resizes a block: an old size of 0 allocates, and a new size of 0 frees. Returns the address, or 0 if out of
+        /// memory.
         long allocate(long block, long before, long after);
     }
 
-    /// What the stubs are bound to. It knows nothing of the arena in which they live: so the arena can be collected.
+    /// The stubs' target. It holds no reference to their arena, so the arena can be collected.
     private static final class Target {
         private Callee running;
 
@@ -53,7 +52,7 @@ final class Upcalls {
     private final MemorySegment function = stub("call", ValueLayout.JAVA_INT, 1);
     private final MemorySegment allocator = stub("allocate", ValueLayout.JAVA_LONG, 4);
 
-    /// @param memoryLimit how many bytes a script may make Lua take; 0 for no limit
+    /// @param memoryLimit the bytes that a script may allocate; 0 for no limit
     Upcalls(LongSupplier memoryLimit) {
         scratch = new Stack.Scratch(memoryLimit);
     }
@@ -71,7 +70,7 @@ final class Upcalls {
         }
     }
 
-    /// Memory in which strings go back and forth.
+    /// A buffer for passing strings to and from C.
     Stack.Scratch scratch() {
         return scratch;
     }
@@ -86,7 +85,7 @@ final class Upcalls {
         return allocator.address();
     }
 
-    /// Lets both lead to `callee` while `call` runs, which may bring another interpreter to run inside of it.
+    /// Routes both stubs to `callee` during `call`, which may run a nested interpreter.
     int leadingTo(Callee callee, IntSupplier call) {
         Callee before = target.running;
         target.running = callee;

@@ -9,15 +9,14 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.lang.foreign.MemoryLayout;
 
-/// Keeps functions such as `function f(a, b, c, d, ...)` from writing behind the end of the stack (CVE-2014-5461).
+/// Prevents functions such as `function f(a, b, c, d, ...)` from writing past the end of the stack (CVE-2014-5461).
 ///
-/// Lua looks whether there is room for the function, and only then adds the parameters that its caller has not given. It
-/// looks once more where the function has a table `arg`, which is how Lua 5.0 spelled `...`. So each function with many
-/// parameters gets that table, also one that does not ask for it. Only a bit in the compiled function says so, and no
-/// function of Lua's library sets it: we do, where `lobject.h` says that it stands.
+/// Lua checks the stack space before it adds the parameters that the caller omitted. It checks again only if the function
+/// has an `arg` table, Lua 5.0's form of `...`. So every function with many parameters is given that table. This is a flag
+/// in the compiled function that no Lua API sets, so it is written directly, at the offset defined by `lobject.h`.
 final class VarargFunctions {
 
-    /// So many values fit behind the end of a stack.
+    /// The number of spare slots past the end of a stack.
     private static final int SPARE = 3;
     private static final int HAS_ARG = 1;
     private static final int NEEDS_ARG = 4;
@@ -49,7 +48,7 @@ final class VarargFunctions {
         return layout.byteOffset(groupElement(field));
     }
 
-    /// Gives the table to the function at the address `function`, and to those in it, where they need it.
+    /// Sets the flag, where needed, on the function at address `function` and on its nested functions.
     static void secure(long function) {
         securePrototype(Stack.MEMORY.get(JAVA_LONG, function + COMPILED));
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.protocol.Reply;
 
-/// `getfenv`, `setfenv` and `newproxy`, as redis-server 7.2 answers, and where a script would reach the next one, not.
+/// `getfenv`, `setfenv` and `newproxy` match redis-server 7.2, except where one script could affect the next.
 class FunctionEnvironmentTest {
 
     private final Workshop workshop = new Workshop();

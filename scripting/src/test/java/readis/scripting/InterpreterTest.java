@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 
-/// What an interpreter leaves behind, and what it costs to fill one.
+/// Memory leaks and loading costs of an interpreter.
 class InterpreterTest {
 
     private static Interpreter interpreter(Upcalls upcalls) {
@@ -26,7 +26,7 @@ class InterpreterTest {
         return lua;
     }
 
-    /// As after SCRIPT FLUSH and FUNCTION FLUSH: what C was given to call Java must not keep it.
+    /// As after SCRIPT FLUSH and FUNCTION FLUSH, the upcall stubs must not keep the interpreter reachable.
     @Test
     void nothingStaysOfAnInterpreterThatIsClosed() {
         Upcalls upcalls = new Upcalls(() -> 0);
@@ -42,7 +42,7 @@ class InterpreterTest {
         assertThat(interpreter(upcalls).bytes()).isPositive();
     }
 
-    /// Even the log of bugs finds no memory; that must not reach C, which would end the process.
+    /// Even logging runs out of memory. The error must not reach C, which would abort the process.
     @Test
     void aScriptWithoutMemoryEndsInJava() {
         Interpreter lua = new Interpreter(new Interpreter.Natives("7.2.4", _ -> 0, _ -> 0, _ -> {
@@ -66,7 +66,7 @@ class InterpreterTest {
         }
     }
 
-    /// Twenty thousand names that are each compared with all before them take minutes; in a table, less than a second.
+    /// Comparing 20,000 names pairwise takes minutes; a hash table takes under a second.
     @Test
     void aLibraryMayHaveManyFunctions() {
         Workshop workshop = new Workshop();

@@ -16,8 +16,8 @@ import readis.protocol.Request;
 import readis.protocol.RespVersion;
 import readis.protocol.WireBuffer;
 
-/// The holes that were found in Redis's Lua, by the names under which they were published. Lua's C code still has some of
-/// them: it must never meet what they need. Each is tried with the least that touches it, and scripts run on afterwards.
+/// Published vulnerabilities of Redis's Lua. Some remain in Lua's C code, so their triggers must never reach it. Each test
+/// uses a minimal trigger and checks that scripts still run afterwards.
 class LuaHolesTest {
 
     private final Workshop workshop = new Workshop();
@@ -51,7 +51,7 @@ class LuaHolesTest {
                 """.formatted(parameters))).isEqualTo(Reply.array(Reply.NULL, Reply.integer(12)));
     }
 
-    /// A size or an offset of `struct` that C cannot count.
+    /// A `struct` size or offset that overflows in C.
     @ParameterizedTest
     @ValueSource(strings = {"struct.pack('>I2147483648', '10')", "struct.unpack('I99999999999', 'abcd')",
         "struct.unpack('>I4', 'abcd', 2^32 - 2)", "struct.size('I33')"})
@@ -59,7 +59,7 @@ class LuaHolesTest {
         assertThat(workshop.eval("return " + call)).isInstanceOf(Reply.Error.class);
     }
 
-    /// MessagePack that promises more than there is.
+    /// MessagePack whose declared length exceeds its data.
     @ParameterizedTest
     @ValueSource(strings = {"\\221\\221\\221", "\\219\\255\\255\\255\\255a", "\\221\\127\\255\\255\\255"})
     void cve201811218MessagePackIsReadWithinItsBytes(String packed) {
@@ -74,13 +74,13 @@ class LuaHolesTest {
         fails("local t, s = {}, ('x'):rep(1e6) for i = 1, 9 do t[i] = s end return #cmsgpack.pack(t)", "not enough memory");
     }
 
-    /// Minus this number is itself in 32 bits.
+    /// Negating this number overflows 32 bits.
     @Test
     void cve202431449HexadecimalDigitsAreEightAtMost() {
         assertThat(workshop.eval("return bit.tohex(65535, -2147483648)")).isEqualTo(Reply.bulk("0000FFFF"));
     }
 
-    /// Userdata with finalizers was used after its end when SCRIPT FLUSH closed Lua.
+    /// Use after free of userdata with finalizers, when SCRIPT FLUSH closed Lua.
     @Test
     void cve202446981ScriptsHaveNoFinalizers() {
         workshop.eval("for i = 1, 100 do local metatable = getmetatable(newproxy(true)) "
@@ -97,7 +97,7 @@ class LuaHolesTest {
         fails("return {unpack({1, 2, 3}, " + range + ")}", "user_script:1: too many results to unpack");
     }
 
-    /// What all scripts share, also those of other users, are the metatables of the basic types.
+    /// The metatables of the basic types are shared by the scripts of all users.
     @Test
     void cve202546818MetatablesOfBasicTypesCannotBeChanged() {
         fails("getmetatable('').__index = function() return 1 end", "Attempt to modify a readonly table");
@@ -106,7 +106,7 @@ class LuaHolesTest {
                 .isEqualTo(Reply.array(Reply.bulk("nil"), Reply.bulk("nil"), Reply.bulk("nil"), Reply.bulk("nil")));
     }
 
-    /// A bracket with so many signs that C cannot count them.
+    /// A long bracket whose level overflows in C.
     @Test
     void cve202546819TextThatTheCompilerCannotCountIsRefused() {
         assertThat(workshop.eval("local piece, begun = ('='):rep(2^24), false "
@@ -115,7 +115,7 @@ class LuaHolesTest {
                 .isEqualTo(Reply.array(Reply.bulk("nil"), Reply.bulk("chunk is too long")));
     }
 
-    /// The compiler does not hold on to all that it has made: so the collector must not run while it works.
+    /// The compiler does not anchor all of its objects, so the collector must not run during compilation.
     @Test
     void cve202549844NothingIsCollectedWhileACompilerWorks() {
         assertThat(workshop.eval("""
@@ -136,7 +136,7 @@ class LuaHolesTest {
                 """)).isEqualTo(Reply.bulk("a string that nobody else has"));
     }
 
-    /// A line end in an error or a status would begin another reply.
+    /// A line break in an error or status would inject another reply.
     @ParameterizedTest
     @ValueSource(strings = {"return redis.error_reply('My a\\r\\n+OK')", "return {ok = 'a\\r\\n+OK'}",
         "error({err = 'a\\r\\n+OK'})", "error('a\\r\\n+OK')", "return {big_number = 'a\\r\\n+OK'}", "a = 'b\\\n+OK",
@@ -150,7 +150,7 @@ class LuaHolesTest {
         }
     }
 
-    /// A function runs, and takes long; meanwhile its library goes, as when a replica gets the data of another master.
+    /// A library is deleted while its slow function runs, as when a replica loads another master's data.
     @Test
     void cve202623631AFunctionOutlivesItsLibrary() {
         workshop.ask("FUNCTION", "LOAD", "#!lua name=l\nlocal t = {'kept'} redis.register_function('f', function() "

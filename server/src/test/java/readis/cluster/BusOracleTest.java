@@ -26,7 +26,7 @@ import readis.cluster.ClusterMessage.Gossip;
 import readis.cluster.ClusterMessage.Header;
 import readis.server.Oracle;
 
-/// What a real node says is what Readis would say in its place, byte for byte.
+/// Readis encodes cluster bus messages exactly as a Redis node does.
 @Timeout(60)
 class BusOracleTest {
 
@@ -64,7 +64,7 @@ class BusOracleTest {
         }
     }
 
-    /// Of which nodes it tells is chance, and sometimes it is none.
+    /// Gossip entries are chosen at random, and there may be none.
     private byte[] pongWithGossip(Socket socket) throws IOException {
         while (true) {
             socket.getOutputStream().write(ping());
@@ -79,12 +79,12 @@ class BusOracleTest {
         return MessageDecoder.decode(MessageType.PONG, ByteBuffer.wrap(pong)).orElseThrow();
     }
 
-    /// The port for nodes is opened a little later than the one for clients.
+    /// The bus port opens slightly later than the client port.
     private static Socket connect(int port) {
         return retry(ConnectException.class, () -> new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
-    /// Only a node that it knows gets its whole answer.
+    /// Only a known node gets a full reply.
     private byte[] ping() {
         Header other = new Header("b".repeat(40), 0, 0, 0, new BitSet(), "", "",
                 new Ports(1, 0, peers.getLocalPort()), Set.of(NodeFlag.MASTER), true, false, false);

@@ -11,7 +11,7 @@ import readis.seed.Seed;
 import readis.server.config.ConfigurationLine;
 import readis.storage.HandClock;
 
-/// Settings with which the admin pages would be open to others are refused, and the message says what to do.
+/// Settings that would expose the admin pages are rejected with instructions.
 class AdminSettingsTest {
 
     @Test

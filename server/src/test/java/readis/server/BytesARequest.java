@@ -19,10 +19,9 @@ import readis.protocol.command.Session;
 import readis.seed.Seed;
 import readis.server.execution.ClientRequests;
 
-/// Measures how many bytes a request allocates, from the decoded request to the encoded reply, and prints the table anew.
+/// Measures the bytes allocated per request, from the decoded request to the encoded reply, and prints the table.
 ///
-/// Interpreted code (`-Xint`) allocates nearly the same every time, and the median of many requests is the usual one. What
-/// the compilers save comes and goes.
+/// Takes the median of many requests in interpreted mode (`-Xint`), where allocation is nearly constant. JIT savings vary.
 final class BytesARequest {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -37,7 +36,7 @@ final class BytesARequest {
     private BytesARequest() {
     }
 
-    /// One row: what is asked, and what has to be done each time before.
+    /// One row: a request, and the setup before each run.
     record Row(long bytes, String line) {
 
         static List<Row> read(Path table) throws IOException {
@@ -57,7 +56,7 @@ final class BytesARequest {
 
     /// Prints the rows.
     ///
-    /// @param arguments the table, whose lines say what is measured, and those that begin with `#` which data there are
+    /// @param arguments the table, whose lines are the requests to measure; lines starting with `#` set up the data
     public static void main(String[] arguments) throws IOException {
         Path table = Path.of(arguments[0]);
         BytesARequest measurement = new BytesARequest();

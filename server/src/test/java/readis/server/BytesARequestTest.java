@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.server.BytesARequest.Row;
 
-/// No command allocates more than the table says. `-Dregenerate=true` writes it anew.
+/// No command allocates more than the table allows. `-Dregenerate=true` rewrites the table.
 @Tag("ci")
 class BytesARequestTest {
 

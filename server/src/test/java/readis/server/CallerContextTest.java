@@ -10,8 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
 
-/// A command in a script, in a transaction, or tried again after waiting belongs to a client, like any other: it is
-/// judged, counted and tracked for that client.
+/// A command in a script or transaction, or retried after blocking, is authorized, counted and tracked for its client.
 class CallerContextTest {
 
     private final TestServer server = TestServer.start();

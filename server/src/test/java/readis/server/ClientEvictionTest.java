@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
-/// How much the requests and replies of clients may take: each what it needs, all together what there is.
+/// Memory limits for client buffers.
 class ClientEvictionTest {
 
     private static final String LARGE = "x".repeat(100_000);

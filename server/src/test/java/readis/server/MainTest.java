@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/// What every subcommand can do, also where nobody is at a terminal.
+/// Behaviour common to all subcommands, with or without a terminal.
 class MainTest {
 
     private final StringWriter output = new StringWriter();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.protocol.Reply;
 
-/// A real process that is given more data than its heap can hold: it ends, and what it had acknowledged is in its AOF.
+/// A process that runs out of heap exits, and all acknowledged writes are in its AOF.
 @Tag("ci")
 class MemoryEndProcessTest {
 
@@ -60,7 +60,7 @@ class MemoryEndProcessTest {
         return ServeCommandTest.startWithin(heap, "--port", "0", "--dir", directory.toString(), "--appendonly", "yes");
     }
 
-    /// Writes its keys, one after the other, until the server is gone; gives how many were acknowledged.
+    /// Writes keys until the server exits, and returns the number acknowledged.
     private static int writeUntilTheEnd(int port, String command, int client) {
         int acknowledged = 0;
         try (WireClient connection = WireClient.to(port)) {

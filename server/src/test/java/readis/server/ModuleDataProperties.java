@@ -34,14 +34,14 @@ import readis.storage.Contents;
 import readis.storage.Database;
 import readis.storage.HandClock;
 
-/// Law SRV-16: what a module keeps about a key follows the key, and comes back with it from every file.
+/// Law SRV-16: a module's data for a key follows the key, and is restored with it from every file format.
 ///
-/// Each key gets a note that says the same as its value. So the notes are right when they say what the values do.
+/// Each key gets a note equal to its value, so the values are the model for the notes.
 class ModuleDataProperties {
 
     private static Path folder;
 
-    /// Notes that stay where they are when a key gets another name.
+    /// A planted bug: notes do not follow a renamed key.
     public static final class NotesThatStay extends NotesModule {
         @Override
         protected boolean followsCopies() {
@@ -49,7 +49,7 @@ class ModuleDataProperties {
         }
     }
 
-    /// Notes that are gone when the server starts again.
+    /// A planted bug: notes are lost on restart.
     public static final class NotesInMemory extends NotesModule {
         @Override
         public List<Request> saved(Contents contents, Bytes key) {
@@ -102,7 +102,7 @@ class ModuleDataProperties {
         }
     }
 
-    /// BGSAVE keeps the moment at which it was ordered.
+    /// BGSAVE takes a point-in-time snapshot.
     @Example
     void aSnapshotKeepsTheNotesOfItsMoment() {
         follow(NotesModule.class, List.of("CONFIG SET appendonly no", "SET a x", "SELECT 1", "SET b y", "SET c z", "BGSAVE",

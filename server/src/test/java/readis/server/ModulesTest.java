@@ -73,7 +73,7 @@ class ModulesTest {
         }
     }
 
-    /// A configuration names it still when an upgrade has put it elsewhere.
+    /// The configuration still works after an upgrade moves the module.
     @Test
     void aModuleThatComesWithReadisIsLoadedByItsName() throws IOException {
         Path file = folder.resolveSibling("redis.conf");

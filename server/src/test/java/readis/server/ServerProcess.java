@@ -54,7 +54,7 @@ public final class ServerProcess implements AutoCloseable {
         start(command);
     }
 
-    /// Starts it again where no file can have more than so many KB: a full disk that needs no rights.
+    /// Restarts it with a file size limit in KB, which simulates a full disk without privileges.
     public void startWithFilesUpTo(long kilobytes) {
         List<String> limited = new ArrayList<>(List.of("bash", "-c", "ulimit -f " + kilobytes + "; exec \"$@\"", "bash"));
         limited.addAll(command);
@@ -94,7 +94,7 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /// As `kill -9`: it has no time to do anything.
+    /// Like `kill -9`.
     public void kill() {
         process.destroyForcibly().onExit().join();
     }

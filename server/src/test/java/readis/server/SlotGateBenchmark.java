@@ -25,7 +25,7 @@ import readis.seed.Seed;
 import readis.server.config.ConfigurationLine;
 import readis.storage.HandClock;
 
-/// What it costs to ask where a request belongs: on a server that is on its own, and on a node that has all slots.
+/// The cost of the slot check, on a standalone server and on a node that owns all slots.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

@@ -13,7 +13,7 @@ import readis.protocol.Request;
 import readis.protocol.command.Session;
 import readis.storage.strings.StringValue;
 
-/// What it costs that clients are blocked, counted in steps: how often keys are looked at.
+/// The cost of blocked clients, measured in key reads.
 class BlockedClientsTest {
 
     private static final int MANY = 1000;
@@ -70,7 +70,7 @@ class BlockedClientsTest {
         assertThat(lookups).isLessThan(10);
     }
 
-    /// Somebody else finds it dead, and then it is removed.
+    /// Another client finds the key expired, which deletes it.
     @Test
     void aDeadKeyServesNobodyAndStays() {
         Keyspace keyspace = new Keyspace(new SipHash(1, 2), _ -> true);

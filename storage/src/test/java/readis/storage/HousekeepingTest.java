@@ -7,7 +7,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Request;
 import readis.seed.Seed;
 
-/// What ticks do for databases and values that nobody uses any more.
+/// Periodic maintenance of idle databases and values.
 class HousekeepingTest {
 
     private static final int MANY = 20_000;

@@ -8,10 +8,10 @@ import readis.protocol.Bytes;
 import readis.storage.Dict;
 import readis.storage.SipHash;
 
-/// The keys that bear one tag, in the order in which they got it.
+/// The keys with one tag, in insertion order.
 ///
-/// That order is for INVALIDATE: keys that came one after the other lie near each other in memory, and half of the time of a
-/// deletion is waiting for memory.
+/// The order gives INVALIDATE locality: keys added in sequence are close in memory, and cache misses take half of a
+/// deletion's time.
 final class Bearers {
 
     private static final class Node {
@@ -39,7 +39,7 @@ final class Bearers {
         return tagAlone.iterator().next();
     }
 
-    /// The tag, as the set of tags of each key that bears no other one.
+    /// The singleton set shared by all keys that have only this tag.
     Set<Bytes> tagAlone() {
         return tagAlone;
     }
@@ -66,7 +66,7 @@ final class Bearers {
         }
     }
 
-    /// All keys: a list that later changes do not touch.
+    /// A copy of all keys.
     List<Bytes> all() {
         List<Bytes> keys = new ArrayList<>(size());
         for (Node node = head.next; node != null; node = node.next) {
@@ -75,7 +75,7 @@ final class Bearers {
         return keys;
     }
 
-    /// One step of a walk: see [Dict#scan].
+    /// One step of a scan: see [Dict#scan].
     long scan(long cursor, Consumer<Bytes> visitor) {
         return nodes.scan(cursor, (key, _) -> visitor.accept(key));
     }

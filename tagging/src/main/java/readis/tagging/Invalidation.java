@@ -18,10 +18,10 @@ import readis.storage.Effects;
 import readis.storage.KeyspaceEvent;
 import readis.storage.modules.ModuleContext;
 
-/// Deletes the keys that bear a tag (law TAG-2), or takes the tag off them, here and at the other masters of a cluster.
+/// Deletes (law TAG-2) or untags the keys with a tag, here and on the other masters of a cluster.
 ///
-/// Replicas and the AOF are told which keys have gone, by UNLINK, and not which tag it was: so they lose the same keys, even
-/// if they know nothing of tags.
+/// Deletions are propagated as UNLINK of the keys, so replicas and the AOF delete the same keys even without the tagging
+/// module.
 class Invalidation {
 
     private static final Bytes UNLINK = Bytes.of("UNLINK");
@@ -46,7 +46,8 @@ class Invalidation {
         return gone.size();
     }
 
-    /// Whether the key is gone. One that has expired goes without being counted, or stays where only the master may delete.
+    /// Returns whether the key is gone. An expired key is deleted without being counted, or kept if only the master may
+    /// delete it.
     private static boolean delete(Database database, Bytes key, List<Bytes> gone) {
         return database.discard(key) ? gone.add(key) : database.contents().value(key).isEmpty();
     }

@@ -19,7 +19,7 @@ import readis.storage.ScanStep;
 import readis.storage.Value;
 import readis.storage.modules.ModuleContext;
 
-/// The commands about all keys that bear a tag: INVALIDATE, TAGKEYS, TAGCOUNT, TAGINFO, TAGDEL.
+/// The commands on all keys with a tag: INVALIDATE, TAGKEYS, TAGCOUNT, TAGINFO, TAGDEL.
 ///
 /// They name no key, so the ACL gate checks none: each command skips the keys that its user may not read or write.
 /// In a cluster those that read answer for the node that is asked, as DBSIZE does.
@@ -95,7 +95,7 @@ final class TagCommands {
         return ScanStep.reply(next, bulks(found));
     }
 
-    /// Keys that have expired and are still there count, as in DBSIZE.
+    /// Includes expired keys that are not yet deleted, as DBSIZE does.
     private Reply count(Session session, Request request) {
         return Reply.integer(session.permissions().mayReadEveryKey(request)
                 ? tagged.in(session.database()).count(request.word(1)) : readableKeys(session, request).size());

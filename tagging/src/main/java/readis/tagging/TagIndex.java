@@ -11,17 +11,17 @@ import readis.protocol.Bytes;
 import readis.storage.Dict;
 import readis.storage.SipHash;
 
-/// Which key of one database bears which tags: the same fact from both sides, so that each question has its answer at hand.
+/// A bidirectional index between the keys and tags of one database.
 ///
 ///     tags of a key:   page:1 -> {products, start}     page:2 -> {products}
 ///     keys of a tag:   products -> {page:1, page:2}    start  -> {page:1}
 ///
-/// An entry goes with its last key or tag: what bears no tag costs nothing (law TAG-3). Most keys bear one tag, and all of
-/// these share one set. Clients choose keys and tags, so both are kept in a [Dict], which they cannot make slow; its cursor
-/// also serves TAGKEYS.
+/// Empty entries are removed, so untagged keys cost nothing (law TAG-3). Most keys have a single tag and share one set per
+/// tag. Clients choose keys and tags, so both are stored in a [Dict], which resists hash flooding and provides the cursor
+/// for TAGKEYS.
 final class TagIndex {
 
-    /// What it takes to know one key of one tag, and one tag, in bytes: an estimate.
+    /// The estimated bytes per key-tag pair and per tag.
     private static final int BEARER = 64;
     private static final int TAG = 256;
 
@@ -41,7 +41,7 @@ final class TagIndex {
         return keys.isEmpty() ? 0 : tags.weight() + keys.weight() + pairs * BEARER + (long) keys.size() * TAG;
     }
 
-    /// How many keys bear a tag.
+    /// The number of tagged keys.
     int keyCount() {
         return tags.size();
     }
@@ -56,22 +56,22 @@ final class TagIndex {
         return tags.find(key).map(Collections::unmodifiableSet).orElse(Set.of());
     }
 
-    /// How many keys bear `tag`.
+    /// The number of keys with `tag`.
     int count(Bytes tag) {
         return keys.find(tag).map(Bearers::size).orElse(0);
     }
 
-    /// The keys that bear `tag` now: a list that later changes do not touch.
+    /// A copy of the keys with `tag`.
     List<Bytes> keys(Bytes tag) {
         return keys.find(tag).map(Bearers::all).orElse(List.of());
     }
 
-    /// One step of a walk over the keys that bear `tag`: see [Dict#scan].
+    /// One step of a scan over the keys with `tag`: see [Dict#scan].
     long scan(Bytes tag, long cursor, Consumer<Bytes> visitor) {
         return keys.find(tag).map(bearers -> bearers.scan(cursor, visitor)).orElse(0L);
     }
 
-    /// Puts `tag` on `key`. False when the key has it already.
+    /// Adds `tag` to `key`. Returns false if the key already has it.
     boolean add(Bytes key, Bytes tag) {
         Set<Bytes> borne = tags(key);
         if (borne.contains(tag)) {
@@ -96,7 +96,7 @@ final class TagIndex {
         return bearers;
     }
 
-    /// Takes `tag` off `key`. False when the key does not have it.
+    /// Removes `tag` from `key`. Returns false if the key does not have it.
     boolean remove(Bytes key, Bytes tag) {
         Set<Bytes> borne = tags.find(key).orElse(Set.of());
         if (!borne.contains(tag)) {
@@ -111,13 +111,13 @@ final class TagIndex {
         return true;
     }
 
-    /// Takes all tags off `key`.
+    /// Removes all tags from `key`.
     void clear(Bytes key) {
         tags.remove(key).ifPresent(borne -> borne.forEach(tag -> removeKey(tag, key)));
     }
 
-    /// Shows each key that bears `tag` to `deletion`, and forgets those of which it says that they are gone. When all are,
-    /// the tag goes as a whole: that is what makes INVALIDATE quick.
+    /// Calls `deletion` for each key with `tag`, and removes those that it reports as deleted. If all are, the tag is
+    /// dropped in one step, which makes INVALIDATE fast.
     void deleteAll(Bytes tag, Predicate<Bytes> deletion) {
         List<Bytes> bearers = keys(tag);
         Set<Bytes> alone = keys.find(tag).map(Bearers::tagAlone).orElse(Set.of());

@@ -56,7 +56,7 @@ final class TaggedKeyCommands {
         return Command.named(name).summary(summary);
     }
 
-    /// SET does what SET does, with the rights of this client, and is what replicas repeat; the tags follow it.
+    /// Runs an ordinary SET with the client's permissions. The SET is propagated first, then the tags.
     private Reply setTag(Session session, Request request) {
         List<Bytes> set = new ArrayList<>(List.of(Bytes.of("SET"), request.word(1), request.word(2)));
         Set<Bytes> wanted = new TreeSet<>();
@@ -81,7 +81,7 @@ final class TaggedKeyCommands {
         return reply;
     }
 
-    /// Gives `key` these tags, and no others. A deadline that has passed may have ended the key at once.
+    /// Replaces the tags of `key`. An expiry time in the past may have deleted the key already.
     private void exchange(Database database, Bytes key, Set<Bytes> wanted) {
         if (database.peek(key).isEmpty()) {
             return;

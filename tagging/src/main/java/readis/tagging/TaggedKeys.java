@@ -11,13 +11,13 @@ import readis.storage.KeyspaceEvent;
 import readis.storage.KeyspaceListener;
 import readis.storage.Place;
 
-/// The tags of all databases. They follow their keys, since this observes what happens to keys (law TAG-1).
+/// The tags of all databases, kept in sync with their keys by observing the keyspace (law TAG-1).
 ///
-/// A tag belongs to the key, as its name does, and not to the value: a new value leaves it, the end of the key takes it
-/// away. So a page that is written again by a client that knows nothing of tags is still found by INVALIDATE.
+/// A tag belongs to the key, not the value: overwriting keeps it and deletion removes it. So INVALIDATE still finds a
+/// cached page that a client unaware of tags has overwritten.
 ///
-/// An index hangs on the [Contents] of its database. So FLUSHDB and SWAPDB take it along, and a snapshot that began before
-/// them still finds it.
+/// Each index is attached to its database's [Contents], so it follows FLUSHDB and SWAPDB, and stays visible to an earlier
+/// snapshot.
 class TaggedKeys implements KeyspaceListener {
 
     private final Keyspace keyspace;
@@ -43,7 +43,7 @@ class TaggedKeys implements KeyspaceListener {
         });
     }
 
-    /// The indexes of today's databases, and none that only a snapshot still knows.
+    /// The indexes of the current databases, excluding those held only by a snapshot.
     List<TagIndex> all() {
         if (isChanged) {
             inUse = keyspace.databases().stream().map(Database::contents).filter(indexes::containsKey).map(indexes::get)
@@ -61,8 +61,7 @@ class TaggedKeys implements KeyspaceListener {
         return bytes;
     }
 
-    /// Runs `deletion`, which keeps the index up to date itself: an event for each of ten thousand keys would only say what
-    /// is known.
+    /// Runs `deletion`, which updates the index itself, without handling a redundant event per key.
     void deleteUnobserved(Runnable deletion) {
         isPaused = true;
         try {
@@ -86,7 +85,7 @@ class TaggedKeys implements KeyspaceListener {
         return false;
     }
 
-    /// What is new has no tags, and what has gone has none either.
+    /// New and deleted keys have no tags.
     @Override
     public void on(KeyspaceEvent event) {
         if (isPaused) {

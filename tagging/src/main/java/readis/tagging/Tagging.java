@@ -14,9 +14,9 @@ import readis.storage.modules.LoadableModule;
 import readis.storage.modules.ModuleContext;
 import readis.storage.modules.ModuleIdentity;
 
-/// Tags on keys, and INVALIDATE, which deletes all keys that bear one.
+/// Tags on keys, and INVALIDATE, which deletes all keys with a tag.
 ///
-/// It is a module from a jar, as anybody could write one: it uses nothing of the server but its [ModuleContext].
+/// This is an ordinary loadable module: it accesses the server only through its [ModuleContext].
 public class Tagging implements LoadableModule {
 
     private TaggedKeys tagged;
@@ -41,7 +41,7 @@ public class Tagging implements LoadableModule {
                 .flatMap(List::stream).toList();
     }
 
-    /// What keeps the tags up to date.
+    /// The observer that keeps the tags up to date.
     TaggedKeys observer(Keyspace keyspace) {
         return new TaggedKeys(keyspace);
     }
@@ -51,14 +51,14 @@ public class Tagging implements LoadableModule {
         return rows;
     }
 
-    /// The tags of a key are saved beside it, and come back by the command that gives them.
+    /// A key's tags are saved next to it, as the command that restores them.
     @Override
     public List<Request> saved(Contents contents, Bytes key) {
         Set<Bytes> tags = tagged.in(contents).tags(key);
         return tags.isEmpty() ? List.of() : List.of(request("TAG", key, tags));
     }
 
-    /// Another master of the cluster has taken this request, which concerns the keys of all.
+    /// Handles a cluster-wide request forwarded by another master.
     @Override
     public void received(Bytes message) {
         invalidation.received(message);

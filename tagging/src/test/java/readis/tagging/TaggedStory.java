@@ -18,8 +18,8 @@ import readis.protocol.Request;
 import readis.protocol.command.InfoPage;
 import readis.storage.Conversation;
 
-/// A client that notes the tags of each key in its value as well, one letter each: what happens to a key happens to the
-/// value, so the values say which tags there must be.
+/// A client that also stores each key's tags in its value, one letter per tag. Values follow their keys, so they model the
+/// expected tags.
 final class TaggedStory {
 
     static final List<String> TAGS = List.of("x", "y", "z");
@@ -36,7 +36,7 @@ final class TaggedStory {
         return talk;
     }
 
-    /// Says `line`, and lets the values follow where tags have changed by themselves.
+    /// Runs `line`, and updates the values if it changed only tags.
     Reply tell(String line) {
         if (line.equals("WAIT")) {
             talk.pass(6);
@@ -60,7 +60,7 @@ final class TaggedStory {
         talk.ask(Request.of(List.of(Bytes.of("SET"), Bytes.of(key), Bytes.of(value), Bytes.of("KEEPTTL"))));
     }
 
-    /// What the values say: the tags of each key in the selected database.
+    /// The expected tags of each key in the selected database, read from the values.
     Map<String, String> values() {
         Map<String, String> values = new TreeMap<>();
         for (String key : bulks(talk.ask("KEYS *"))) {
@@ -70,14 +70,14 @@ final class TaggedStory {
         return values;
     }
 
-    /// What TAGS says of each key.
+    /// The reply of TAGS for each key.
     Map<String, String> tags() {
         Map<String, String> tags = new TreeMap<>();
         bulks(talk.ask("KEYS *")).forEach(key -> tags.put(key, String.join("", bulks(talk.ask("TAGS " + key)))));
         return tags;
     }
 
-    /// The figures that the module tells of its index.
+    /// The index statistics that the module reports.
     String figures() {
         InfoPage page = new InfoPage();
         module.report(page);

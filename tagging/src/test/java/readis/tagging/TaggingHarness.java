@@ -17,9 +17,9 @@ import readis.storage.Keyspace;
 import readis.storage.Rooms;
 import readis.storage.modules.ModuleHarness;
 
-/// What the module gets of a server, without the server.
+/// Hosts the module without a server.
 ///
-/// @param sent takes what goes to other nodes
+/// @param sent receives the messages for other nodes
 record TaggingHarness(Keyspace keyspace, InstantSource clock, CommandTable table, List<Bytes> sent,
         List<Permissions> users) implements ModuleHarness {
 

@@ -24,7 +24,7 @@ import readis.storage.Keyspace;
 import readis.storage.KeyspaceEvent;
 import readis.storage.Place;
 
-/// Whatever happens to keys, their tags are those that their values name.
+/// After any sequence of commands, a key's tags match those recorded in its value.
 class TaggingProperties {
 
     /// Tags with a planted bug in the way they follow their keys.
@@ -37,7 +37,7 @@ class TaggingProperties {
         };
     }
 
-    /// Tags that stay when their key goes: the index of an earlier system.
+    /// A planted bug: tags remain after their key is deleted.
     private static TaggedKeys leaking(Keyspace keyspace, Predicate<KeyspaceEvent> missed) {
         return new TaggedKeys(keyspace) {
             @Override

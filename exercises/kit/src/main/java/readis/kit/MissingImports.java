@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
 
-/// Classes that a file does not find, since the project has moved them after the file was begun: the imports that it lacks.
+/// Suggests imports for classes that have moved since a student's file was created.
 final class MissingImports {
 
     private static final Pattern UNKNOWN = Pattern.compile("symbol:\\s+(?:class|variable) ([A-Z]\\w*)");
@@ -31,7 +31,7 @@ final class MissingImports {
         this.classPath = classPath;
     }
 
-    /// Whether an import mends `error`; it is then told by [#errors()].
+    /// Whether an import fixes `error`. If so, [#errors()] reports it.
     boolean mends(Diagnostic<? extends JavaFileObject> error) {
         Matcher unknown = UNKNOWN.matcher(error.getMessage(Locale.ENGLISH));
         if (error.getSource() == null || !unknown.find()) {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Solutions in the book. Its chapters explain the code, so they show methods that an exercise asks a student to write. Each
-/// of them is folded away under a warning, and a handout has the warning alone.
+/// The book shows some methods that exercises ask students to write. Each is collapsed under a spoiler warning, and a
+/// handout keeps only the warning.
 final class Spoilers {
 
     private static final String WARNING =
@@ -18,12 +18,12 @@ final class Spoilers {
     private Spoilers() {
     }
 
-    /// The text of a page without the solutions that are folded away in it.
+    /// A page's text without its collapsed solutions.
     static String leftOut(String page) {
         return FOLDED.matcher(page).replaceAll("*$1.*");
     }
 
-    /// Methods of `exercise` that a page of the book shows to a reader who has not been warned.
+    /// The methods of `exercise` that the book shows without a spoiler warning.
     static List<String> complaints(Course course, Exercise exercise) {
         List<String> methods = exercise.tasks().stream().flatMap(task -> Stream.concat(task.blank().stream(),
                 task.remove().stream())).map(method -> Method.parse(method).path()).toList();

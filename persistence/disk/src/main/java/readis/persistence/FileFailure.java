@@ -7,8 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
-/// Failures that say why. The most frequent ones of Java have only the name of the file as their message, which tells an
-/// operator nothing.
+/// Adds the reason to I/O errors. Java's most common ones have only the file name as their message.
 public final class FileFailure {
 
     private FileFailure() {
@@ -34,7 +33,7 @@ public final class FileFailure {
         return explained;
     }
 
-    /// The file that it is about; empty when it does not say.
+    /// The affected file; empty if unknown.
     public static String file(IOException failure) {
         return failure instanceof FileSystemException named ? named.getFile() : "";
     }

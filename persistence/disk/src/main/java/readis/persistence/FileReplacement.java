@@ -6,14 +6,13 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import readis.protocol.Bytes;
 
-/// A file that takes the place of another one when it is complete: at any moment, and after any crash, the old file or the
-/// new one is there, whole (law PER-43). It is written under a name that nothing else has, and deleted unless it gets as far
-/// as being installed, so that a disk that was full has the room again.
+/// Replaces a file atomically: at any time, and after any crash, the complete old or new file exists (law PER-43). The new
+/// file is written under a unique temporary name and deleted unless it is installed, which frees the space on a full disk.
 ///
 /// One thread at a time.
 public final class FileReplacement implements Closeable {
 
-    /// The new file is in its place, but a crash of the machine may bring the old one back.
+    /// The new file is in place but not durable: a machine crash may restore the old one.
     public static final class UnsyncedException extends IOException {
         UnsyncedException(IOException cause) {
             super(cause.getMessage(), cause);
@@ -26,7 +25,7 @@ public final class FileReplacement implements Closeable {
     private final Disk.Output output;
     private boolean installed;
 
-    /// Begins a file that is to replace `target`, or to be the first of that name.
+    /// Starts a file that will replace or create `target`.
     public FileReplacement(Disk disk, Path target) throws IOException {
         this.disk = disk;
         this.target = target;
@@ -43,8 +42,7 @@ public final class FileReplacement implements Closeable {
         }
     }
 
-    /// Replaces `target` by a file with this content and the same permissions, and returns when that would survive a crash
-    /// of the machine.
+    /// Replaces `target` with this content, keeping its permissions. Returns when the change is durable.
     public static void write(Disk disk, Path target, Bytes content) throws IOException {
         try (FileReplacement replacement = new FileReplacement(disk, target)) {
             if (disk.exists(target)) {
@@ -61,9 +59,9 @@ public final class FileReplacement implements Closeable {
         return output;
     }
 
-    /// Puts the file, which is complete and [synced][Disk.Output#sync()], in its place for good.
+    /// Durably moves the complete, [synced][Disk.Output#sync()] file into place.
     ///
-    /// @throws UnsyncedException when it is there, but perhaps not for good; after any other failure the old one is
+    /// @throws UnsyncedException if it is in place but may not be durable; any other failure leaves the old file
     public void install() throws IOException {
         disk.rename(draft, target);
         installed = true;

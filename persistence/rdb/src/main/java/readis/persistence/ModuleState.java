@@ -4,14 +4,14 @@ import java.util.List;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
 
-/// What modules keep beside the keys and values, as the commands that make it anew: part of what a snapshot keeps.
+/// The modules' data in a snapshot, as the commands that recreate it.
 ///
-/// Whatever form the snapshot has, these commands stand in it as they are: in an AOF among the others, in an RDB file as
-/// auxiliary fields, which redis-server skips.
+/// The commands are stored verbatim: in an AOF as ordinary commands, and in an RDB file as auxiliary fields, which
+/// redis-server skips.
 @FunctionalInterface
 public interface ModuleState {
 
-    /// There are no modules; the data of any are passed over.
+    /// No modules; any module data is skipped.
     ModuleState NONE = (_, _) -> { };
 
     /// Whether there is no module.
@@ -19,8 +19,7 @@ public interface ModuleState {
         return true;
     }
 
-    /// The same for a snapshot that begins now. Its databases keep their numbers and their keys, though clients exchange or
-    /// empty them before it is over.
+    /// A view for a snapshot that starts now, unaffected by a later SWAPDB or FLUSHDB.
     default ModuleState forSnapshot() {
         return this;
     }
@@ -38,7 +37,7 @@ public interface ModuleState {
     /// Runs such a command, which comes from a file.
     void run(int database, Request command);
 
-    /// Forgets what stands before all keys.
+    /// Discards the modules' global state.
     default void clear() {
     }
 }

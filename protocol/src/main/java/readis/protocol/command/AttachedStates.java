@@ -4,8 +4,7 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 import readis.protocol.command.Session.Attachment;
 
-/// What the rooms keep for one client. There are so few of them, and each request asks so often, that looking at one after
-/// the other is the fastest way.
+/// The modules' state for one client. There are so few entries that a linear search is fastest.
 ///
 /// Owned by the command thread.
 final class AttachedStates {
@@ -15,7 +14,7 @@ final class AttachedStates {
 
     private Attached[] all = new Attached[0];
 
-    /// The state behind `attachment`; it begins when it is first asked for.
+    /// The state of `attachment`, created on first use.
     @SuppressWarnings({"unchecked", "ReferenceEquality"})
     <T> T get(Attachment<T> attachment) {
         for (Attached attached : all) {
@@ -29,7 +28,7 @@ final class AttachedStates {
         return state;
     }
 
-    /// Forgets the state behind each attachment that `isGone`.
+    /// Removes the state of each attachment that `isGone`.
     void remove(Predicate<Attachment<?>> isGone) {
         all = Arrays.stream(all).filter(attached -> !isGone.test(attached.attachment)).toArray(Attached[]::new);
     }

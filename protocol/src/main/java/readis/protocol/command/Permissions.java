@@ -4,11 +4,11 @@ import java.util.Optional;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
 
-/// What a client may do. The server's gate judges whole requests by it; a command asks it about keys that it only finds
-/// while it runs, and a script about commands that it has not called yet.
+/// A client's permissions. The server's gate checks whole requests against them. A command checks keys that it discovers
+/// while running, and a script can check commands before calling them.
 public interface Permissions {
 
-    /// Those of a client without a user: of the server itself, and of an AOF that is replayed.
+    /// Unrestricted permissions, for the server itself and for AOF replay.
     Permissions ALL = new Permissions() {
         @Override
         public boolean mayRun(Command command, Request request) {
@@ -21,12 +21,12 @@ public interface Permissions {
         }
     };
 
-    /// The name of the user whose rights they are; empty for those of no user.
+    /// The user's name; empty if there is no user.
     default Bytes name() {
         return Bytes.EMPTY;
     }
 
-    /// What the [rule of a module][UserRule] with this name says about the user; empty when it says nothing.
+    /// The user's value for the [module rule][UserRule] with this name, if set.
     default Optional<String> rule(String rule) {
         return Optional.empty();
     }

@@ -2,13 +2,13 @@ package readis.protocol.command;
 
 import readis.protocol.Request;
 
-/// A rule about users that a module adds to those of ACL SETUSER, such as `namespace=shop`. It can only take away: what the
-/// user's other rules forbid stays forbidden.
+/// A rule that a module adds to ACL SETUSER, such as `namespace=shop`. It can only restrict: what the user's other rules
+/// deny stays denied.
 public interface UserRule {
 
-    /// What stands before the `=`, in small letters.
+    /// The part before the `=`, in lower case.
     String name();
 
-    /// Whether a user for whom the rule says `value` may run `request`, which asks for `command`.
+    /// Whether a user with this `value` may run `request`, a call of `command`.
     boolean allows(String value, Command command, Request request);
 }

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/// The Chromium that is installed here, which looks at the console page of a server.
+/// Drives the installed Chromium against a server's console.
 final class BrowserHarness implements AutoCloseable {
 
     private static final List<String> NAMES =
@@ -53,12 +53,12 @@ final class BrowserHarness implements AutoCloseable {
         return page;
     }
 
-    /// What went wrong in the window.
+    /// The errors that the page has reported.
     List<String> complaints() {
         return complaints;
     }
 
-    /// All that was asked for.
+    /// All requested URLs.
     List<String> addresses() {
         return addresses;
     }

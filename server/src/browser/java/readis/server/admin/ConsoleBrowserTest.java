@@ -29,7 +29,7 @@ class ConsoleBrowserTest {
     private static final int WIDE = 1440;
     private static final int NARROW = 380;
 
-    /// Each of them would call `alert` or leave its place, if it were taken for more than text.
+    /// Each would call `alert` or break out of its element if it were not escaped.
     private static final List<String> TEXTS = List.of("<script>alert(1)</script>", "<img src=x onerror=alert(2)>",
             "\"' onmouseover=alert(3) x='", "javascript:alert(4)", "{{alert(5)}}", "=HYPERLINK(\"http://x\")",
             "a\nb\tc\u0000d", "\u202egnp.exe");
@@ -173,7 +173,7 @@ class ConsoleBrowserTest {
         }
     }
 
-    /// Its script tries what browsers allow between origins.
+    /// Its script attempts cross-origin requests.
     @Test
     void aPageOfAnotherOriginCannotRunCommands() throws IOException {
         HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -85,7 +85,7 @@ class AdminCommandTest {
         }
     }
 
-    /// An answer that large would stop the browser; how much there is stands beside it.
+    /// A reply that large would freeze the browser, so it is truncated and its length reported.
     @Test
     void aLongReplyIsCut() {
         try (AdminHarness pages = new AdminHarness("--enable-debug-command", "yes")) {

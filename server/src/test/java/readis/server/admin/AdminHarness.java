@@ -74,7 +74,7 @@ final class AdminHarness implements AutoCloseable {
         return object(answer);
     }
 
-    /// What the server says of a command that is typed.
+    /// Runs a command through the console.
     JSONObject type(String line) {
         return object(post("{\"line\": " + Json.of(line) + "}"));
     }
@@ -102,7 +102,7 @@ final class AdminHarness implements AutoCloseable {
         return new JSONObject(answer.body());
     }
 
-    /// What stands in `list`, as texts.
+    /// The items of `list` as strings.
     static List<String> texts(JSONArray list) {
         return list.toList().stream().map(String::valueOf).toList();
     }

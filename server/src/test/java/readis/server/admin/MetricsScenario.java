@@ -2,10 +2,10 @@ package readis.server.admin;
 
 import java.util.List;
 
-/// What has to happen for each series of `/metrics` to move.
+/// A scenario that changes some series of `/metrics`.
 ///
-/// @param happens commands, one behind the other; `2>` is another client, which does not wait for its replies, and
-///     `-- 9 s pass --` turns the clock
+/// @param happens commands, in order; `2>` is another client, which does not wait for its replies, and
+///     `-- 9 s pass --` advances the clock
 /// @param moves the series that are different afterwards, without `redis_`
 record MetricsScenario(List<String> happens, List<String> moves) {
 

@@ -27,7 +27,7 @@ import readis.protocol.Request;
 import readis.server.TestServer;
 import readis.server.WireClient;
 
-/// `/metrics`: each series moves when its thing happens, and the dashboard shows only series that exist.
+/// `/metrics`: each series changes in its scenario, and the dashboard shows only series that exist.
 class MetricsTest {
 
     private static final Pattern LINE = Pattern.compile("(?m)^redis_(\\w+)(\\{.*})? (\\S+)$");
@@ -72,7 +72,7 @@ class MetricsTest {
         }
     }
 
-    /// What only a replica has moves too: a snapshot comes, the link is up, a write arrives, and then nothing for a while.
+    /// Replica-only series change too: during a full sync, when the link is up, on a write, and while idle.
     @Test
     void aReplicaTellsOfItsMaster() {
         try (TestServer master = TestServer.start("--repl-diskless-sync-delay", "0", "--rdb-key-save-delay", "100000");
@@ -120,7 +120,7 @@ class MetricsTest {
         return metrics.keySet().stream().map(MetricsTest::name).collect(Collectors.toSet());
     }
 
-    /// A replica waits a moment before it connects again, so its time has to pass.
+    /// A replica delays its reconnect, so its clock must advance.
     private Map<String, String> metricsLater(AdminHarness pages) {
         replicas.forEach(replica -> replica.clock().advance(MOMENT));
         return metrics(pages);
@@ -133,7 +133,7 @@ class MetricsTest {
         return metrics;
     }
 
-    /// A series that comes or goes has moved, too: so it is with those whose labels tell what there is.
+    /// A series that appears or disappears counts as changed, as when its labels carry the information.
     private static Set<String> awaitMoves(MetricsScenario scenario, Map<String, String> before,
             Supplier<Map<String, String>> look) {
         Set<String> missing = new HashSet<>(scenario.moves());

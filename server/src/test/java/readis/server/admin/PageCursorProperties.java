@@ -22,7 +22,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Request;
 import readis.protocol.SurrogateEscape;
 
-/// Law SRV-14: whoever follows the cursor of an admin page sees all of a value, in pieces as small as was asked for.
+/// Law SRV-14: following an admin page's cursor returns the whole value, in pages of the requested size.
 class PageCursorProperties {
 
     private static final AdminHarness PAGES = new AdminHarness();
@@ -51,7 +51,7 @@ class PageCursorProperties {
         isReadWhole((cursor, size) -> PAGES.get("/key?key=k&bytes=" + size + "&cursor=" + cursor), reading);
     }
 
-    /// Its pieces are those of GETRANGE, which cuts letters in two.
+    /// Pages with plain GETRANGE, which splits multi-byte characters.
     @Example
     @Rejects("SRV-14")
     void rejectsPiecesThatCutLetters() {
@@ -76,7 +76,7 @@ class PageCursorProperties {
         assertThat(String.join("", pieces)).isEqualTo(SurrogateEscape.decode(reading.text()));
     }
 
-    /// The items of each kind of value, asked for by so few at a time.
+    /// The items of each value type, with this page size.
     @Property(tries = 60)
     @Law("SRV-14")
     void thePagesOfAValueAreTheValue(@ForAll("commands") String add, @ForAll @IntRange(max = 7) int size,

@@ -20,7 +20,7 @@ import readis.server.WireClient;
 import readis.server.modules.ModuleJars;
 import readis.server.modules.NotesModule;
 
-/// Three masters and a replica that have been told of each other, over real sockets.
+/// A cluster of three masters and a replica, over real sockets.
 @Timeout(120)
 class ClusterBusTest {
 

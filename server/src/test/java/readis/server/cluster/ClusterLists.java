@@ -2,7 +2,7 @@ package readis.server.cluster;
 
 import java.util.List;
 
-/// Lists all over a cluster, through a client library that knows clusters. What goes wrong is an exception of the library.
+/// Accesses lists across a cluster through a cluster-aware client library, whose exceptions propagate.
 interface ClusterLists extends AutoCloseable {
 
     /// Returns when the server has acknowledged it.

@@ -29,7 +29,7 @@ final class ClusterWrites implements AutoCloseable {
         random = new Random(seed);
     }
 
-    /// Writes until it is told to [pause][#pause].
+    /// Writes until [paused][#pause].
     void begin() {
         isOver = false;
         thread = Thread.ofPlatform().name("cluster-writes").start(this::write);
@@ -50,7 +50,7 @@ final class ClusterWrites implements AutoCloseable {
         }
     }
 
-    /// Waits until it has written so much more.
+    /// Waits for this many more writes.
     void awaitWrites(long count) {
         long end = written.get() + count;
         await(() -> written.get() >= end || !thread.isAlive());
@@ -71,7 +71,7 @@ final class ClusterWrites implements AutoCloseable {
         }
     }
 
-    /// All that was acknowledged is there, once. A client library gives up before a new master has been elected.
+    /// Every acknowledged write is present exactly once. A client library gives up before a new master is elected.
     void check() {
         acknowledged.forEach((key, values) -> {
             List<String> found = retry(RuntimeException.class, () -> lists.read(key));

@@ -5,7 +5,7 @@ import java.util.Set;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
-/// Jedis, with the settings that it has by itself.
+/// Jedis with its default settings.
 final class JedisLists implements ClusterLists {
 
     private final RedisClusterClient client;

@@ -65,7 +65,7 @@ class MixedClusterTest {
         return "127.0.0.1:" + node.port();
     }
 
-    /// What `redis-cli --cluster` says to these words.
+    /// Runs `redis-cli --cluster` with these arguments and returns its output.
     private static void redisCli(String... words) throws IOException, InterruptedException {
         Stream<String> program = Stream.of(RedisPrograms.path("redis-cli"), "--cluster");
         Process process = new ProcessBuilder(Stream.concat(program, Stream.of(words)).toList())
@@ -88,7 +88,7 @@ class MixedClusterTest {
                         .filter(node -> port.equals("master_port:" + node.port()))).findFirst();
     }
 
-    /// All nodes think that the cluster serves, each master has a replica, and all replicas have their masters' data.
+    /// Waits until all nodes report the cluster as up, and each master has a replica that is in sync.
     private void awaitCalm() {
         for (ServerProcess node : nodes) {
             node.await("the cluster serves", () -> node.call("CLUSTER INFO").toString().contains("cluster_state:ok"));
@@ -106,7 +106,7 @@ class MixedClusterTest {
         return masters.get(random.nextInt(masters.size()));
     }
 
-    /// A client library that has been told of one node.
+    /// A client library with one seed node.
     ClusterLists connect(int port) {
         return new JedisLists(port);
     }
@@ -139,7 +139,7 @@ class MixedClusterTest {
         }
     }
 
-    /// A new node of any kind takes the place of one that is gone for good.
+    /// Replaces a permanently failed node with a new one of either implementation.
     private void replace(ServerProcess gone, String id) throws IOException, InterruptedException {
         nodes.remove(gone);
         String other = address(nodes.getFirst());

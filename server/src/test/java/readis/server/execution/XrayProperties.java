@@ -24,7 +24,7 @@ import readis.storage.HandClock;
 /// Law SRV-17: XRAY changes what the command alone would change.
 class XrayProperties {
 
-    /// A server, and all that others are told of what happens there.
+    /// A server, and everything that it propagates or publishes.
     private static final class Observed {
         final Server server = new Server(new HandClock(), Seed.random());
         final Session session = server.newSession();

@@ -88,7 +88,7 @@ class XrayTest {
         assertThat(client.call("XRAY GET k")).isEqualTo(Reply.error("ERR Command not allowed inside a transaction"));
     }
 
-    /// It waits as a whole, and is shown when it runs.
+    /// The whole XRAY request is postponed, and traced when it runs.
     @Test
     void aPausedWriteWaits() {
         try (WireClient other = server.connect()) {

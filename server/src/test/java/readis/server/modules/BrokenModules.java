@@ -11,10 +11,10 @@ import readis.storage.modules.LoadableModule;
 import readis.storage.modules.ModuleContext;
 import readis.storage.modules.ModuleIdentity;
 
-/// Modules that no server should take, each for another reason; beside that they bring all that a module can bring.
+/// Modules that must be refused, each for a different reason. Otherwise they use the whole module API.
 public final class BrokenModules {
 
-    /// Those that are made and then refused, with a part of the reason.
+    /// The modules that are refused after instantiation, with part of the expected message.
     public record Case(Class<?> module, String reason) {
         @Override
         public String toString() {
@@ -40,7 +40,7 @@ public final class BrokenModules {
     private BrokenModules() {
     }
 
-    /// All is well with it.
+    /// A valid module.
     public static class Half implements LoadableModule {
         @Override
         public ModuleIdentity identity() {

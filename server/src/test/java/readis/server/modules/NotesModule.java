@@ -51,7 +51,7 @@ public class NotesModule implements LoadableModule {
         return List.of(longest);
     }
 
-    /// The first argument is a command that nobody may use.
+    /// The first argument names a command to deny.
     @Override
     public void load(ModuleContext context, List<Bytes> arguments) {
         server = context;
@@ -77,7 +77,7 @@ public class NotesModule implements LoadableModule {
                 }));
     }
 
-    /// The notes of a database hang on what it holds: FLUSHDB and SWAPDB take them along.
+    /// Notes are attached to the database's contents, so they follow FLUSHDB and SWAPDB.
     private Map<Bytes, Bytes> in(int database) {
         return notes.computeIfAbsent(server.keyspace().databases().get(database).contents(), _ -> new HashMap<>());
     }
@@ -164,7 +164,7 @@ public class NotesModule implements LoadableModule {
 
     private final class Observer implements KeyspaceListener {
 
-        /// A key that is new has no note, and one that has gone has none either.
+        /// New and deleted keys have no note.
         @Override
         public void on(KeyspaceEvent event) {
             boolean isThere = server.keyspace().databases().get(event.database()).contents().value(event.key()).isPresent();

@@ -53,7 +53,7 @@ class LocalClusterTest {
         }
     }
 
-    /// As when Ctrl-C came while the cluster formed: its nodes have got no further than this.
+    /// Simulates Ctrl-C during cluster formation.
     @Test
     void whatHasBegunToFormIsCompleted() throws Exception {
         List<Integer> ports = LocalCluster.freePorts(3);
@@ -84,7 +84,7 @@ class LocalClusterTest {
         tell(port, "PING");
     }
 
-    /// With 78 masters its sum has become wrong by one.
+    /// With 78 masters its sum is off by one.
     @Test
     void mastersGetTheSlotsThatRedisCliWouldGiveThem() {
         assertThat(ClusterFormation.borders(1)).containsExactly(0, 16384);
@@ -92,7 +92,7 @@ class LocalClusterTest {
         assertThat(ClusterFormation.borders(78)).hasSize(79).endsWith(16174, 16384).element(68).isEqualTo(14284);
     }
 
-    /// Whom it follows stands in `nodes.conf` alone: it may be another one by the next start.
+    /// A replica's master is recorded only in `nodes.conf`, because it may change before the next start.
     private void checkSettingsOfReplica(int port) throws IOException {
         try (BlockingClient client = new BlockingClient(port)) {
             assertThat(client.ask("CONFIG", "REWRITE")).isEqualTo(Reply.OK);
@@ -101,7 +101,7 @@ class LocalClusterTest {
                 .doesNotContain("replicaof");
     }
 
-    /// A write that replicas have confirmed comes behind all earlier ones.
+    /// A replica that acknowledges this write has all earlier ones too.
     private static void awaitReplicas(int master, int replicas) throws IOException {
         try (BlockingClient client = new BlockingClient(master)) {
             client.ask("SET", "bob", "last");

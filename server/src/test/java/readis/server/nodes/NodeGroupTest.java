@@ -30,7 +30,7 @@ class NodeGroupTest {
     private Path folder;
     private String password = "two words";
 
-    /// They remember their roles, also when these have changed, and end with the process that has started them.
+    /// Nodes keep their current roles across restarts, and exit with their parent process.
     @Test
     void usage() throws IOException {
         int one = Oracle.freePort();

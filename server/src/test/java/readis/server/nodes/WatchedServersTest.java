@@ -52,14 +52,14 @@ class WatchedServersTest {
         }
     }
 
-    /// Lets a sentinel look more often than it usually does.
+    /// Shortens a sentinel's polling intervals.
     private static void hurry(int sentinel) throws IOException {
         try (BlockingClient client = new BlockingClient(sentinel)) {
             client.ask("SENTINEL", "DEBUG", "info-period", "200", "publish-period", "200", "default-down-after", "1000");
         }
     }
 
-    /// Writes, and says to whom.
+    /// Writes, and returns the port of the server that took the write.
     private static int portOf(JedisSentinelPool pool) {
         try (Jedis client = pool.getResource()) {
             assertThat(client.set("key", "value")).isEqualTo("OK");

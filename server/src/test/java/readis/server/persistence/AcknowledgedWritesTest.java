@@ -18,11 +18,11 @@ import readis.seed.Seed;
 import readis.server.ServerProcess;
 import readis.server.WireClient;
 
-/// A server with an AOF is killed, or runs out of memory or of disk, again and again, in the middle of writes and rewrites.
-/// At the next start each write is there that it has acknowledged.
+/// A server with an AOF is repeatedly killed, or runs out of memory or disk, during writes and rewrites. Every acknowledged
+/// write must survive the restart.
 ///
-/// It syncs always. Otherwise a full disk costs the writes of the moment in which it was full, as with Redis: they have been
-/// acknowledged, wait for room, and die with the process.
+/// It uses `appendfsync always`. Otherwise, as in Redis, writes acknowledged while the disk is full stay buffered and are
+/// lost with the process.
 @Tag("ci")
 class AcknowledgedWritesTest {
 
@@ -69,7 +69,7 @@ class AcknowledgedWritesTest {
         }
     }
 
-    /// Writes until the trouble comes, or a while if that is a kill.
+    /// Writes until the fault occurs, or for a while if the fault is a kill.
     private void write(ServerProcess server, Trouble trouble) {
         long end = writes + (trouble == Trouble.KILL ? random.nextInt(1, 10_000) : 100_000);
         Thread greed = Thread.ofPlatform().unstarted(() -> exhaust(server));
@@ -108,11 +108,11 @@ class AcknowledgedWritesTest {
         try {
             server.call("SETRANGE huge 400000000 x");
         } catch (UncheckedIOException | IllegalStateException gone) {
-            // the server has ended, as it should
+            // the server has exited, as expected
         }
     }
 
-    /// The last write may be there without an answer.
+    /// The last write may have been applied without being acknowledged.
     private void check(ServerProcess server, Trouble trouble) {
         Request everything = Request.of(Stream.concat(Stream.of(Bytes.of("MGET")),
                 IntStream.range(0, KEYS).mapToObj(key -> Bytes.of("key:" + key))).toList());

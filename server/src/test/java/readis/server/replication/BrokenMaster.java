@@ -9,7 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/// Says all that a master says, and sends snapshots that end in the middle.
+/// A fake master that sends truncated snapshots.
 final class BrokenMaster implements AutoCloseable {
 
     private static final String SNAPSHOT = "+FULLRESYNC " + "a".repeat(40) + " 0\r\n$9\r\nREDIS0011";
@@ -29,7 +29,7 @@ final class BrokenMaster implements AutoCloseable {
             try (Socket replica = socket.accept()) {
                 answer(replica);
             } catch (IOException gone) {
-                // the replica comes again
+                // the replica reconnects
             }
         }
     }

@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.protocol.Reply;
 
-/// A replica whose master sends snapshots of no use.
+/// A replica whose master sends corrupt snapshots.
 class BrokenSnapshotTest {
 
     @TempDir
     private Path folder;
 
-    /// What it had was deleted when the snapshot seemed complete. The old AOF stays as it is until there is a new data set.
+    /// Its data was flushed when the snapshot seemed complete. The old AOF is kept until a new data set has loaded.
     @Test
     void thePromotedReplicaWritesItsAofAgain() throws IOException {
         try (BrokenMaster master = new BrokenMaster();

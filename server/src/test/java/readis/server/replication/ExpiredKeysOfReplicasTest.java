@@ -9,7 +9,7 @@ import readis.protocol.Reply;
 import readis.server.TestServer;
 import readis.server.WireClient;
 
-/// A replica that starts again has the keys that expired meanwhile: what its master sends next may be about them.
+/// A restarted replica keeps keys that expired while it was down, because its master's next commands may refer to them.
 class ExpiredKeysOfReplicasTest {
 
     @TempDir

@@ -41,7 +41,7 @@ class FailoverTest {
         }
     }
 
-    /// Both are as before, and the write that has waited is there.
+    /// Both keep their roles, and the paused write is applied.
     @Test
     void writesWaitUntilAFailoverIsGivenUp() {
         try (ReplicaServer master = new ReplicaServer(one); ReplicaServer replica = new ReplicaServer(two);

@@ -76,8 +76,8 @@ class MixedServersTest {
         survivesKills(master, MANY);
     }
 
-    /// In each round one of the two is killed in the middle of the writes, and comes back. The master has an AOF; what it
-    /// has lost all the same, its replica must give up as well.
+    /// Each round kills and restarts one of the two during writes. Whatever the master loses despite its AOF, the replica
+    /// must discard too.
     private void survivesKills(Kind kind, int rounds) {
         try (ServerProcess master = new ServerProcess(kind, directory, "--appendonly", "yes");
                 ServerProcess replica = new ServerProcess(other(kind), directory, "--replicaof",

@@ -10,7 +10,7 @@ import readis.protocol.Reply;
 import readis.server.modules.ModuleJars;
 import readis.server.modules.NotesModule;
 
-/// What a module keeps is there on each replica.
+/// Module data reaches every replica.
 class ModuleReplicationTest {
 
     @TempDir

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import readis.server.ServerProcess;
 import readis.server.ServerProcess.Kind;
 
-/// Redis 7.0 cannot read the snapshots of 7.2, and does not tell its version. Its operator sees only that it connects again
-/// and again.
+/// Redis 7.0 cannot read 7.2 snapshots and does not report its version. Its operator sees only repeated reconnects.
 @Tag("ci")
 class OldReplicaTest {
 
@@ -38,7 +37,7 @@ class OldReplicaTest {
         }
     }
 
-    /// The next line that is not empty: empty ones only say that the master is still there.
+    /// The next non-empty line. Empty lines are the master's keepalives.
     private static String line(DataInputStream input) throws IOException {
         StringBuilder line = new StringBuilder();
         while (true) {

@@ -10,7 +10,7 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.WireClient;
 
-/// A master that is to end while a replica lacks something.
+/// Shutdown of a master whose replica lags.
 class ReplicaGraceTest {
 
     @TempDir
@@ -19,7 +19,7 @@ class ReplicaGraceTest {
     @TempDir
     private Path two;
 
-    /// Its replica confirms nothing by itself.
+    /// The replica sends no acknowledgements on its own.
     private ReplicaServer lateReplica(ReplicaServer master) {
         ReplicaServer replica = new ReplicaServer(two);
         replica.follow(master.port());

@@ -7,7 +7,7 @@ import readis.protocol.Reply;
 import readis.server.TestServer;
 import readis.server.WireClient;
 
-/// A server that replicates, in the time of everybody else, and a client of it.
+/// A replicating server on the real clock, with a client.
 public final class ReplicaServer implements AutoCloseable {
 
     private final TestServer server;
@@ -42,7 +42,7 @@ public final class ReplicaServer implements AutoCloseable {
         return page.lines().filter(line -> line.startsWith(name + ":")).findFirst().orElse(":").split(":", 2)[1];
     }
 
-    /// Becomes a replica of the server at `port`, and waits until it has all that is there.
+    /// Becomes a replica of the server at `port`, and waits until it is in sync.
     public void follow(int port) {
         call("REPLICAOF 127.0.0.1 " + port);
         await(() -> info("master_link_status").equals("up"));

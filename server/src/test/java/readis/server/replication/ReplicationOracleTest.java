@@ -45,7 +45,7 @@ class ReplicationOracleTest {
         }
     }
 
-    /// Redis 7.2 knows no deadlines of hash fields: it would differ in silence.
+    /// Redis 7.2 has no hash field TTLs, and would diverge silently.
     @Test
     void fieldsGetNoDeadlinesWhileRedisReplicates() {
         try (ReplicaServer master = new ReplicaServer(directory); Oracle redis = Oracle.start();

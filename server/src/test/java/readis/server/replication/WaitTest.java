@@ -10,7 +10,7 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.WireClient;
 
-/// What a client can learn and demand about the copies of its writes: WAIT, WAITAOF, `min-replicas-to-write`.
+/// Replication and durability guarantees for writes: WAIT, WAITAOF, `min-replicas-to-write`.
 class WaitTest {
 
     private static final Reply NO_REPLICAS = Reply.error("NOREPLICAS Not enough good replicas to write.");

@@ -60,7 +60,7 @@ final class WriteLoad implements AutoCloseable {
         return line;
     }
 
-    /// Waits until it has written so much more.
+    /// Waits for this many more writes.
     void awaitWrites(long count) {
         long end = written.get() + count;
         await(() -> written.get() >= end || !thread.isAlive());

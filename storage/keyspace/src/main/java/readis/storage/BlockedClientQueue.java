@@ -6,19 +6,19 @@ import java.util.TreeMap;
 import readis.protocol.Request;
 import readis.protocol.command.Session;
 
-/// The clients blocked at one key, in the order in which they came.
+/// The clients blocked on one key, in FIFO order.
 ///
-/// Clients leave it while they are served one after the other, and others may come. So nothing is copied: whoever serves
-/// them asks for the next one by the number of the last, whether that one is still here or not.
+/// Clients leave and join the queue while it is being served. Instead of copying it, the caller iterates by sequence
+/// number, which works even if the previous client has left.
 ///
 /// Owned by the command thread.
 final class BlockedClientQueue {
 
-    /// A blocked client. It is found by its number, never by its hash: that would be the hash of a request that may name a
-    /// hundred thousand keys, computed once for each of them.
+    /// A blocked client. It is looked up by number, because hashing would process a request that may name 100,000 keys once
+    /// per key.
     ///
     /// @param number grows with each client that is blocked
-    /// @param request what is run again when it may find something
+    /// @param request is retried when the key is ready
     record Entry(long number, Session session, Request request, Wait wanted) {
     }
 
@@ -41,7 +41,7 @@ final class BlockedClientQueue {
         return entries.isEmpty();
     }
 
-    /// Whether there is a client here whose wait ends with the loss of the key.
+    /// Whether deleting the key unblocks any of these clients.
     boolean isServedWithoutKey() {
         return servedWithoutKey > 0;
     }

@@ -3,11 +3,10 @@ package readis.storage;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// The contents of those databases that have been used lately, or whose tables are still changing their size. All others are
-/// at rest: nobody looks after them, and their weight is known. So a hundred thousand databases cost no more than those that
-/// are used.
+/// Tracks the databases that were used recently or are rehashing. Idle ones need no maintenance and their size is cached,
+/// so with 100,000 databases only the active ones cost time.
 ///
-/// Redis looks after so many databases at each tick, whether they are used or not (`databasesCron`).
+/// Redis visits a fixed number of databases per tick, used or not (`databasesCron`).
 ///
 /// Owned by the command thread.
 final class ContentsInUse {
@@ -18,13 +17,13 @@ final class ContentsInUse {
     private final Deque<Contents> inUse = new ArrayDeque<>();
     private long weightAtRest;
 
-    /// `contents`, which it returns, are there from now on, and at rest.
+    /// Registers `contents` as idle, and returns it.
     Contents add(Contents contents) {
         weightAtRest += contents.weight();
         return contents;
     }
 
-    /// `contents` are gone for good.
+    /// Unregisters `contents` permanently.
     void remove(Contents contents) {
         if (contents.isAtRest()) {
             weightAtRest -= contents.weight();
@@ -42,7 +41,7 @@ final class ContentsInUse {
         }
     }
 
-    /// How many have to be looked after.
+    /// The number of active databases.
     int size() {
         return inUse.size();
     }
@@ -56,7 +55,7 @@ final class ContentsInUse {
         return weight;
     }
 
-    /// Goes on with tables that are changing their size, so that they finish even when nobody touches them.
+    /// Continues incremental rehashing, so that it finishes even without accesses.
     void tick() {
         for (int left = Math.min(MOST_A_TICK, inUse.size()); left > 0; left--) {
             Contents contents = inUse.removeFirst();

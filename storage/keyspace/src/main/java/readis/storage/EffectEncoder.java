@@ -6,11 +6,10 @@ import readis.protocol.RequestEncoder;
 import readis.protocol.WireBuffer;
 import readis.storage.Effects.Audience;
 
-/// Turns groups of effects into the bytes that repeat them elsewhere: in the AOF, or on a replica (Redis:
-/// `propagatePendingCommands`).
+/// Encodes groups of effects as commands for the AOF or replicas (Redis: `propagatePendingCommands`).
 ///
-/// The effects of one command stand between MULTI and EXEC when there are several, since they must happen as one. A SELECT
-/// stands before an effect whose database is not that of the effect before.
+/// Multiple effects of one command are wrapped in MULTI and EXEC, to be applied atomically. A SELECT is inserted whenever
+/// the database changes.
 ///
 /// Owned by the command thread.
 public final class EffectEncoder {
@@ -27,7 +26,7 @@ public final class EffectEncoder {
         this.reader = reader;
     }
 
-    /// The next effect has a SELECT before it: another reader begins there, and does not know the database.
+    /// Forces a SELECT before the next effect, for a new reader that does not know the current database.
     public void selectAnew() {
         database = NONE;
     }
@@ -54,8 +53,7 @@ public final class EffectEncoder {
         return effect.audience() == Audience.ALL || effect.audience() == reader;
     }
 
-    /// Appends what `group` has for this reader to `out`: all of it, or nothing when that fails, as it does when memory
-    /// ends.
+    /// Appends this reader's effects from `group` to `out`. Appends nothing on failure, such as running out of memory.
     public void encode(List<Effect> group, WireBuffer out) {
         long length = out.length();
         int selected = database;

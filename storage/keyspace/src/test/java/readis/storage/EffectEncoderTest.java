@@ -30,7 +30,7 @@ class EffectEncoderTest {
         assertThat(written()).isEqualTo("SELECT 1 INCR a MULTI INCR b SELECT 0 INCR c EXEC ");
     }
 
-    /// A request that is missing stands for whatever breaks the encoding off, such as the end of memory.
+    /// A missing request simulates any failure during encoding, such as running out of memory.
     @Test
     void aGroupIsWrittenWholeOrNotAtAll() {
         encoder.encode(List.of(effect(1, Request.of("INCR", "a"))), out);

@@ -12,7 +12,7 @@ class EffectsTest {
     private final Effects effects = new Effects();
     private final List<String> heard = new ArrayList<>();
 
-    /// SCAN meets dead keys that have nothing to do with each other, but in a transaction everything is one.
+    /// The expired keys that SCAN finds are deleted independently, except inside a transaction.
     @Test
     void deadKeysAreGroupsOfTheirOwnUnlessACommandRunsInside() {
         effects.listen(group -> heard.add(String.valueOf(group.size())));

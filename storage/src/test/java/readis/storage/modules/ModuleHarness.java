@@ -8,7 +8,7 @@ import readis.protocol.command.Session;
 import readis.seed.Seed;
 import readis.storage.KeyspaceListener;
 
-/// What a module gets of a server, without the server: no client and no other node can be spoken to.
+/// Hosts a module without a server, so there are no clients or nodes to send to.
 public interface ModuleHarness extends ModuleContext {
 
     @Override

@@ -2,11 +2,11 @@ package readis.storage;
 
 import readis.protocol.Bytes;
 
-/// One search for a key in a hash table, for those who want to see how it goes.
+/// The trace of one hash table lookup.
 ///
-/// @param table in which it was looked for
+/// @param table the table searched
 /// @param bucket in which the key belongs
-/// @param compared how many entries of that bucket stood in the way, the one that was found included
+/// @param compared the number of entries compared, including the match
 public record TableLookup(Dict<?> table, Bytes key, int bucket, int buckets, int compared, boolean isFound) {
 
     /// Observes searches in all tables of a [Keyspace], its values included.
@@ -16,7 +16,7 @@ public record TableLookup(Dict<?> table, Bytes key, int bucket, int buckets, int
         void on(TableLookup lookup);
     }
 
-    /// What a search for `key` meets in a table of chains, of which two are looked at while the dict moves to a new one.
+    /// Traces a lookup of `key` in a chained table. During rehashing, two chains are searched.
     static TableLookup of(Dict<?> table, Bytes key, int hash, Dict.Entry<?>[] chains, Dict.Entry<?>[] newChains) {
         TableLookup lookup = of(table, key, hash, chains, 0);
         return lookup.isFound || newChains.length == 0 ? lookup : of(table, key, hash, newChains, lookup.compared);

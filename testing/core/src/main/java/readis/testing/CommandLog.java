@@ -13,8 +13,8 @@ import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.Spelling;
 
-/// The last commands that clients have sent, each as one would type it into redis-cli. What a library sends for its
-/// connections, such as HELLO and CLIENT, is left out: a test does not want to know.
+/// The most recent client commands, in redis-cli syntax. Connection setup commands such as HELLO and CLIENT are omitted as
+/// irrelevant to tests.
 ///
 /// Written by the command thread, read by tests.
 final class CommandLog {
@@ -41,7 +41,7 @@ final class CommandLog {
         }
     }
 
-    /// In quotes when it would not come back otherwise.
+    /// Quotes the argument if it would not parse back otherwise.
     private static String written(Bytes word) {
         String text;
         try {

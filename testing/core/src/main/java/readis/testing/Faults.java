@@ -13,8 +13,7 @@ import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
 import readis.server.EmbeddedServer;
 
-/// What can go wrong with a server, on purpose: to see what the program under test does then. Each fault goes on until
-/// [#end], and several may go on together.
+/// Injects server faults, to test how an application handles them. Faults can be combined, and last until [#end].
 public final class Faults {
 
     private static final Gate.Verdict LOADING =
@@ -32,7 +31,7 @@ public final class Faults {
     private final Supplier<List<EmbeddedServer>> replicas;
     private boolean hasFailedOver;
 
-    /// @param replicas those of the server that is to have faults
+    /// @param replicas the replicas of the target server
     Faults(Supplier<List<EmbeddedServer>> replicas) {
         this.replicas = replicas;
     }
@@ -42,8 +41,7 @@ public final class Faults {
         port = broken.port();
     }
 
-    /// Nobody can connect any more: connections are refused, as if the server were down. Those that stand go on; see
-    /// [#cutConnections].
+    /// Refuses new connections, as if the server were down. Existing ones stay open; see [#cutConnections].
     public void refuseConnections() {
         server.ask("CONFIG", "SET", "port", "0");
     }
@@ -54,7 +52,7 @@ public final class Faults {
         server.ask("CLIENT", "KILL", "TYPE", "pubsub");
     }
 
-    /// Every command waits so long before it runs, in the time of the system and not of [TestRedis#advance].
+    /// Delays every command. The delay is in real time, unaffected by [TestRedis#advance].
     public void delayReplies(Duration delay) {
         delayMillis = delay.toMillis();
     }
@@ -89,7 +87,7 @@ public final class Faults {
         hasFailedOver = false;
     }
 
-    /// Ends all faults. After a [failover][#failOver] the server leads again, and the others follow it.
+    /// Ends all faults. After a [failover][#failOver], this server becomes the master again.
     public void end() {
         if (hasFailedOver) {
             failBack();
@@ -100,7 +98,7 @@ public final class Faults {
         server.ask("CONFIG", "SET", "port", String.valueOf(port));
     }
 
-    /// The gate at which requests meet the faults, on the command thread.
+    /// The gate that applies the faults to requests, on the command thread.
     ///
     /// @param isNew whether the request has not waited yet
     Gate.Verdict check(Session session, Command command, boolean isNew) {

@@ -10,8 +10,7 @@ import java.util.stream.Collectors;
 import readis.protocol.Reply;
 import readis.server.EmbeddedServer;
 
-/// Servers that share a clock, because they know each other: a master and its replicas, the nodes of a cluster. A server
-/// alone is a group as well.
+/// Servers that share a clock: a master and its replicas, the nodes of a cluster, or a single server.
 final class ServerGroup {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -32,14 +31,14 @@ final class ServerGroup {
         servers.remove(server);
     }
 
-    /// Puts the clock forward. When this returns, all servers have done what is due by then.
+    /// Advances the clock, and waits until all servers have done the work that is due.
     void advance(Duration duration) {
         clock.advance(duration);
         servers.forEach(EmbeddedServer::catchUp);
         servers.forEach(this::awaitMaster);
     }
 
-    /// A replica deletes what has expired when its master says so. One that has lost its master waits for nothing.
+    /// A replica deletes expired keys only on its master's DEL. A disconnected replica has nothing to wait for.
     void awaitMaster(EmbeddedServer server) {
         await("a replica has not got what its master has", () -> {
             Map<String, String> state = replication(server);
@@ -49,7 +48,7 @@ final class ServerGroup {
 
     /// Returns when `condition` holds.
     ///
-    /// @throws IllegalStateException with `failure` when that takes too long
+    /// @throws IllegalStateException with `failure` on timeout
     static void await(String failure, BooleanSupplier condition) {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
@@ -69,7 +68,7 @@ final class ServerGroup {
         return Long.parseLong(state.get("master_repl_offset"));
     }
 
-    /// What INFO says about the replication of `server`, by the names of the fields.
+    /// The fields of INFO replication on `server`, by name.
     static Map<String, String> replication(EmbeddedServer server) {
         String page = ((Reply.Verbatim) server.ask("INFO", "replication")).text().toString();
         return page.lines().filter(line -> line.contains(":"))

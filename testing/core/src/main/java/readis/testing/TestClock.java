@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/// The system's clock, which a test can put forward. Servers that know each other share one.
+/// The system clock plus an offset that a test can advance. Connected servers share one.
 final class TestClock implements InstantSource {
 
     private volatile long ahead;
@@ -26,7 +26,7 @@ final class TestClock implements InstantSource {
         ahead = Math.addExact(ahead, duration.toMillis());
     }
 
-    /// It shows the system's time again.
+    /// Returns to the system time.
     synchronized void reset() {
         ahead = 0;
     }

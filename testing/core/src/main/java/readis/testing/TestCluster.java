@@ -16,11 +16,10 @@ import readis.server.nodes.LocalCluster;
 ///     JedisCluster jedis = new JedisCluster(new HostAndPort(cluster.host(), cluster.port()));
 /// ```
 ///
-/// The nodes share a clock, and take no silence for the end of another one: a replica takes over only when [#failOver] wants
-/// it.
+/// The nodes share a clock and never time each other out: a failover happens only through [#failOver].
 public final class TestCluster implements AutoCloseable {
 
-    /// In ms, longer than anybody puts the clock forward.
+    /// In ms; longer than any test advances the clock.
     private static final String FOR_EVER = String.valueOf(Duration.ofDays(100 * 365).toMillis());
 
     private final List<TestRedis> nodes = new ArrayList<>();
@@ -30,7 +29,7 @@ public final class TestCluster implements AutoCloseable {
         this.masters = masters;
     }
 
-    /// Starts a cluster of so many masters without replicas; [TestRedisBuilder#startCluster] offers more.
+    /// Starts a cluster of masters without replicas. See [TestRedisBuilder#startCluster] for more options.
     public static TestCluster start(int masters) {
         return TestRedis.builder().startCluster(masters);
     }
@@ -58,7 +57,7 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /// Each master gets every so-manieth of the nodes behind the masters.
+    /// The nodes after the masters are assigned to them as replicas, round-robin.
     private ClusterFormation formation(Optional<String> password) {
         List<ClusterFormation.Shard> shards = new ArrayList<>();
         for (int master = 0; master < masters; master++) {
@@ -81,7 +80,7 @@ public final class TestCluster implements AutoCloseable {
         return TestRedis.HOST;
     }
 
-    /// The port of a node. It tells clients about the others.
+    /// The port of a seed node, from which clients discover the others.
     public int port() {
         return nodes.getFirst().port();
     }
@@ -112,12 +111,12 @@ public final class TestCluster implements AutoCloseable {
         return "up".equals(state.get("master_link_status")) && String.valueOf(master.port()).equals(state.get("master_port"));
     }
 
-    /// See [TestRedis#reset]; who has which slots stays as it is.
+    /// See [TestRedis#reset]. Slot assignments are unchanged.
     public void reset() {
         nodes.forEach(TestRedis::reset);
     }
 
-    /// Ends all nodes.
+    /// Stops all nodes.
     @Override
     public void close() {
         nodes.forEach(TestRedis::close);

@@ -8,14 +8,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The folder in which a server for tests has its files, if it writes any. It goes with the server.
+/// A test server's temporary folder, deleted when the server stops.
 record TestFolder(Path path) {
 
     static TestFolder create() throws IOException {
         return new TestFolder(Files.createTempDirectory("readis-test-"));
     }
 
-    /// Deletes it with all that is in it.
+    /// Deletes the folder recursively.
     void delete() {
         try (Stream<Path> found = Files.walk(path)) {
             List<Path> deepestFirst = found.sorted(Comparator.reverseOrder()).toList();

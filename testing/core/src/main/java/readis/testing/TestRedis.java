@@ -26,21 +26,21 @@ import readis.server.EmbeddedServer;
 /// }
 /// ```
 ///
-/// Its clock runs like that of the system, and [#advance] puts it forward, so that no test has to sleep. Its files stand in
-/// a folder that goes with it, and nothing in the process changes that is not its own.
+/// Its clock follows the system clock, and [#advance] moves it forward, so tests need not sleep. Its files are in a
+/// temporary folder, and it changes no process-wide state.
 ///
 /// All methods may be called from any thread.
 public final class TestRedis implements AutoCloseable {
 
     static final String HOST = "127.0.0.1";
 
-    /// The request that a client has sent last: one that had to wait comes again, and is the same one.
+    /// A client's last request. A postponed request is retried as the same instance.
     private static final Session.Attachment<LastRequest> LAST = new Session.Attachment<>(LastRequest::new);
 
     private static final class LastRequest {
         private Optional<Request> request = Optional.empty();
 
-        /// Whether `next` has not come before. Another one with the same words is another one.
+        /// Whether `next` is new rather than a retry. Compares by identity.
         @SuppressWarnings("ReferenceEquality")
         private boolean isFollowedBy(Request next) {
             boolean isNew = request.filter(last -> last == next).isEmpty();
@@ -85,7 +85,7 @@ public final class TestRedis implements AutoCloseable {
         return ServerGroup.replication(server);
     }
 
-    /// Returns when this replica has what its master has.
+    /// Waits until this replica has caught up with its master.
     void awaitMaster() {
         group.awaitMaster(server);
     }
@@ -96,7 +96,7 @@ public final class TestRedis implements AutoCloseable {
         }
     }
 
-    /// Starts a server with Redis's own settings, but that it saves nothing by itself.
+    /// Starts a server with Redis's defaults, except that automatic saving is off.
     public static TestRedis start() {
         return builder().start();
     }
@@ -106,7 +106,7 @@ public final class TestRedis implements AutoCloseable {
         return new TestRedisBuilder();
     }
 
-    /// The IP address on which it listens: one of this machine that no other can reach.
+    /// The loopback address on which it listens.
     public String host() {
         return HOST;
     }
@@ -128,8 +128,8 @@ public final class TestRedis implements AutoCloseable {
         return "redis://" + user + HOST + ":" + port();
     }
 
-    /// Puts the clock forward. When this returns, all that follows has happened: keys and fields whose time is over are
-    /// deleted, their events are sent, and blocked clients whose time is over have their replies.
+    /// Advances the clock. On return, expired keys and fields are deleted, their events are sent, and blocked clients that
+    /// timed out have their replies.
     ///
     /// The replicas of a server and the nodes of a cluster share a clock; the same then holds for all of them.
     ///
@@ -143,19 +143,19 @@ public final class TestRedis implements AutoCloseable {
         return List.copyOf(replicas);
     }
 
-    /// What clients have asked, the last 10,000 commands at most, each as one would type it into redis-cli:
-    /// `SET session ann EX 3600`. What a library sends on its own account, such as HELLO and CLIENT, is left out.
+    /// The last 10,000 client commands at most, in redis-cli syntax: `SET session ann EX 3600`. Connection setup commands
+    /// such as HELLO and CLIENT are omitted.
     public List<String> commands() {
         return commands.lines();
     }
 
-    /// What can go wrong, on purpose.
+    /// Fault injection for this server.
     public Faults faults() {
         return faults;
     }
 
-    /// As after the start, for the next test: without keys and functions, without faults, at the time of the system, and
-    /// [#commands] begins anew. Connections stand, and settings stay as they are.
+    /// Prepares for the next test: clears keys, functions, faults and [#commands], and returns to the system time.
+    /// Connections and settings are kept.
     public void reset() {
         replicas.forEach(replica -> replica.faults.end());
         faults.end();
@@ -175,7 +175,7 @@ public final class TestRedis implements AutoCloseable {
         return faults.check(session, command, isNew);
     }
 
-    /// Ends the server, its replicas and all their connections, and deletes their files.
+    /// Stops the server and its replicas, closes their connections and deletes their files.
     @Override
     public void close() {
         replicas.forEach(TestRedis::close);

@@ -3,7 +3,7 @@ package readis.testing;
 import java.io.IOException;
 import java.util.List;
 
-/// Says what kind of [TestRedis] it is to be, and starts it.
+/// Configures and starts a [TestRedis].
 public final class TestRedisBuilder {
 
     private TestSettings settings = TestSettings.NONE;
@@ -12,14 +12,14 @@ public final class TestRedisBuilder {
     TestRedisBuilder() {
     }
 
-    /// A line of `redis.conf`: `config("maxmemory", "10mb")`, `config("save", "900", "1")`. Of two for the same setting the
-    /// later one counts.
+    /// Adds a `redis.conf` line: `config("maxmemory", "10mb")`, `config("save", "900", "1")`. The last value of a setting
+    /// wins.
     public TestRedisBuilder config(String name, String... values) {
         settings = settings.with(name, List.of(values));
         return this;
     }
 
-    /// So many replicas, with the same settings: see [TestRedis#replicas]. In a cluster each master has so many.
+    /// Sets the number of replicas per master. They use the same settings; see [TestRedis#replicas].
     public TestRedisBuilder replicas(int count) {
         if (count < 0) {
             throw new IllegalArgumentException("there cannot be %s replicas".formatted(count));
@@ -39,7 +39,7 @@ public final class TestRedisBuilder {
         }
     }
 
-    /// Starts a cluster of so many masters and waits until it serves.
+    /// Starts a cluster with this many masters, and waits until it is ready.
     ///
     /// @throws IllegalStateException when it cannot start; the message and the cause say why
     public TestCluster startCluster(int masters) {

@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import readis.server.config.ConfigurationLine;
 
-/// The settings of a server for tests: those that tests need, and behind them what the test wants, which wins.
+/// A test server's settings: the defaults for tests, followed by the test's overrides.
 record TestSettings(List<ConfigurationLine> wanted) {
 
     private static final String PLACE = "Reading the settings of a TestRedis";
 
-    /// In seconds. When the clock is put forward, servers that know each other must not take that for silence.
+    /// In seconds. Advancing the clock must not trigger timeouts between servers.
     private static final String FOR_EVER = String.valueOf(Integer.MAX_VALUE);
 
     static final TestSettings NONE = new TestSettings(List.of());
 
-    /// The same and one more.
+    /// A copy with one more setting.
     TestSettings with(String name, List<String> values) {
         List<ConfigurationLine> all = new ArrayList<>(wanted);
         all.add(line(name, values));
@@ -27,7 +27,7 @@ record TestSettings(List<ConfigurationLine> wanted) {
         return new ConfigurationLine(PLACE, (name + " " + String.join(" ", values)).strip(), name, values);
     }
 
-    /// The value that counts: the last.
+    /// The effective value, which is the last one set.
     Optional<String> value(String name) {
         return wanted.stream().filter(line -> line.name().equalsIgnoreCase(name)).reduce((_, later) -> later)
                 .map(line -> String.join(" ", line.values()));

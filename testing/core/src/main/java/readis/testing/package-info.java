@@ -1,2 +1,2 @@
-/// Redis in the tests of any Java project: one dependency, no container, no binary, and a clock that the test turns.
+/// Redis for the tests of any Java project: one dependency, no container, no binary, and a clock that the test controls.
 package readis.testing;

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import readis.testing.TestRedis;
 import readis.testing.junit.ReadisTest;
 
-/// A project that has nothing but JUnit. The server is a guest in its process, and leaves it as it is.
+/// A project that depends only on JUnit. The embedded server must not change process-wide state.
 class GuestTest {
 
     private static String ask(TestRedis redis, String line) throws IOException {
@@ -48,7 +48,7 @@ class GuestTest {
         assertSame(output, System.out);
     }
 
-    /// This project runs its tests in Egypt, where 7 is written otherwise. Servers among themselves speak as everywhere.
+    /// These tests run in an Egyptian locale, which has non-ASCII digits. Messages between servers must not depend on it.
     @Test
     void digitsAreThoseOfRedis() throws IOException {
         assertEquals("\u0667", "%d".formatted(7));
@@ -57,7 +57,7 @@ class GuestTest {
         }
     }
 
-    /// Those that would keep the process from its end.
+    /// The threads that would prevent the JVM from exiting.
     private static Set<Thread> stubbornThreads() {
         return Thread.getAllStackTraces().keySet().stream().filter(thread -> !thread.isDaemon()).collect(Collectors.toSet());
     }

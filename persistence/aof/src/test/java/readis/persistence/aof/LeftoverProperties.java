@@ -21,12 +21,12 @@ import readis.persistence.CarelessDisk;
 import readis.persistence.Disk;
 import readis.persistence.LosingDisk;
 
-/// Which files are in the log's directory after a rewrite that has failed.
+/// The files left in the AOF directory after a failed rewrite.
 class LeftoverProperties {
 
     private static final String MANIFEST = "appendonly.aof.manifest";
 
-    /// @param faultAfter how many changes of files go well before one fails
+    /// @param faultAfter the number of file operations that succeed before one fails
     /// @param firstLog whether the log is switched on only now, so that the rewrite writes its first base
     private record Rewriting(int faultAfter, boolean firstLog) {
     }

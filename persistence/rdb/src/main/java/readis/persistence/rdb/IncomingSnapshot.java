@@ -7,18 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// A snapshot that is read while it is still coming. What was read since the last mark is kept.
+/// A snapshot that is parsed while it is still arriving. Bytes since the last mark are kept.
 ///
-/// A reader that wants more than has come gets a [MissingBytesException], goes back to the mark, and tries again later.
-/// Retrying a long entry for every few bytes that come would take quadratic time, so it is [ready][#isReady] again only when
-/// twice as many bytes are there. The last byte is held back until all [has come][#complete]: no reader ends earlier.
+/// A reader that runs out of bytes gets a [MissingBytesException], resets to the mark, and retries later. Retrying a long
+/// entry after every few bytes would take quadratic time, so the stream is [ready][#isReady] again only when the available
+/// bytes have doubled. The last byte is withheld until the transfer is [complete][#complete], so no reader finishes early.
 ///
 /// Redis reads from the socket itself, and serves clients in between (`rioInitWithConn`, `loadingFireProgress`).
 ///
 /// Owned by the command thread.
 public final class IncomingSnapshot extends InputStream {
 
-    /// How many unread bytes are enough for now.
+    /// The number of unread bytes at which backpressure starts.
     private static final int MOST_UNREAD = 16 << 20;
 
     private final Consumer<Boolean> hold;
@@ -32,12 +32,12 @@ public final class IncomingSnapshot extends InputStream {
     private boolean isHeld;
     private boolean isComplete;
 
-    /// @param hold is told whether the sender has to wait: this side reads more slowly
+    /// @param hold pauses or resumes the sender when the reader is slower
     public IncomingSnapshot(Consumer<Boolean> hold) {
         this.hold = hold;
     }
 
-    /// Takes in the next bytes.
+    /// Appends received bytes.
     public void write(ByteBuffer bytes) {
         byte[] copy = new byte[bytes.remaining()];
         bytes.get(copy);
@@ -46,12 +46,12 @@ public final class IncomingSnapshot extends InputStream {
         regulate();
     }
 
-    /// All has come.
+    /// Marks the transfer as complete.
     public void complete() {
         isComplete = true;
     }
 
-    /// Whether it is worth a try to read on.
+    /// Whether enough has arrived to try reading again.
     public boolean isReady() {
         return isComplete || unread - 1 > 2 * tooFew;
     }
@@ -97,9 +97,9 @@ public final class IncomingSnapshot extends InputStream {
         return true;
     }
 
-    /// Everything before this place may be forgotten.
+    /// Allows the bytes before this position to be discarded.
     ///
-    /// @param limit of no meaning: all that follows is kept
+    /// @param limit ignored: all later bytes are kept
     @Override
     public void mark(int limit) {
         pieces.subList(0, piece).clear();

@@ -2,7 +2,7 @@ package readis.persistence.rdb;
 
 import java.io.IOException;
 
-/// More of an [IncomingSnapshot] was wanted than has come so far.
+/// Thrown when a read of an [IncomingSnapshot] needs bytes that have not arrived yet.
 public final class MissingBytesException extends IOException {
 
     MissingBytesException() {

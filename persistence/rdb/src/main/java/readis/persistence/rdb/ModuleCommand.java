@@ -13,7 +13,7 @@ import readis.protocol.WireBuffer;
 /// A command of a module in an RDB file: the value of an auxiliary field, in the form in which a client sends it.
 final class ModuleCommand {
 
-    /// The name of the field. One that belongs to a key stands before it.
+    /// The field's name. A field that belongs to a key precedes that key.
     static final Bytes FIELD = Bytes.of("module-command");
 
     private ModuleCommand() {
@@ -25,7 +25,7 @@ final class ModuleCommand {
         return Bytes.owning(buffer.takeAll());
     }
 
-    /// The command that these bytes are, if they are one.
+    /// Decodes the bytes, if they are a valid command.
     static Optional<Request> decode(Bytes bytes) {
         Decoded<Request> decoded = new RequestDecoder().decode(ByteBuffer.wrap(bytes.toArray()), RequestLimits.DEFAULT);
         return decoded instanceof Decoded.Complete(Request command) ? Optional.of(command) : Optional.empty();

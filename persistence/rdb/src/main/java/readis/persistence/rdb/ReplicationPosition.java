@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import readis.protocol.Bytes;
 import readis.protocol.Integers;
 
-/// Where in a replication history a data set stands: a server that starts from the file can go on from there.
+/// A data set's position in a replication history, which allows a partial resync after a restart.
 ///
 /// @param id of the history: 40 hexadecimal digits (`repl-id`)
 /// @param offset how many bytes of the replication stream it has (`repl-offset`)

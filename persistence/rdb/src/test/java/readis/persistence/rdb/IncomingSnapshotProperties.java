@@ -23,7 +23,7 @@ import readis.persistence.Story;
 import readis.protocol.Bytes;
 import readis.storage.Conversation;
 
-/// Snapshots that are read while they come.
+/// Snapshots that are parsed while they arrive.
 class IncomingSnapshotProperties {
 
     private static final RdbReader.Options ALL = new RdbReader.Options(true, false, true);

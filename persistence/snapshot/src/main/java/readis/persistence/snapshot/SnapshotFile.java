@@ -12,11 +12,11 @@ import readis.persistence.Sink;
 
 /// A file into which a snapshot is written, by a thread in the background.
 ///
-/// Owned by the command thread, but for what it gives to the background.
+/// Owned by the command thread, except for the work that it hands to the background thread.
 final class SnapshotFile implements SnapshotTarget {
 
     private static final int MOST_UNDERWAY = 8 << 20;
-    /// So that no sync takes long, behind which one of the log may have to wait.
+    /// Keeps each fsync short, because an fsync of the AOF may have to wait for it.
     private static final int MOST_UNSYNCED = 4 << 20;
 
     private final Disk disk;
@@ -78,7 +78,7 @@ final class SnapshotFile implements SnapshotTarget {
         replacement.orElseThrow().install();
     }
 
-    /// Deletes the file unless it is in its place.
+    /// Deletes the file unless it was installed.
     @Override
     public void close() {
         background.run(() -> {

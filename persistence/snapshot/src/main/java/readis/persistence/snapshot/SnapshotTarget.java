@@ -11,23 +11,23 @@ public interface SnapshotTarget {
 
     /// The first chunk will come soon.
     ///
-    /// @param failed is told, perhaps later, why there is no use in going on
+    /// @param failed is called, possibly later, with the reason if the target fails
     void begin(Consumer<IOException> failed);
 
-    /// Whether the next chunk may come. What is slower than the snapshot holds it up, so that nothing piles up in memory.
+    /// Whether the target can accept another chunk. This backpressure keeps memory bounded with a slow target.
     boolean isReady();
 
-    /// The next chunk, which belongs to the target from now on.
+    /// Takes ownership of the next chunk.
     void write(Sink chunk);
 
-    /// That was the last chunk.
+    /// Called after the last chunk.
     ///
-    /// @param done is told, perhaps later, that the target has all of it
+    /// @param done is called, possibly later, when the target has all chunks
     void complete(Runnable done);
 
-    /// The snapshot counts from now on. One that was given up before never comes so far.
+    /// Commits the snapshot. Never called for an aborted one.
     void install() throws IOException;
 
-    /// The end, whether the snapshot was [installed][#install()] or not.
+    /// Releases the target, whether or not the snapshot was [installed][#install()].
     void close();
 }

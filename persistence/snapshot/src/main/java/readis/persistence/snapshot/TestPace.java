@@ -3,8 +3,8 @@ package readis.persistence.snapshot;
 import java.util.function.LongSupplier;
 import readis.protocol.command.Directive;
 
-/// Slows down work that goes from key to key, so that a test can look at it while it goes on. Nothing sleeps: the work only
-/// pauses until its next key is due.
+/// Throttles per-key work so that a test can observe it in progress. Nothing sleeps: the work yields until its next key is
+/// due.
 ///
 /// Redis's name: `debugDelay`.
 ///
@@ -20,7 +20,7 @@ public final class TestPace {
     private boolean isRunning;
 
     /// @param name of the setting that says how many microseconds each key takes
-    /// @param stopwatch a time that goes on while something runs, in ns
+    /// @param stopwatch a clock that advances during commands, in ns
     public TestPace(String name, LongSupplier stopwatch) {
         delay = Directive.integer(name, 0, Integer.MIN_VALUE, Integer.MAX_VALUE).hidden();
         this.stopwatch = stopwatch;
@@ -41,7 +41,7 @@ public final class TestPace {
         isRunning = false;
     }
 
-    /// Whether the work may go on, which has done so many keys.
+    /// Whether work that has processed this many keys may continue.
     public boolean allows(long keys) {
         if (!isSlow()) {
             isRunning = false;

@@ -10,14 +10,14 @@ import readis.server.config.AdminSettings;
 
 /// Decides who may ask the admin pages for data, or run commands.
 ///
-/// With a token, whoever knows it. Without one the pages are only on loopback, and everybody on this machine may; but a
-/// browser on this machine also shows pages of strangers, and those must not come through:
+/// If a token is set, requests must carry it. Otherwise the pages listen only on loopback and any local user has access.
+/// But a local browser also runs untrusted pages, which must be kept out:
 ///
-/// - A page of another origin can send requests, though not read the answers. Browsers say where a request comes from
-///   (`Sec-Fetch-Site`, `Origin`), and such requests are refused. Commands also need a content type that no page can send
-///   to another origin unless that allows it, and this one never does.
-/// - A page can let the name of its own server point to this machine (DNS rebinding), and then is of the same origin. It
-///   cannot change `Host`, which still has that name; so without a token only names of this machine are taken.
+/// - Cross-site request forgery (CSRF): a page of another origin can send requests, though not read the responses. These are
+///   refused by their `Sec-Fetch-Site` and `Origin` headers. Commands also require a content type that needs a CORS
+///   preflight, which this server never approves.
+/// - DNS rebinding: a page can point its own host name at this machine, and so become same-origin. It cannot change `Host`,
+///   so without a token only this machine's names are accepted.
 final class AccessGuard {
 
     private static final Set<String> OWN_NAMES = Set.of("localhost", "127.0.0.1", "[::1]");
@@ -72,7 +72,7 @@ final class AccessGuard {
         }
     }
 
-    /// Takes as long for a token that is nearly right as for any other.
+    /// Compares in constant time, to prevent timing attacks.
     private boolean hasToken(Headers headers) {
         String authorization = Optional.ofNullable(headers.getFirst("Authorization")).orElse("");
         return authorization.regionMatches(true, 0, BEARER, 0, BEARER.length()) && MessageDigest.isEqual(

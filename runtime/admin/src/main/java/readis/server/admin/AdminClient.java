@@ -16,8 +16,8 @@ import readis.server.client.Client;
 import readis.server.client.ClientConnection;
 import readis.server.process.Log;
 
-/// A client of the server for as long as one HTTP request lasts. It runs commands as the user of the admin pages, one after
-/// the other, and between two of them all other clients have their turn.
+/// A client that lasts for one HTTP request. It runs commands sequentially as the admin user, and other clients are served
+/// between them.
 ///
 /// [#ask] and [#close] are called on the thread of the HTTP request, everything else on the command thread.
 final class AdminClient implements ClientConnection, AutoCloseable {
@@ -41,7 +41,7 @@ final class AdminClient implements ClientConnection, AutoCloseable {
     private Optional<Batch> running = Optional.empty();
 
     /// @param address of the browser, as CLIENT LIST shows it
-    /// @param isTyped whether a person types the commands; what a page asks by itself does not count as a use of keys
+    /// @param isTyped whether a person typed the commands; a page's own queries do not count as key accesses
     AdminClient(AdminServices services, String address, boolean isTyped) {
         this.services = services;
         this.address = address;
@@ -50,12 +50,12 @@ final class AdminClient implements ClientConnection, AutoCloseable {
 
     /// Runs a command and waits for its reply.
     ///
-    /// @throws AdminException when it takes too long
+    /// @throws AdminException on timeout
     Reply ask(Object... words) {
         return ask(List.of(request(words))).getFirst();
     }
 
-    /// A request of these words: [Bytes], or what their text is.
+    /// Builds a request from [Bytes], or from the string form of other objects.
     static Request request(Object... words) {
         return Request.of(Arrays.stream(words).map(word -> word instanceof Bytes bytes ? bytes
                 : Bytes.of(String.valueOf(word))).toList());
@@ -63,7 +63,7 @@ final class AdminClient implements ClientConnection, AutoCloseable {
 
     /// Runs several commands in their order, and waits for all replies.
     ///
-    /// @throws AdminException when that takes too long
+    /// @throws AdminException on timeout
     List<Reply> ask(List<Request> requests) {
         if (requests.isEmpty()) {
             return List.of();
@@ -87,7 +87,7 @@ final class AdminClient implements ClientConnection, AutoCloseable {
         }
     }
 
-    /// How many commands the admin pages have run that nobody typed.
+    /// The number of commands that the admin pages have run automatically.
     long ownCommands() {
         return services.commands().sum();
     }
@@ -128,7 +128,7 @@ final class AdminClient implements ClientConnection, AutoCloseable {
         services.security().actAs(connected.session(), services.settings().userName());
     }
 
-    /// Runs the next command. Should one fail in a way that it must not, the log has the story, as for any client.
+    /// Runs the next command. An unexpected failure is logged, as for any client.
     private void goOn() {
         if (running.isEmpty() || client.isEmpty()) {
             return;

@@ -1,6 +1,6 @@
 package readis.server.admin;
 
-/// A request that cannot be answered; the caller gets the status of HTTP and the message, as JSON.
+/// A failed request. The caller receives the HTTP status, and the message as JSON.
 final class AdminException extends RuntimeException {
 
     static final int BAD_REQUEST = 400;

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import readis.server.network.AddressText;
 import readis.server.process.Log;
 
-/// Finds the page of an HTTP request, and sends it. What goes wrong is answered as `{"error": ...}`.
+/// Routes an HTTP request to its page and sends the response. Errors are returned as `{"error": ...}`.
 final class AdminRouter {
 
     private static final Log LOG = Log.of(AdminRouter.class);
@@ -53,7 +53,7 @@ final class AdminRouter {
         guard = new AccessGuard(services.settings());
     }
 
-    /// What is sent.
+    /// An HTTP response.
     private record Answer(int status, String type, byte[] body) {
 
         static Answer json(int status, Object value) {
@@ -91,7 +91,7 @@ final class AdminRouter {
         return file.isPresent() ? file.get() : data(exchange, path);
     }
 
-    /// Whether the server is well may be asked by everybody: those that start and stop servers know no secret.
+    /// The health check needs no authentication, because process supervisors have no token.
     private Answer data(HttpExchange exchange, String path) throws IOException {
         Headers headers = exchange.getRequestHeaders();
         Query query = Query.parse(exchange.getRequestURI().getRawQuery());

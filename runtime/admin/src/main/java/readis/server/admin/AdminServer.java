@@ -12,14 +12,13 @@ import java.util.function.Consumer;
 import readis.server.config.AdminSettings;
 import readis.server.process.Log;
 
-/// Listens on `admin-port` and answers each request on a thread of its own, which may wait for a slow browser as long as it
-/// likes.
+/// Listens on `admin-port` and handles each request on its own thread, so a slow browser blocks nothing else.
 public final class AdminServer implements AutoCloseable {
 
     private static final Log LOG = Log.of(AdminServer.class);
 
-    /// So many browsers at a time, and so many seconds for each request and each answer. The JDK's server takes such limits
-    /// only for the whole process.
+    /// The connection limit, and the request and response timeouts in seconds. The JDK's server accepts them only
+    /// process-wide.
     private static final Map<String, String> LIMITS = Map.of("jdk.httpserver.maxConnections", "200",
             "sun.net.httpserver.maxReqTime", "10", "sun.net.httpserver.maxRspTime", "60");
 
@@ -31,9 +30,9 @@ public final class AdminServer implements AutoCloseable {
         this.threads = threads;
     }
 
-    /// Serves the admin pages, if the settings want them.
+    /// Serves the admin pages if they are enabled.
     ///
-    /// @throws IOException when the address cannot be had
+    /// @throws IOException if the address cannot be bound
     public static Optional<AdminServer> open(AdminServices services) throws IOException {
         AdminSettings settings = services.settings();
         if (!settings.areOn()) {

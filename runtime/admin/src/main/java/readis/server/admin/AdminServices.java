@@ -8,8 +8,8 @@ import readis.server.process.CommandThreadQueue;
 
 /// What the admin pages need of the server.
 ///
-/// @param commands how many commands the pages have run by themselves: what is not the work of clients
-/// @param queue the way to the command thread, to which `clients` and `security` belong
+/// @param commands counts the pages' own commands, to separate them from client traffic
+/// @param queue submits work to the command thread, which owns `clients` and `security`
 public record AdminServices(ClientServices clients, Security security, CommandThreadQueue queue, LongAdder commands) {
 
     public AdminServices(ClientServices clients, Security security, CommandThreadQueue queue) {

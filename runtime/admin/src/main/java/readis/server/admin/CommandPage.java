@@ -20,7 +20,7 @@ import readis.protocol.SurrogateEscape;
 /// next command begins, since each runs on a connection of its own.
 final class CommandPage {
 
-    /// What only means something on a connection that stays.
+    /// Commands that need a persistent connection.
     private static final Set<String> NEED_CONNECTION = Set.of("auth", "discard", "exec", "hello", "monitor", "multi",
             "psubscribe", "psync", "punsubscribe", "quit", "replconf", "reset", "ssubscribe", "subscribe", "sunsubscribe",
             "sync", "unsubscribe", "unwatch", "watch");

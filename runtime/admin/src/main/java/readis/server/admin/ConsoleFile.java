@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// A file of the console page, as it stands in the jar. There is no way to any other file.
+/// A static file of the console, read from the jar. No other file is reachable.
 ///
 /// @param type its content type
 record ConsoleFile(String type, byte[] content) {

@@ -9,17 +9,16 @@ import readis.protocol.Bytes;
 import readis.protocol.Doubles;
 import readis.protocol.Reply;
 
-/// Keeps one answer small, however much there is: long texts are cut, and where the answer is full, a list ends.
+/// Bounds the size of a response by truncating long strings and lists.
 ///
-/// A text that is whole is a string in JSON; one that was cut is `{"text": ..., "length": ...}`, with its whole length in
-/// bytes.
+/// A complete string is a JSON string. A truncated one is `{"text": ..., "length": ...}`, with its full length in bytes.
 final class Excerpt {
 
-    /// How long a text may be, unless a caller wants to see more of it.
+    /// The default maximum length of a string.
     static final int USUAL_LENGTH = 512;
-    /// How much one answer holds in all, in bytes.
+    /// The maximum size of a response, in bytes.
     static final int LARGEST_ANSWER = 4 << 20;
-    /// What an item costs beside its text.
+    /// The overhead per item.
     private static final int ITEM = 32;
     private static final int DEEPEST = 32;
 
@@ -27,12 +26,12 @@ final class Excerpt {
     private int left = LARGEST_ANSWER;
     private int depth;
 
-    /// @param longest from how many bytes on a text is cut
+    /// @param longest the length in bytes at which strings are truncated
     Excerpt(int longest) {
         this.longest = longest;
     }
 
-    /// `text`, or its beginning. No letter is cut in two.
+    /// `text`, truncated at a character boundary if necessary.
     Object text(Bytes text) {
         int end = Math.min(text.length(), Math.min(longest, Math.max(0, left)));
         left -= end + ITEM;
@@ -42,7 +41,7 @@ final class Excerpt {
         return ordered("text", text.slice(0, letterBefore(text, end)), "length", text.length());
     }
 
-    /// Where the letter begins that stands at `end`; bytes that are no UTF-8 are letters of their own.
+    /// The start of the character at `end`. Each invalid UTF-8 byte counts as one character.
     static int letterBefore(Bytes text, int end) {
         int start = end;
         while (start > Math.max(0, end - 3) && (text.at(start) & 0xc0) == 0x80) {
@@ -51,17 +50,17 @@ final class Excerpt {
         return (text.at(start) & 0xc0) == 0x80 ? end : start;
     }
 
-    /// The texts of an array, as far as there is room.
+    /// As many strings of an array as fit.
     List<Object> texts(List<Reply> items) {
         return list(items, item -> text(bytes(item)));
     }
 
-    /// The same for texts that belong together: all of them, though they may have to be short.
+    /// Keeps every string of a group, truncating them if necessary.
     List<Object> group(List<Reply> items) {
         return items.stream().map(item -> text(bytes(item))).toList();
     }
 
-    /// What `show` makes of `items`, as far as there is room.
+    /// Applies `show` to as many `items` as fit.
     <T> List<Object> list(List<T> items, Function<T, Object> show) {
         List<Object> shown = new ArrayList<>();
         for (T item : items) {
@@ -74,8 +73,8 @@ final class Excerpt {
         return shown;
     }
 
-    /// A reply of any kind with its type, as `{"type": "integer", "value": "1"}`. Numbers are texts, since those of
-    /// JavaScript have not all digits. An array of which not all is shown says how much it has: `length`.
+    /// A reply with its type, as in `{"type": "integer", "value": "1"}`. Numbers are strings, because JavaScript numbers
+    /// lose precision. A truncated array includes its full `length`.
     Object reply(Reply reply) {
         return switch (reply) {
             case Reply.Simple(Bytes text) -> typed("status", text(text));
@@ -111,7 +110,7 @@ final class Excerpt {
                 inside(entries, entry -> List.of(reply(entry.key()), reply(entry.value()))));
     }
 
-    /// The same as [#list], but nothing of what is nested too deep.
+    /// Like [#list], but omits items that are nested too deeply.
     private <T> List<Object> inside(List<T> items, Function<T, Object> show) {
         depth++;
         List<Object> shown = depth > DEEPEST ? List.of() : list(items, show);
@@ -119,7 +118,7 @@ final class Excerpt {
         return shown;
     }
 
-    /// What a reply says in one text, as it stands in RESP2.
+    /// A reply's value as one string, in its RESP2 form.
     static Bytes bytes(Reply reply) {
         return switch (reply) {
             case Reply.Bulk(Bytes text) -> text;

@@ -9,9 +9,8 @@ import readis.protocol.SurrogateEscape;
 
 /// Writes maps, lists, texts and numbers as JSON.
 ///
-/// Bytes that are no UTF-8 become lone surrogates, as [SurrogateEscape] has it: JSON can hold them, browsers keep them, and
-/// so a key that is no text still comes back as the same bytes. What could be markup is escaped as well, lest somebody take
-/// an answer for HTML.
+/// Invalid UTF-8 bytes become lone surrogates (see [SurrogateEscape]). JSON and browsers preserve those, so binary keys
+/// survive a round trip. Markup characters are escaped too, in case a response is interpreted as HTML.
 final class Json {
 
     private static final String ESCAPED = "\"\\<>&\u007f\u2028\u2029";
@@ -21,7 +20,7 @@ final class Json {
     private Json() {
     }
 
-    /// The JSON of `value`: a [Map], [List], [Bytes], number, boolean, or what its text is.
+    /// Encodes a [Map], [List], [Bytes], number or boolean. Any other value is encoded as its string form.
     static String of(Object value) {
         Json json = new Json();
         json.write(value);

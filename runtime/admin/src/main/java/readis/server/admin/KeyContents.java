@@ -10,15 +10,15 @@ import java.util.stream.IntStream;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 
-/// A part of what one key holds, asked by the commands that cost only as much as they show.
+/// One page of a key's value, read with commands whose cost is proportional to their output.
 ///
-/// Each type has a cursor of its own: the place in a string, a list or a sorted set, that of HSCAN and SSCAN, the latest
-/// id of a stream. `0` means that there is nothing more.
+/// The cursor depends on the type: an index for strings, lists and sorted sets, the HSCAN or SSCAN cursor, or the last
+/// stream ID. `0` marks the end.
 final class KeyContents {
 
     private static final int USUAL_COUNT = 100;
     private static final int MOST_ITEMS = 1000;
-    /// Of a string more is shown at once: it is all there is.
+    /// A string gets a larger excerpt, because it is the only item.
     private static final int PIECE = 4096;
 
     private final AdminClient client;
@@ -61,7 +61,7 @@ final class KeyContents {
         return next < length ? String.valueOf(next) : "0";
     }
 
-    /// A letter that begins at the end of this part belongs to the next one.
+    /// A character split by the end of this page moves to the next page.
     private Map<String, Object> string() {
         long length = length("STRLEN");
         long from = place();
@@ -86,7 +86,7 @@ final class KeyContents {
         return ordered("length", length, "items", shown, "cursor", cursor(from + shown.size(), length));
     }
 
-    /// SCAN may find more than was asked for, all of it when the value is small; `omitted` says how much did not fit.
+    /// SCAN may return more than requested, and returns a small value whole. `omitted` counts what did not fit.
     private Map<String, Object> scanned(String size, String command, int group) {
         long length = length(size);
         Bytes cursor = query.text("cursor").orElse(Bytes.of("0"));

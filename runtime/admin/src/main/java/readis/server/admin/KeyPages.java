@@ -11,7 +11,7 @@ import readis.protocol.Integers;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
-/// `/keys` and `/tags` list keys, `/key` shows one. All go on where a cursor says, as SCAN does.
+/// `/keys` and `/tags` list keys, `/key` shows one. All paginate with a cursor, as SCAN does.
 final class KeyPages {
 
     private static final int USUAL_COUNT = 100;
@@ -22,7 +22,7 @@ final class KeyPages {
     private KeyPages() {
     }
 
-    /// Some keys with their types, deadlines and sizes. A page may have none although there are more: the cursor tells.
+    /// A page of keys with their types, TTLs and sizes. A page may be empty; only the cursor marks the end.
     static Object keys(AdminClient client, Query query) {
         select(client, query);
         List<Bytes> keys = new ArrayList<>();
@@ -36,7 +36,7 @@ final class KeyPages {
                 "type", fact.type(), "ttl", fact.ttl(), "memory", fact.memory())));
     }
 
-    /// The same for the keys that bear a tag: the module for tags knows them.
+    /// A page of the keys with a tag, from the tagging module.
     static Object tagged(AdminClient client, Query query) {
         select(client, query);
         Reply reply = client.ask("TAGKEYS", query.required("tag"), cursor(query), "COUNT", count(query));
@@ -55,10 +55,10 @@ final class KeyPages {
         return query.number("count", USUAL_COUNT, 1, MOST_KEYS);
     }
 
-    /// What is told of a key in a list.
+    /// A key's metadata in a listing.
     ///
-    /// @param ttl how long it still has, in ms; below 0 when it has no deadline
-    /// @param memory in bytes; 0 where the user may not ask
+    /// @param ttl the remaining time in ms; negative if the key has no TTL
+    /// @param memory in bytes; 0 if the user lacks permission
     record Fact(Bytes key, Bytes type, long ttl, long memory) {
     }
 
@@ -70,7 +70,7 @@ final class KeyPages {
         }
     }
 
-    /// Adds to `keys` what one step of SCAN finds, and gives the cursor for the next one.
+    /// Adds the result of one SCAN call to `keys`, and returns the next cursor.
     static Bytes scan(AdminClient client, Query query, List<Bytes> keys) {
         List<Object> words = new ArrayList<>(List.of("SCAN", cursor(query), "COUNT", count(query)));
         query.text("match").ifPresent(pattern -> words.addAll(List.of("MATCH", pattern)));
@@ -80,7 +80,7 @@ final class KeyPages {
         return Excerpt.bytes(found.get(0));
     }
 
-    /// What is told of `keys`, without those that are gone by now.
+    /// The metadata of those `keys` that still exist.
     static List<Fact> facts(AdminClient client, List<Bytes> keys) {
         List<Request> questions = keys.stream().flatMap(key -> List.of(request("TYPE", key), request("PTTL", key),
                 request("MEMORY", "USAGE", key)).stream()).toList();
@@ -96,8 +96,8 @@ final class KeyPages {
         return facts;
     }
 
-    /// One key with a part of what it holds. `bytes` says how much is shown of each text; for a string, the cursor is where
-    /// it goes on.
+    /// One key with a page of its value. `bytes` limits each string shown; for a string value, the cursor is the next
+    /// offset.
     static Object key(AdminClient client, Query query) {
         select(client, query);
         Bytes key = query.required("key");
@@ -112,7 +112,7 @@ final class KeyPages {
         return page;
     }
 
-    /// `reply`, unless it is an error: then that is what the caller gets.
+    /// Returns `reply`, or fails the HTTP request if it is an error.
     static Reply answer(Reply reply) {
         if (reply instanceof Reply.Error(Bytes text)) {
             boolean isDenied = text.startsWith(Bytes.of("NOPERM"));

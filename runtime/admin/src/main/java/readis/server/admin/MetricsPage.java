@@ -32,7 +32,7 @@ record MetricsPage(String type, byte[] body) {
         return new MetricsPage(format.getContentType(), text.toByteArray());
     }
 
-    /// Fields like those of INFO; none where the user may not ask.
+    /// INFO-style fields; empty if the user lacks permission.
     private static Map<String, String> slowLog(AdminClient client) {
         Map<String, String> fields = new LinkedHashMap<>();
         if (client.ask("SLOWLOG", "LEN") instanceof Reply.Int(long length)) {

@@ -7,12 +7,12 @@ import java.util.Optional;
 import readis.protocol.Bytes;
 import readis.protocol.Integers;
 
-/// The parameters behind the `?` of an address. Their values are bytes: `%80` is one byte, whatever it means.
+/// The query parameters of a URL. Values are bytes: `%80` is one byte, regardless of encoding.
 ///
 /// @param values by name
 record Query(Map<String, Bytes> values) {
 
-    /// @param raw what stands behind the `?`, as it was sent; null for nothing
+    /// @param raw the undecoded query string, or null
     static Query parse(String raw) {
         Map<String, Bytes> values = new HashMap<>();
         for (String pair : Optional.ofNullable(raw).orElse("").split("&", -1)) {
@@ -51,7 +51,7 @@ record Query(Map<String, Bytes> values) {
                 "The parameter '%s' is missing.".formatted(name)));
     }
 
-    /// A whole number from `least` to `most`, or `usual` when none is given.
+    /// An integer from `least` to `most`, with the default `usual`.
     long number(String name, long usual, long least, long most) {
         Optional<Bytes> given = text(name);
         if (given.isEmpty()) {

@@ -16,12 +16,12 @@ import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
-/// What the admin pages tell of the server itself.
+/// The admin pages about the server itself.
 final class ServerPages {
 
     private static final int USUAL_COUNT = 100;
     private static final int MOST = 1000;
-    /// How far back in the log of slow commands a page may begin.
+    /// The maximum offset into the slow log.
     private static final int OLDEST = 10_000;
     private static final int LARGEST_KEYS = 10;
     private static final int HOT_KEYS = 8;
@@ -30,7 +30,7 @@ final class ServerPages {
     private ServerPages() {
     }
 
-    /// Whether clients are served just now: not while a data set is being read, nor while a script takes too long.
+    /// Whether the server is serving clients, that is, neither loading nor busy with a script.
     static Object health(AdminClient client, Query query) {
         if (client.ask("PING") instanceof Reply.Error(Bytes reason) && !reason.startsWith(Bytes.of("NOPERM"))) {
             throw new AdminException(AdminException.UNAVAILABLE, reason.toString());
@@ -38,8 +38,7 @@ final class ServerPages {
         return ordered("status", "ok");
     }
 
-    /// The sections of INFO, each a map; the values are texts, as INFO has them. One more section says how many of the
-    /// commands were run by these pages.
+    /// The INFO sections as maps of strings. An extra section counts the commands run by these pages.
     static Object info(AdminClient client, Query query) {
         Reply reply = query.text("section").map(section -> client.ask("INFO", section)).orElseGet(() -> client.ask("INFO"));
         Map<String, Map<String, String>> sections = sections(reply);
@@ -47,7 +46,7 @@ final class ServerPages {
         return sections;
     }
 
-    /// The sections that INFO has replied.
+    /// Parses an INFO reply into sections.
     static Map<String, Map<String, String>> sections(Reply reply) {
         Map<String, Map<String, String>> sections = new LinkedHashMap<>();
         Map<String, String> section = new LinkedHashMap<>();
@@ -62,8 +61,7 @@ final class ServerPages {
         return sections;
     }
 
-    /// The figures of MEMORY STATS, and how much some keys take, by type. SCAN chooses the keys, so they are a sample like
-    /// any other; with the cursor the next ones can be added to it.
+    /// MEMORY STATS, and memory use by type for a sample of keys taken with SCAN. Pass the cursor to extend the sample.
     static Object memory(AdminClient client, Query query) {
         Map<String, Object> page = new LinkedHashMap<>();
         if (query.number("cursor", 0, 0, Long.MAX_VALUE) == 0) {
@@ -97,7 +95,7 @@ final class ServerPages {
         };
     }
 
-    /// Clients as CLIENT LIST has them, oldest first; the cursor is the id behind which the next page begins.
+    /// The entries of CLIENT LIST, oldest first. The cursor is the ID after which the next page starts.
     static Object clients(AdminClient client, Query query) {
         int count = (int) query.number("count", USUAL_COUNT, 1, MOST);
         List<Long> ids = client.clientsAfter(query.number("cursor", 0, 0, Long.MAX_VALUE), count);
@@ -120,7 +118,7 @@ final class ServerPages {
         return fields;
     }
 
-    /// The reply of HOTKEYS: an error while keys are not counted.
+    /// The reply of HOTKEYS, which is an error while tracking is off.
     static Object hotKeys(AdminClient client, Query query) {
         return ordered("reply", new Excerpt(Excerpt.USUAL_LENGTH).reply(
                 client.ask("HOTKEYS", "COUNT", query.number("count", HOT_KEYS, 1, MOST))));
@@ -131,7 +129,7 @@ final class ServerPages {
         return ordered("reply", new Excerpt(Excerpt.USUAL_LENGTH).reply(client.ask("CLUSTER", "SHARDS")));
     }
 
-    /// Commands that took long, the newest first; the cursor says how many to pass over.
+    /// The slow log, newest first. The cursor is the number of entries to skip.
     static Object slowLog(AdminClient client, Query query) {
         int from = (int) query.number("cursor", 0, 0, OLDEST);
         int count = (int) query.number("count", USUAL_COUNT, 1, MOST);

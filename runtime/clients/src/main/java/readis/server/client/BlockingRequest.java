@@ -4,6 +4,6 @@ import readis.protocol.Request;
 
 /// A request that has blocked its client.
 ///
-/// @param nanos how long it ran until then
+/// @param nanos how long it ran before blocking
 public record BlockingRequest(Request request, long nanos) {
 }

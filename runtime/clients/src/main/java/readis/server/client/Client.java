@@ -23,9 +23,9 @@ public final class Client {
     private long lastActive;
     private long bufferBytes;
 
-    /// @param transactions knows what the client has queued and watches
-    /// @param messages knows what it is subscribed to
-    /// @param observability knows whether it monitors commands
+    /// @param transactions tracks the client's queued commands and watched keys
+    /// @param messages tracks its subscriptions
+    /// @param observability tracks whether it is in MONITOR mode
     /// @param now when it connected, Unix ms
     Client(Session session, ClientConnection connection, Transactions transactions, PubSub messages,
             Observability observability, long now) {
@@ -61,7 +61,7 @@ public final class Client {
         return state;
     }
 
-    /// Ends the connection; a client that ends itself, as `caller`, still gets the reply.
+    /// Closes the connection. If `caller` is this client, it still gets the reply.
     void disconnect(Session caller) {
         if (session == caller) {
             caller.closeAfterReply();
@@ -75,24 +75,24 @@ public final class Client {
         return session.permissions() instanceof User user ? user.name().toLatin1() : "(superuser)";
     }
 
-    /// The client has sent or taken something.
+    /// Records that the client sent or received data.
     public void active(long now) {
         lastActive = now;
     }
 
-    /// Its buffers take so many bytes by now; says how many more that are than before.
+    /// Records the size of its buffers, and returns the increase in bytes.
     long weigh(long bytes) {
         long growth = bytes - bufferBytes;
         bufferBytes = bytes;
         return growth;
     }
 
-    /// How many bytes the requests have that it has queued for EXEC.
+    /// The size in bytes of the requests queued for EXEC.
     public long queuedBytes() {
         return transactions.queuedBytes(session);
     }
 
-    /// How many bytes it takes to remember what it watches and is subscribed to.
+    /// The memory in bytes of its watched keys and subscriptions.
     public long rememberedBytes() {
         return transactions.watchedBytes(session) + messages.memory(session);
     }
@@ -102,15 +102,14 @@ public final class Client {
         return bufferBytes;
     }
 
-    /// How long it has sent and taken nothing, in ms.
+    /// The time since it last sent or received data, in ms.
     public long idle(long now) {
         return Math.max(0, now - lastActive);
     }
 
-    /// The client in one line, as CLIENT LIST shows it. All figures are real, but for the file descriptor, which Java does
-    /// not tell.
+    /// The client's line in CLIENT LIST. All values are real except the file descriptor, which Java does not expose.
     ///
-    /// @param buffers what [ClientConnection#buffers()] tells, and what is just running
+    /// @param buffers [ClientConnection#buffers()], plus the running request
     public String describe(long now, ClientBuffers buffers) {
         return "id=" + id() + " addr=" + connection.address() + " laddr=" + connection.localAddress() + " fd=-1"
                 + " name=" + state.name().toLatin1() + " age=" + (now - since) / 1000 + " idle=" + idle(now) / 1000

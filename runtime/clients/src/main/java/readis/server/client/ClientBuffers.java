@@ -5,28 +5,28 @@ import readis.protocol.Request;
 import readis.protocol.RequestEncoder;
 import readis.protocol.WireBuffer;
 
-/// How much memory the bytes on their way from and to a client take, in bytes, as CLIENT LIST shows it.
+/// The memory use of a client's input and output buffers, in bytes, as CLIENT LIST shows it.
 ///
 /// Redis keeps the first 16 KB of waiting replies in a buffer of the client's own, and more in a list of blocks. Readis
 /// has a queue of chunks; what is beyond 16 KB is shown as one block.
 ///
-/// @param input of requests that wait to be completed or to be run
-/// @param spare allocated for more of them
-/// @param words complete words of a request that is not complete or not over
-/// @param queued what waits for EXEC
+/// @param input requests that are incomplete or waiting to run
+/// @param spare free space in the input buffer
+/// @param words the parsed arguments of an incomplete or running request
+/// @param queued commands queued for EXEC
 /// @param remembered watched keys, channels, patterns and tracked prefixes
-/// @param waiting of replies that wait for the client
-/// @param capacity of the buffer they are in
-/// @param peak how many of them have waited at most, lately
+/// @param waiting replies not yet sent
+/// @param capacity the size of the output buffer
+/// @param peak the recent maximum of `waiting`
 public record ClientBuffers(long input, long spare, long words, long queued, long remembered, long waiting, long capacity,
         long peak) {
 
     static final ClientBuffers NONE = new ClientBuffers(0, 0, 0, 0, 0, 0, 0, 0);
 
-    /// How many waiting bytes a client may have that count against no limit.
+    /// The pending output, in bytes, that is exempt from all limits.
     public static final int OWN = 16 * 1024;
 
-    /// The same with the words of `request`, which is just running.
+    /// A copy that includes the arguments of the running `request`.
     ClientBuffers running(Request request) {
         WireBuffer wire = new WireBuffer();
         RequestEncoder.encode(request, wire);
@@ -34,12 +34,12 @@ public record ClientBuffers(long input, long spare, long words, long queued, lon
                 capacity, peak);
     }
 
-    /// How many bytes the words of `request` have.
+    /// The total size of the arguments of `request`, in bytes.
     public static long bytes(Request request) {
         return request.words().stream().mapToLong(Bytes::length).sum();
     }
 
-    /// All of it together.
+    /// The total memory use.
     long total() {
         return input + spare + words + queued + remembered + capacity;
     }

@@ -23,7 +23,7 @@ import readis.protocol.command.InfoPage;
 import readis.protocol.command.Session;
 import readis.protocol.command.Subsystem;
 
-/// CLIENT: what a client says about itself, and what it may do to the others (Redis: `clientCommand`).
+/// The CLIENT command, which inspects and controls connections (Redis: `clientCommand`).
 public final class ClientCommands implements Subsystem {
 
     private final ClientList list;
@@ -47,7 +47,7 @@ public final class ClientCommands implements Subsystem {
                         .flatMap(List::stream).toArray(Command[]::new)));
     }
 
-    /// Clients that a pause has stopped are blocked as well: tools wait until they see them.
+    /// Paused clients count as blocked, because tools poll for them.
     @Override
     public void report(InfoPage page) {
         page.add("Clients", "blocked_clients", unblocker.count() + list.countConnected(pause.waiting()));

@@ -3,7 +3,7 @@ package readis.server.client;
 import java.util.function.LongSupplier;
 import readis.protocol.Reply;
 
-/// The connection of a client: what CLIENT LIST shows of it, and what the server asks of it.
+/// A client's connection: the details that CLIENT LIST shows, and the operations that the server needs.
 public interface ClientConnection {
 
     /// For a caller inside this process, which has no connection.
@@ -29,7 +29,7 @@ public interface ClientConnection {
         return ClientBuffers.NONE;
     }
 
-    /// Whether more replies wait than the client's limit allows.
+    /// Whether pending replies exceed the client's output buffer limit.
     default boolean isOverLimit() {
         return false;
     }
@@ -39,23 +39,23 @@ public interface ClientConnection {
         return "";
     }
 
-    /// Closes the connection at once; replies that wait are lost.
+    /// Closes the connection immediately, discarding pending replies.
     default void close() {
     }
 
-    /// Sends the reply to a request that was blocked. The client goes on as soon as the running command is over.
+    /// Sends the reply to a blocked request. The client resumes when the running command finishes.
     default void reply(Reply reply) {
     }
 
-    /// The client is a replica: it gets the replication stream beside replies.
+    /// Marks the client as a replica, which receives the replication stream in addition to replies.
     ///
     /// @param whenHeard is called whenever it has sent something
-    /// @param whenDrained is called whenever all that was sent has left
-    /// @param waiting how many bytes of the stream wait for it, beside what was sent
+    /// @param whenDrained is called whenever the output buffer has drained
+    /// @param waiting the bytes of the stream not yet passed to this connection
     default void streams(Runnable whenHeard, Runnable whenDrained, LongSupplier waiting) {
     }
 
-    /// From now on the system may hold back small pieces, to send fewer packets.
+    /// Lets the operating system coalesce small writes into fewer packets (Nagle's algorithm).
     default void savePackets() {
     }
 
@@ -64,7 +64,7 @@ public interface ClientConnection {
     default void push(byte[] message) {
     }
 
-    /// Goes on with a request that was postponed, and with those behind it.
+    /// Resumes the postponed request and those pipelined after it.
     default void resume() {
     }
 }

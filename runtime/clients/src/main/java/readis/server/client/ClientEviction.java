@@ -14,8 +14,7 @@ import readis.protocol.command.MemorySize;
 import readis.protocol.command.Subsystem;
 import readis.server.process.Log;
 
-/// Disconnects clients when the requests and replies of all of them take more memory than `maxmemory-clients`: the largest
-/// first, until the others fit (Redis: `evictClients`).
+/// Disconnects clients, largest first, while their total buffer memory exceeds `maxmemory-clients` (Redis: `evictClients`).
 ///
 /// Differs from Redis in: without that setting the limit is a quarter of the heap, which is finite by design.
 ///
@@ -26,7 +25,7 @@ public final class ClientEviction implements Subsystem {
     private static final long ALL = 100;
     private static final long SHARE_OF_THE_HEAP = 4;
 
-    /// Less would make a server that no client can talk to.
+    /// A lower limit would lock out every client.
     private static final long LEAST = 128 * 1024;
 
     private final Clients clients;
@@ -35,7 +34,7 @@ public final class ClientEviction implements Subsystem {
     private final long heapLimit;
     private long evicted;
 
-    /// A number of bytes; or, below zero, a share of `maxmemory` in per cent.
+    /// Bytes or, if negative, a percentage of `maxmemory`.
     private final Directive<Long> limit =
             Directive.form("maxmemory-clients", 0L, ClientEviction::read, ClientEviction::text);
 
@@ -78,7 +77,7 @@ public final class ClientEviction implements Subsystem {
         return List.of(limit);
     }
 
-    /// How many bytes the requests and replies of all clients may take.
+    /// The limit for all client buffers together, in bytes.
     long allowed() {
         long wanted = limit.value();
         if (wanted < 0 && maxMemory.getAsLong() > 0) {
@@ -87,7 +86,7 @@ public final class ClientEviction implements Subsystem {
         return wanted > 0 ? Math.max(LEAST, wanted) : heapLimit / SHARE_OF_THE_HEAP;
     }
 
-    /// Disconnects as many clients as it takes to keep the limit. To be called when all replies of a round have been sent.
+    /// Disconnects clients until the limit is met. Call it after sending a round's replies.
     public void evictIfNeeded() {
         if (clients.bufferBytes() >= allowed()) {
             evict();

@@ -12,21 +12,21 @@ import readis.protocol.command.Errors;
 import readis.protocol.command.Session;
 import readis.security.User;
 
-/// Which clients CLIENT KILL means.
+/// Selects the clients for CLIENT KILL.
 ///
-/// @param chosen whether all options describe a client
-/// @param sparesCaller whether the caller is left alone even if described
+/// @param chosen whether a client matches all options
+/// @param sparesCaller whether the caller is skipped even if it matches
 record ClientFilter(Predicate<Client> chosen, boolean sparesCaller) {
 
-    /// The old form of the command: one address, the caller's own not excepted.
+    /// The old form of the command: one address, which may be the caller's own.
     static ClientFilter ofAddress(Bytes address) {
         return new ClientFilter(client -> isAt(client.connection().address(), address), false);
     }
 
-    /// The new form: pairs of an option and its value from the third word on.
+    /// The new form: option-value pairs, starting at the third word.
     ///
     /// @param users finds a user by name
-    /// @throws CommandException with Redis's words where an option is unknown or has a bad value
+    /// @throws CommandException with Redis's message if an option is unknown or its value is invalid
     static ClientFilter parse(Request request, Function<Bytes, Optional<User>> users) {
         ClientFilter filter = new ClientFilter(_ -> true, true);
         for (int i = 2; i < request.size(); i += 2) {
@@ -79,7 +79,7 @@ record ClientFilter(Predicate<Client> chosen, boolean sparesCaller) {
         return address.equals(wanted.toLatin1());
     }
 
-    /// Whether this filter, used by `caller`, means `client`.
+    /// Whether `client` matches this filter when `caller` uses it.
     boolean includes(Client client, Session caller) {
         return chosen.test(client) && !(sparesCaller && client.session() == caller);
     }

@@ -10,7 +10,7 @@ import readis.security.Security;
 import readis.server.process.LoopClock;
 import readis.transactions.Transactions;
 
-/// What happens when a client connects, sends something, begins anew (RESET) and leaves.
+/// Handles a client's connection, input, RESET and disconnection.
 ///
 /// Owned by the command thread.
 public final class ClientLifecycle {
@@ -25,7 +25,7 @@ public final class ClientLifecycle {
     private final Supplier<List<Subsystem>> subsystems;
     private long lastSessionId;
 
-    /// @param subsystems forget what they know of a client that leaves
+    /// @param subsystems discard their state for a client that disconnects
     public ClientLifecycle(Clients clients, LoopClock clock, Security security, Transactions transactions,
             PubSub pubSub, Observability observability, ClientUnblocker unblocker, Supplier<List<Subsystem>> subsystems) {
         this.clients = clients;
@@ -48,7 +48,7 @@ public final class ClientLifecycle {
         return client;
     }
 
-    /// The link to the master stands: from now on it is a client, which no command may refuse anything.
+    /// Registers the established link to the master as a client with all permissions.
     public Client connectMaster(ClientConnection connection) {
         Session session = Session.forReplay(++lastSessionId);
         Client master = new Client(session, connection, transactions, pubSub, observability, clock.millis());
@@ -63,14 +63,14 @@ public final class ClientLifecycle {
         client.active(clock.millis());
     }
 
-    /// The client is gone.
+    /// The client has disconnected.
     public void disconnect(Client client) {
         clients.remove(client);
         unblocker.forget(client.session());
         reset(client.session());
     }
 
-    /// Makes all subsystems forget what they know of the client.
+    /// Clears the client's state in all subsystems.
     public void reset(Session session) {
         subsystems.get().forEach(subsystem -> subsystem.forget(session));
     }

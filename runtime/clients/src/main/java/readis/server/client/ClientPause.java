@@ -11,11 +11,11 @@ import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
 import readis.storage.DeadlinePolicy;
 
-/// CLIENT PAUSE: for a while no command runs, or none that writes, so that a failover finds everything standing still. A
-/// FAILOVER and the end of the server hold writes by themselves, for as long as it takes.
+/// CLIENT PAUSE: suspends all commands, or only writes, so that the data does not change during a failover. FAILOVER and
+/// shutdown also pause writes, for as long as they need.
 ///
-/// A client whose request is stopped is not told. When the pause is over the waiting requests run, each client's in their
-/// order (law SRV-8). Keys that expire meanwhile are hidden, and deleted later (law SRV-11).
+/// Paused clients are not notified. When the pause ends, each client's postponed requests run in order (law SRV-8). Keys
+/// that expire during the pause are hidden, and deleted later (law SRV-11).
 ///
 /// Owned by the command thread.
 public final class ClientPause {
@@ -23,7 +23,7 @@ public final class ClientPause {
     /// Which commands wait.
     public enum Scope { WRITE, ALL }
 
-    /// Who lets writes wait without a client's wish.
+    /// The server's own reasons to pause writes.
     public enum Holder { FAILOVER, SHUTDOWN }
 
     private final InstantSource clock;
@@ -37,7 +37,7 @@ public final class ClientPause {
         this.clock = clock;
     }
 
-    /// Whether a pause goes on.
+    /// Whether a pause is active.
     public boolean isOn() {
         return !holders.isEmpty() || isWanted();
     }
@@ -50,7 +50,7 @@ public final class ClientPause {
         return clock.millis() < end;
     }
 
-    /// Lets all wait that want to write, whatever clients say, or lets them go on.
+    /// Pauses or resumes writes, independently of CLIENT PAUSE.
     public void holdWrites(Holder holder, boolean wanted) {
         if (wanted) {
             holders.add(holder);
@@ -59,9 +59,9 @@ public final class ClientPause {
         }
     }
 
-    /// Pauses for `duration` ms. A pause that goes on may become longer and wider by it, never shorter or narrower.
+    /// Pauses for `duration` ms. This can extend an active pause in time and scope, but never reduce it.
     ///
-    /// @throws CommandException when it would end beyond the end of time
+    /// @throws CommandException if the end time overflows
     public void begin(long duration, Scope wanted) {
         long now = clock.millis();
         if (duration > Long.MAX_VALUE - now) {
@@ -81,7 +81,7 @@ public final class ClientPause {
         end = 0;
     }
 
-    /// Keys expire as by `policy`, but are not deleted while a pause goes on.
+    /// Wraps `policy` so that expired keys are hidden but not deleted during a pause.
     public DeadlinePolicy hiding(DeadlinePolicy policy) {
         return new DeadlinePolicy() {
             @Override
@@ -96,9 +96,9 @@ public final class ClientPause {
         };
     }
 
-    /// The gate: what a pause stops, waits.
+    /// The gate that postpones paused commands.
     ///
-    /// @param writes whether the request may change something, or lead to something that replicas must get
+    /// @param writes whether the request may write or cause propagation to replicas
     public Gate.Verdict check(Session session, boolean writes) {
         if (!stops(writes)) {
             return Gate.Verdict.PASS;
@@ -112,7 +112,7 @@ public final class ClientPause {
         return writes ? isOn() : scope == Scope.ALL && isWanted();
     }
 
-    /// The clients that wait. Some may be gone.
+    /// The postponed clients. Some may have disconnected.
     List<Long> waiting() {
         return waiting;
     }

@@ -9,8 +9,7 @@ import readis.protocol.command.CommandException;
 import readis.protocol.command.Errors;
 import readis.protocol.command.Session;
 
-/// What the server keeps of a client beside its session: what it calls itself, how it wants to be treated, what it asked
-/// last.
+/// Per-client state outside the session: name, flags and last command.
 ///
 /// Owned by the command thread.
 public final class ClientState {
@@ -42,16 +41,16 @@ public final class ClientState {
         return name;
     }
 
-    /// Names the client; an empty name takes the name away.
+    /// Sets the client's name; an empty name clears it.
     ///
-    /// @throws CommandException where the name would break the lists in which it is shown
+    /// @throws CommandException if the name would break the format of CLIENT LIST
     public void rename(Bytes chosen) {
         name = checkedName(chosen);
     }
 
-    /// The same name, if a client can have it.
+    /// Validates and returns a client name.
     ///
-    /// @throws CommandException when it cannot
+    /// @throws CommandException if it is invalid
     public static Bytes checkedName(Bytes chosen) {
         return plain("Client names", chosen);
     }
@@ -64,7 +63,7 @@ public final class ClientState {
         return libraryVersion;
     }
 
-    /// Takes down which library the client uses, and in which version.
+    /// Records the name and version of the client's library.
     void describeLibrary(Bytes attribute, Bytes value) {
         if (attribute.equalsIgnoreCase("lib-name")) {
             libraryName = plain("lib-name", value);
@@ -110,7 +109,7 @@ public final class ClientState {
         return observer;
     }
 
-    /// The client only watches the server: it leaves no trace in what keys and the slow log remember.
+    /// Marks the client as an observer, which affects neither key access statistics nor the slow log.
     public void observe() {
         observer = true;
     }
@@ -127,14 +126,14 @@ public final class ClientState {
         replyMode = ReplyMode.OFF;
     }
 
-    /// The reply to the next request is not sent; that to the running one neither.
+    /// Suppresses the replies to the current and the next request.
     void skipNextReply() {
         if (replyMode != ReplyMode.OFF) {
             replyMode = ReplyMode.SKIP_NEXT;
         }
     }
 
-    /// What the client is sent of the `reply` to a request that is over. Messages of subscriptions are always sent.
+    /// Applies CLIENT REPLY to the `reply` of a finished request. Pub/sub messages are always sent.
     public Reply filtered(Reply reply) {
         Reply pushed = reply instanceof Reply.Several || reply instanceof Reply.Push ? reply : Reply.NONE;
         return switch (replyMode) {
@@ -151,17 +150,17 @@ public final class ClientState {
         };
     }
 
-    /// Whether the client is the master or a replica of this server, or none of them.
+    /// Whether the client is this server's master, a replica, or neither.
     public ClientType role() {
         return role;
     }
 
-    /// The client turns out to be the master or a replica.
+    /// Marks the client as the master or a replica.
     public void servesAs(ClientType serverRole) {
         role = serverRole;
     }
 
-    /// The command that the client asked for last, if its name was one.
+    /// The client's last command, unless its name was unknown.
     public Optional<Command> lastCommand() {
         return lastCommand;
     }
@@ -175,12 +174,12 @@ public final class ClientState {
         return blockingRequest;
     }
 
-    /// Remembers the request that has just blocked the client, or that none has.
+    /// Sets or clears the request that is blocking the client.
     public void rememberBlocking(Optional<BlockingRequest> request) {
         blockingRequest = request;
     }
 
-    /// The offset of the replication stream at which its last command was over.
+    /// The replication offset after its last command.
     public long streamOffset() {
         return streamOffset;
     }
@@ -193,7 +192,7 @@ public final class ClientState {
         return postponed.isPresent();
     }
 
-    /// The request that waits, if one does.
+    /// The postponed request, if any.
     public Optional<Request> postponed() {
         return postponed;
     }
@@ -202,14 +201,14 @@ public final class ClientState {
         postponed = Optional.of(request);
     }
 
-    /// The request that waited, if one did: it waits no more.
+    /// Removes and returns the postponed request, if any.
     public Optional<Request> takePostponed() {
         Optional<Request> waited = postponed;
         postponed = Optional.empty();
         return waited;
     }
 
-    /// Forgets all that the client has asked for, as RESET does; what it said about its library stays.
+    /// Restores the defaults for RESET, keeping the library name and version.
     public void reset() {
         name = Bytes.EMPTY;
         evictionProof = false;

@@ -10,9 +10,8 @@ import readis.protocol.Request;
 import readis.protocol.command.Session;
 import readis.storage.BlockedClients;
 
-/// Ends the waiting of clients that are blocked at a key: their command finds something, their time is over, or CLIENT
-/// UNBLOCK ends it. In each case the reply goes to the client's connection, and the client goes on (Redis:
-/// `handleClientsBlockedOnKeys`, `handleBlockedClientsTimeout`).
+/// Unblocks clients when a key becomes ready, their timeout expires, or CLIENT UNBLOCK is called. The reply is sent and the
+/// client resumes (Redis: `handleClientsBlockedOnKeys`, `handleBlockedClientsTimeout`).
 ///
 /// Owned by the command thread.
 public final class ClientUnblocker {
@@ -29,8 +28,8 @@ public final class ClientUnblocker {
     private final BiConsumer<Session, Reply> ended;
 
     /// @param run runs the command of a blocked client again; a pause may postpone it
-    /// @param timeoutReply ends what else a client waits for than keys, and says what it is told when its time is over
-    /// @param ended is told of clients that have got a reply without that
+    /// @param timeoutReply cancels a wait for something other than keys, and returns the reply for a timeout
+    /// @param ended is notified of clients that are unblocked without running their command again
     public ClientUnblocker(BlockedClients blocked, Clients clients, BiFunction<Session, Request, Reply> run,
             Function<Session, Reply> timeoutReply, BiConsumer<Session, Reply> ended) {
         this.blocked = blocked;
@@ -47,7 +46,7 @@ public final class ClientUnblocker {
         };
     }
 
-    /// Serves the clients whose key has something for them now.
+    /// Serves the clients whose keys are ready.
     public void serve() {
         blocked.serve(retry);
     }
@@ -62,17 +61,17 @@ public final class ClientUnblocker {
         return blocked.count();
     }
 
-    /// How long until the next client has waited long enough, in ms; at most `limit`.
+    /// The time until the next timeout, in ms; at most `limit`.
     public long untilNextTimeout(long now, long limit) {
         return Math.min(limit, Math.max(0, blocked.nextDeadline() - now));
     }
 
-    /// Unblocks the clients that have waited long enough.
+    /// Unblocks the clients that have timed out.
     public void timeOut(long now) {
         blocked.overdue(now).forEach(session -> end(session, timeoutReply.apply(session)));
     }
 
-    /// Unblocks the client called `id`, with an error or as if its time were over. False when it is not blocked.
+    /// Unblocks client `id`, with an error or as if it had timed out. Returns false if it is not blocked.
     boolean unblock(long id, boolean withError) {
         Optional<Session> waiting = clients.session(id).filter(blocked::forget);
         waiting.ifPresent(session -> {
@@ -82,15 +81,14 @@ public final class ClientUnblocker {
         return waiting.isPresent();
     }
 
-    /// Unblocks a client that has got what it waited for, if it still waits.
+    /// Unblocks a client whose condition is met, if it is still blocked.
     public void serve(Session session, Reply reply) {
         if (blocked.forget(session)) {
             end(session, reply);
         }
     }
 
-    /// Ends the waiting of all clients, and their connections: this server has become a replica, where nothing comes for
-    /// them.
+    /// Unblocks and disconnects all blocked clients, because this server has become a replica and cannot serve them.
     public void disconnectAll() {
         for (Client client : List.copyOf(clients.all())) {
             if (blocked.forget(client.session())) {
@@ -100,7 +98,7 @@ public final class ClientUnblocker {
         }
     }
 
-    /// The client is gone.
+    /// Removes a disconnected client.
     void forget(Session session) {
         blocked.forget(session);
     }

@@ -34,7 +34,7 @@ public final class Clients implements ClientNames {
         }
     }
 
-    /// The buffers of `client` are these by now.
+    /// Records the current buffer sizes of `client`.
     public void weigh(Client client, ClientBuffers buffers) {
         boolean isReplica = client.state().role() == ClientType.REPLICA;
         bufferBytes += client.weigh(isReplica ? 0 : buffers.total());
@@ -45,18 +45,18 @@ public final class Clients implements ClientNames {
         outputPeak.note(buffers.capacity());
     }
 
-    /// It is `now`, in Unix ms: recent peaks become old.
+    /// Ages the recent peaks to `now`, in Unix ms.
     public void turn(long now) {
         inputPeak.turn(now);
         outputPeak.turn(now);
     }
 
-    /// The most that requests of one client took lately, in bytes.
+    /// The largest recent input buffer of any client, in bytes.
     public long inputPeak() {
         return inputPeak.most();
     }
 
-    /// The most that replies for one client took lately, in bytes.
+    /// The largest recent output buffer of any client, in bytes.
     public long outputPeak() {
         return outputPeak.most();
     }
@@ -108,12 +108,12 @@ public final class Clients implements ClientNames {
         return connected.size();
     }
 
-    /// The same without replicas.
+    /// The number of clients, excluding replicas.
     public long countServed() {
         return all().stream().filter(client -> client.state().role() != ClientType.REPLICA).count();
     }
 
-    /// Closes the connections of clients whose replies are above their limit, or have been for too long.
+    /// Disconnects clients whose output exceeds the hard limit, or has exceeded the soft limit for too long.
     public void closeOverLimit() {
         List<Client> slow = connected.values().stream().filter(client -> client.connection().isOverLimit()).toList();
         slow.forEach(client -> {
@@ -123,8 +123,8 @@ public final class Clients implements ClientNames {
         });
     }
 
-    /// Closes the connections of normal clients that have been idle for more than `limit` ms; 0 is no limit. A subscriber
-    /// is quiet by nature.
+    /// Disconnects normal clients that have been idle for more than `limit` ms; 0 means no limit. Subscribers are exempt,
+    /// because they are expected to be idle.
     public void closeIdle(long now, long limit) {
         if (limit == 0) {
             return;

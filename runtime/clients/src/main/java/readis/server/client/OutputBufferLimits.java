@@ -12,8 +12,7 @@ import readis.protocol.command.Directive;
 import readis.protocol.command.MemorySize;
 import readis.protocol.command.Spelling;
 
-/// How many bytes of replies may wait for a client that does not fetch them, beside the first 16 KB, which every client may
-/// have: `client-output-buffer-limit`.
+/// `client-output-buffer-limit`: bounds the replies buffered for a slow client. The first 16 KB do not count.
 ///
 /// Three kinds of clients have limits of their own. Replicas have the largest.
 public record OutputBufferLimits(Map<Kind, Limit> limits) {
@@ -46,11 +45,11 @@ public record OutputBufferLimits(Map<Kind, Limit> limits) {
         }
     }
 
-    /// A client is cut at once above `hard` bytes, and after `seconds` without a break above `soft` bytes; 0 is no limit.
+    /// A client is disconnected above `hard` bytes, or after `seconds` continuously above `soft` bytes; 0 means no limit.
     public record Limit(long hard, long soft, long seconds) {
         static final Limit NONE = new Limit(0, 0, 0);
 
-        /// Whether `waiting` bytes are too many, when more than `soft` have been waiting since `softSince` (Unix ms).
+        /// Whether `waiting` bytes exceed the limit, given that `soft` has been exceeded since `softSince` (Unix ms).
         public boolean isExceeded(long waiting, OptionalLong softSince, long now) {
             boolean tooLong = softSince.isPresent() && now - softSince.getAsLong() > seconds * 1000;
             return hard > 0 && waiting > hard || tooLong;
@@ -124,7 +123,7 @@ public record OutputBufferLimits(Map<Kind, Limit> limits) {
         return new IllegalArgumentException("Error in hard, soft or soft_seconds setting in buffer limit configuration.");
     }
 
-    /// A line for each kind; those that are as at first need none.
+    /// One line per kind whose limit differs from the default.
     private List<Directive.Line> lines() {
         return new EnumMap<>(limits).entrySet().stream().map(limit -> new Directive.Line(
                 "client-output-buffer-limit %s %s".formatted(limit.getKey().name().toLowerCase(Locale.ROOT),

@@ -19,7 +19,7 @@ public record ProtectedAction(Directive<String> setting, Clients clients) {
         return setting.value().equals("yes") || setting.value().equals("local") && isLocal(session);
     }
 
-    /// What a client is told whose command is refused.
+    /// The error for a refused command.
     public Reply.Error refusal(String command) {
         return Reply.error(("ERR %s command not allowed. If the %s option is set to \"local\", you can run it from a local "
                 + "connection, otherwise you need to set this option in the configuration file, and then restart the "

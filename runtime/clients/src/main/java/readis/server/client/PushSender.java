@@ -10,7 +10,7 @@ import readis.protocol.WireBuffer;
 import readis.protocol.command.Post;
 import readis.protocol.command.Session;
 
-/// Sends messages to subscribed clients. However many they are, a message is encoded once for each version of the protocol.
+/// Sends messages to subscribers, encoding each message only once per protocol version.
 ///
 /// Owned by the command thread.
 public final class PushSender implements Post {

@@ -2,9 +2,9 @@ package readis.server.client;
 
 import java.util.Arrays;
 
-/// The most that was seen in the last eight seconds (Redis: `ClientsPeakMemInput`).
+/// The maximum over the last eight seconds (Redis: `ClientsPeakMemInput`).
 ///
-/// It is the most of eight slots, one for each second; the one that is filled now forgets what it held eight seconds ago.
+/// Uses a ring of eight slots, one per second. A slot is cleared when it is reused.
 final class RecentPeak {
 
     private static final int SECONDS = 8;
@@ -13,7 +13,7 @@ final class RecentPeak {
     private final long[] slots = new long[SECONDS];
     private long second;
 
-    /// It is `now`, in ms: what was seen too long ago is forgotten.
+    /// Advances to `now`, in ms, discarding old samples.
     void turn(long now) {
         long current = now / MS_A_SECOND;
         long passed = Math.min(SECONDS, Math.abs(current - second));

@@ -8,7 +8,7 @@ import readis.protocol.Request;
 import readis.protocol.command.CommandException;
 import readis.protocol.command.Errors;
 
-/// DEBUG's ways to disturb the talk between nodes of a cluster.
+/// The DEBUG subcommands that inject faults into the cluster bus.
 final class DebugCluster {
 
     private final Cluster cluster;

@@ -42,8 +42,7 @@ import readis.storage.Database;
 import readis.storage.Keyspace;
 import readis.storage.strings.StringValue;
 
-/// DEBUG: what test suites need and no other client should have. Off, unless the server was started with
-/// `enable-debug-command` (Redis: `debug.c`).
+/// DEBUG, for test suites only. Disabled unless the server was started with `enable-debug-command` (Redis: `debug.c`).
 public final class DebugCommand implements Subsystem {
 
     private static final Log LOG = Log.of(DebugCommand.class);
@@ -105,11 +104,11 @@ public final class DebugCommand implements Subsystem {
     private final ProtectedAction permission;
     private boolean ticksArePaused;
 
-    /// @param activeExpiry switches the search for expired keys on or off
-    /// @param everyCommandInScripts lets scripts also call what is not meant for them
-    /// @param isolation takes from how many bytes on an element of a list stands alone
-    /// @param replicas takes what only replicas are to run
-    /// @param configuration writes its file
+    /// @param activeExpiry enables or disables active expiry
+    /// @param everyCommandInScripts lets scripts call commands that are normally forbidden to them
+    /// @param isolation sets the size in bytes at which a list element gets its own node
+    /// @param replicas propagates a command to replicas only
+    /// @param configuration rewrites the configuration file
     /// @param permission decides which clients may use it
     public DebugCommand(Keyspace keyspace, ServerPersistence files, Consumer<Boolean> activeExpiry,
             Consumer<Boolean> everyCommandInScripts, LongConsumer isolation, Consumer<Request> replicas,
@@ -137,7 +136,7 @@ public final class DebugCommand implements Subsystem {
                 .runs(this::debug));
     }
 
-    /// The gate: DEBUG only for clients that may use it. It stands before the password, as in Redis.
+    /// The gate that restricts DEBUG. It precedes authentication, as in Redis.
     public Gate.Verdict check(Session session, Command command, Request request) {
         boolean passes = !command.fullName().equals("debug") || permission.isAllowed(session);
         return passes ? Gate.Verdict.PASS : new Gate.Verdict.Answer(permission.refusal("DEBUG"));
@@ -155,7 +154,7 @@ public final class DebugCommand implements Subsystem {
         return subcommand.handler().handle(session, request);
     }
 
-    /// Nobody is served meanwhile: that is what it is for. What is no number is no time at all.
+    /// Deliberately blocks the whole server. A non-numeric argument means 0.
     private Reply sleep(Bytes seconds) {
         String text = seconds.toLatin1();
         double duration = text.matches("[0-9]+(\\.[0-9]*)?|\\.[0-9]+") ? Double.parseDouble(text) : 0;
@@ -168,7 +167,7 @@ public final class DebugCommand implements Subsystem {
         return Reply.OK;
     }
 
-    /// A push comes before the reply: a client that waits for a reply must not take it for one.
+    /// Sends a push before the reply, to test that clients do not confuse the two.
     private Reply protocol(Session session, Request request) {
         if (!request.word(2).equalsIgnoreCase("push")) {
             return DebugProtocol.sample(request.word(2));
@@ -200,12 +199,12 @@ public final class DebugCommand implements Subsystem {
         return Reply.OK;
     }
 
-    /// Whether the housekeeping must wait.
+    /// Whether periodic tasks are paused.
     public boolean ticksArePaused() {
         return ticksArePaused;
     }
 
-    /// As C reads numbers: what is none is 0.
+    /// As in C, non-numeric text parses as 0.
     static boolean isNotZero(Bytes word) {
         return ANY_NUMBER_BUT_0.matcher(word.toLatin1()).lookingAt();
     }
@@ -227,7 +226,7 @@ public final class DebugCommand implements Subsystem {
         return bytes;
     }
 
-    /// Matches random texts with random patterns: it must neither fail nor take for ever.
+    /// Fuzzes glob matching with random strings and patterns; it must neither fail nor hang.
     private Reply matchAtRandom() {
         for (int i = 0; i < MATCHES; i++) {
             Glob.of(letters()).matches(letters());
@@ -257,7 +256,7 @@ public final class DebugCommand implements Subsystem {
         return Reply.OK;
     }
 
-    /// The text, or as much of it as fits into `length` bytes, filled up with zeros; all of it for a length of 0.
+    /// The text, truncated or zero-padded to `length` bytes; unchanged if `length` is 0.
     private static Bytes filler(String text, int length) {
         return length == 0 ? Bytes.of(text) : Bytes.owning(Arrays.copyOf(Bytes.of(text).toArray(), length));
     }

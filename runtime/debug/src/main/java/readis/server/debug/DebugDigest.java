@@ -6,7 +6,7 @@ import readis.storage.Fingerprint;
 import readis.storage.Keyspace;
 import readis.storage.Value;
 
-/// A fingerprint of all keys and values, the same on every server that holds the same (Redis: `computeDatasetDigest`).
+/// A digest of all keys and values, equal on servers with equal data (Redis: `computeDatasetDigest`).
 public final class DebugDigest {
 
     private static final Bytes MORTAL = Bytes.of("!!expire!!");
@@ -14,7 +14,7 @@ public final class DebugDigest {
     private DebugDigest() {
     }
 
-    /// The fingerprint of all databases.
+    /// The digest of all databases.
     public static Fingerprint of(Keyspace keyspace) {
         Fingerprint all = new Fingerprint();
         for (Database database : keyspace.databases()) {
@@ -27,7 +27,7 @@ public final class DebugDigest {
         return all;
     }
 
-    /// The fingerprint of the value of `key`, expired or not; zeros where there is none.
+    /// The digest of the value of `key`, even if expired; zeros if the key is missing.
     static Fingerprint of(Database database, Bytes key) {
         Fingerprint digest = new Fingerprint();
         return database.contents().value(key).map(value -> withValue(digest, value, isMortal(database, key))).orElse(digest);

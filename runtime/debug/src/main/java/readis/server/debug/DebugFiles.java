@@ -15,7 +15,7 @@ import readis.server.persistence.ServerPersistence;
 import readis.server.process.Log;
 import readis.server.process.TimeSource;
 
-/// DEBUG's questions to the files: does what was saved come back?
+/// The DEBUG subcommands that check persistence by reloading saved data.
 final class DebugFiles {
 
     private static final Log LOG = Log.of(DebugFiles.class);

@@ -22,12 +22,11 @@ import readis.storage.lists.ListNode;
 import readis.storage.lists.ListValue;
 import readis.storage.strings.StringValue;
 
-/// What DEBUG shows of the structures that values are made of: tables, listpacks, nodes, spare room.
+/// The DEBUG subcommands that show a value's internals: hash tables, listpacks, nodes and spare capacity.
 ///
-/// A structure that is too long for a reply is printed where the server was started, as in Redis.
+/// A structure that is too long for a reply is printed to the server's standard output, as in Redis.
 ///
-/// Differs from Redis in: figures that only exist in C, such as how much a piece of memory is rounded up, are left out; and
-/// what is printed has a form of its own.
+/// Differs from Redis in: C-specific figures, such as allocator rounding, are omitted, and the printed format differs.
 final class DebugStructures {
 
     private static final int LONGEST_SHOWN = 48;
@@ -187,12 +186,12 @@ final class DebugStructures {
         }
     }
 
-    /// What lies under the key in the third word, expired or not.
+    /// Looks up the key in the third word, even if it has expired.
     private Value held(Session session, Request request) {
         return keyspace.of(session).contents().value(request.word(2)).orElseThrow(DebugStructures::noSuchKey);
     }
 
-    /// What lives under the key in the third word.
+    /// Looks up the key in the third word, unless it has expired.
     private Value seen(Session session, Request request) {
         return keyspace.of(session).peek(request.word(2)).orElseThrow(DebugStructures::noSuchKey);
     }

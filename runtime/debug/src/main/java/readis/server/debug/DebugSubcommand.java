@@ -3,11 +3,11 @@ package readis.server.debug;
 import java.util.stream.Stream;
 import readis.protocol.command.CommandHandler;
 
-/// One thing that DEBUG can do. These are no rows of the command table, as in Redis.
+/// A DEBUG subcommand. As in Redis, these are not in the command table.
 ///
 /// @param usage how it is called, its name first
-/// @param least how many words the request has at least
-/// @param help what it does, in the words of DEBUG HELP; that leaves out what has none
+/// @param least the minimum number of words in the request
+/// @param help its text in DEBUG HELP, which omits subcommands without one
 record DebugSubcommand(String usage, int least, int most, CommandHandler handler, String... help) {
 
     String name() {

@@ -36,11 +36,11 @@ import readis.server.client.ProtectedAction;
 import readis.server.process.TimeSource;
 import readis.storage.Keyspace;
 
-/// XRAY runs a command, and answers with all that the server did for it.
+/// XRAY runs a command and returns a trace of its execution.
 ///
-/// The command really runs: it passes every gate, changes what it changes, and goes to the AOF and to replicas as itself.
-/// What a script may not call, XRAY does not show: those commands change the connection, run others, or work on the server
-/// and not on data. As in a script, BLPOP does not wait but answers at once.
+/// The command really runs: it passes every gate, modifies data, and is propagated to the AOF and replicas as usual. XRAY
+/// refuses the commands that scripts cannot call, because they change the connection, run other commands or administer the
+/// server. As in a script, BLPOP returns immediately.
 ///
 /// Owned by the command thread.
 public final class XrayCommand implements Subsystem {
@@ -58,7 +58,7 @@ public final class XrayCommand implements Subsystem {
 
     /// @param permission decides which clients may use it
     /// @param runner runs commands whose origin is [CommandOrigin#XRAY]
-    /// @param aofBytes how many bytes changes have taken so far in the AOF
+    /// @param aofBytes the bytes propagated to the AOF so far
     /// @param replicaBytes the same for replicas
     public XrayCommand(ProtectedAction permission, Supplier<CommandTable> table, Door runner, Keyspace keyspace,
             LongSupplier aofBytes, LongSupplier replicaBytes, TimeSource clock) {
@@ -79,7 +79,7 @@ public final class XrayCommand implements Subsystem {
                 .flags(ADMIN, NOSCRIPT, NO_MULTI, SKIP_SLOWLOG).runs(this::xray));
     }
 
-    /// These gates, and one more for commands that XRAY runs: it asks those for the requests of clients, one by one.
+    /// Returns these gates plus one for traced commands, which checks the client gates one by one.
     public List<CommandGate> watching(List<CommandGate> gates) {
         List<CommandGate> ofClients = gates.stream().filter(row -> row.origins().contains(CommandOrigin.CLIENT)).toList();
         List<CommandGate> all = new ArrayList<>(gates);

@@ -22,10 +22,10 @@ import readis.server.process.LoopClock;
 import readis.server.statistics.Statistics;
 import readis.storage.Keyspace;
 
-/// Runs every command, wherever it comes from: asks the gates, calls the handler, hands out the effects (Redis:
+/// Runs every command, whatever its origin: checks the gates, calls the handler and propagates the effects (Redis:
 /// `processCommand` and `call`).
 ///
-/// Here is the one place at which a [CommandException] becomes a reply.
+/// This is the only place where a [CommandException] becomes a reply.
 ///
 /// Owned by the command thread.
 public final class CommandExecutor {
@@ -42,7 +42,7 @@ public final class CommandExecutor {
     private final Statistics statistics;
     private long lastWarning;
 
-    /// @param gates are asked in this order; the first answer counts
+    /// @param gates are checked in this order; the first that does not pass decides
     public CommandExecutor(CommandTable table, List<CommandGate> gates, CommandHooks hooks, Keyspace keyspace,
             LoopClock clock, Statistics statistics) {
         this.table = table;
@@ -53,7 +53,7 @@ public final class CommandExecutor {
         this.statistics = statistics;
     }
 
-    /// From now on those gates are asked that are needed by now.
+    /// Recomputes which gates are needed.
     public void chooseGates() {
         gates.clear();
     }
@@ -63,7 +63,7 @@ public final class CommandExecutor {
                 .map(CommandGate::gate).toList());
     }
 
-    /// Runs the request of a client and gives the reply. A request that a gate postpones is kept with the client.
+    /// Runs a client's request and returns the reply. A postponed request is stored with the client.
     public Reply execute(Session session, Request request) {
         Optional<Command> found = table.find(request);
         ClientState.of(session).asks(found);
@@ -73,7 +73,7 @@ public final class CommandExecutor {
         return execute(CommandOrigin.CLIENT, session, found.get(), request);
     }
 
-    /// Runs `request`, which asks for `command`, and gives the reply.
+    /// Runs `request`, a call of `command`, and returns the reply.
     public Reply execute(CommandOrigin origin, Session session, Command command, Request request) {
         Gate.Verdict verdict = gates.computeIfAbsent(origin, this::neededGates).check(session, command, request);
         return verdict instanceof Gate.Verdict.Pass ? call(origin, session, command, request)
@@ -129,7 +129,7 @@ public final class CommandExecutor {
         }
     }
 
-    /// EXEC and scripts run other commands, and TIME tells all of them when the outer one began.
+    /// EXEC and scripts run nested commands, for which TIME returns the outer command's start time.
     private static boolean runsOthers(Command command) {
         return command.has(CommandFlag.NOSCRIPT) && (command.categories().contains(AclCategory.SCRIPTING)
                 || command.categories().contains(AclCategory.TRANSACTION));
@@ -143,7 +143,7 @@ public final class CommandExecutor {
         }
     }
 
-    /// A command that blocks its client is counted when it is over.
+    /// A blocking command is counted when it finishes.
     private void count(
             CommandOrigin origin, Session session, Command command, Request request, long nanos, Reply reply) {
         if (!origin.isNested()) {
@@ -165,7 +165,7 @@ public final class CommandExecutor {
         }
     }
 
-    /// The client waits no more, and its command has not run again: it counts as run, and has given `reply`.
+    /// Counts the command of a client that was unblocked with `reply` without running it again.
     public void endWait(Session session, Reply reply) {
         ClientState client = ClientState.of(session);
         client.lastCommand().ifPresent(command -> {
@@ -180,8 +180,8 @@ public final class CommandExecutor {
         return hooks.refused(session, request.name(), error);
     }
 
-    /// A web page can make a browser send a POST to this port, whose body is then read as commands. Only HTTP has lines
-    /// that begin like this, so at the first one the connection ends, before the body comes.
+    /// Prevents cross-protocol scripting: a web page can make a browser POST to this port, and the body would be read as
+    /// commands. Only HTTP lines begin like this, so the first one closes the connection before the body is read.
     private static boolean isHttp(Request request) {
         return request.name().equalsIgnoreCase("post") || request.name().equalsIgnoreCase("host:");
     }
@@ -201,7 +201,7 @@ public final class CommandExecutor {
                 + "Readis instance. Connection aborted.");
     }
 
-    /// The gate that lets only calls with the right number of words through, to commands and subcommands that exist.
+    /// The gate that rejects unknown commands, unknown subcommands and calls with the wrong arity.
     public static Gate.Verdict checkWords(Session session, Command command, Request request) {
         if (command.isContainer() && request.size() > 1) {
             return new Gate.Verdict.Answer(Errors.unknownSubcommand(command, request));

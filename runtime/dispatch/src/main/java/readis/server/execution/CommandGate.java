@@ -7,9 +7,9 @@ import readis.protocol.command.Gate;
 
 /// A gate, and the commands that have to pass it.
 ///
-/// @param name what it looks at, for XRAY
+/// @param name its name in XRAY
 /// @param origins of those commands
-/// @param isNeeded whether it has anything to check; asked anew after [CommandExecutor#chooseGates]
+/// @param isNeeded whether it has anything to check; evaluated again after [CommandExecutor#chooseGates]
 public record CommandGate(String name, Gate gate, Set<CommandOrigin> origins, BooleanSupplier isNeeded) {
 
     /// A gate for the commands of these origins.
@@ -17,7 +17,7 @@ public record CommandGate(String name, Gate gate, Set<CommandOrigin> origins, Bo
         return new CommandGate(name, gate, EnumSet.of(first, others), () -> true);
     }
 
-    /// The same gate, which costs nothing while it has nothing to check.
+    /// A copy of this gate that is skipped while it has nothing to check.
     public CommandGate when(BooleanSupplier needed) {
         return new CommandGate(name, gate, origins, needed);
     }

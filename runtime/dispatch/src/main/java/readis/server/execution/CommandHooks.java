@@ -6,12 +6,12 @@ import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.Session;
 
-/// What other parts of the server do around every command.
+/// Callbacks that run around every command.
 public interface CommandHooks {
 
-    /// A request of a client was refused before its command ran. Gives what the client is told.
+    /// Called when a client's request is refused before its command runs. Returns the reply.
     ///
-    /// @param name of the command, or what the client took for one
+    /// @param name the command name, which may be unknown
     default Reply refused(Session session, Bytes name, Reply.Error error) {
         return error;
     }
@@ -20,7 +20,7 @@ public interface CommandHooks {
     default void rejected(Session session, Command command, Request request) {
     }
 
-    /// Whether `error`, with which a command has ended, was counted before: it comes from a command inside a script.
+    /// Whether `error` has already been counted, because it came from a command inside a script.
     default boolean isCounted(Reply.Error error) {
         return false;
     }
@@ -29,18 +29,18 @@ public interface CommandHooks {
     default void before(CommandOrigin origin, Session session, Command command, Request request) {
     }
 
-    /// The command has run for so many ns. Not told of commands of an AOF.
+    /// Reports a command's duration in ns. Not called for commands replayed from the AOF.
     ///
     /// @param database the one in which it began
     /// @param isRetry whether it was tried before, and blocked its client
     default void measured(Session session, int database, Command command, Request request, long nanos, boolean isRetry) {
     }
 
-    /// The client of a command that ran for so many ns and blocked it waits no more, and the command does not run again.
+    /// Called when a client is unblocked without running its command again, with that command's duration in ns.
     default void unblocked(Session session, Command command, Request request, long nanos) {
     }
 
-    /// The command is over; its effects are not propagated yet.
+    /// Called after the command, before its effects are propagated.
     default void after(Session session, Command command, Request request) {
     }
 }

@@ -1,6 +1,6 @@
 package readis.server.execution;
 
-/// Where a command comes from. That decides which gates it has to pass, and whether its time is counted by itself.
+/// Where a command comes from. This determines its gates, and whether it is timed separately.
 public enum CommandOrigin {
 
     /// The request of a client.
@@ -18,16 +18,16 @@ public enum CommandOrigin {
     /// A client that was blocked at a key, which has changed: its command is tried again.
     UNBLOCKED,
 
-    /// XRAY, which runs it for a client and watches: it passes the same gates as a request.
+    /// XRAY, which traces it for a client. It passes the same gates as a client's request.
     XRAY,
 
-    /// The AOF: what was done once is done again.
+    /// AOF replay.
     AOF,
 
-    /// The master of this replica: what was done there is done here.
+    /// The replication stream from this replica's master.
     MASTER;
 
-    /// Whether the command runs inside another one, for which the time stands still until the outer one is over.
+    /// Whether the command runs inside another one. The clock is frozen until the outer command finishes.
     boolean isNested() {
         return this == TRANSACTION || this == SCRIPT || this == MODULE || this == XRAY;
     }

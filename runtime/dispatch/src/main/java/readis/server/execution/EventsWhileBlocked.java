@@ -5,7 +5,7 @@ import readis.server.process.LoopClock;
 
 /// Serves the other clients in the middle of a script that takes too long (Redis: `processEventsWhileBlocked`).
 ///
-/// For the script the time stands still nevertheless.
+/// The script's clock stays frozen.
 ///
 /// Owned by the command thread.
 public final class EventsWhileBlocked {
@@ -18,7 +18,7 @@ public final class EventsWhileBlocked {
         this.clock = clock;
     }
 
-    /// Names what serves the clients. It tells whether the server has to end.
+    /// Sets the callback that serves clients and returns whether the server must shut down.
     public void servedBy(BooleanSupplier eventLoop) {
         server = eventLoop;
     }
@@ -28,7 +28,7 @@ public final class EventsWhileBlocked {
         return running;
     }
 
-    /// Serves the clients that are ready. True when the server has to end.
+    /// Serves the clients that are ready. Returns true if the server must shut down.
     public boolean run() {
         running = true;
         clock.hold(true);

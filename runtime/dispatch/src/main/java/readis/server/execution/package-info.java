@@ -1,3 +1,3 @@
-/// The way of one command. [readis.server.execution.CommandExecutor] runs every command, wherever it comes from;
-/// [readis.server.execution.CommandOrigin] says which gates it meets on the way.
+/// Command dispatch. [readis.server.execution.CommandExecutor] runs every command, and its
+/// [readis.server.execution.CommandOrigin] determines which gates apply.
 package readis.server.execution;

@@ -23,12 +23,12 @@ import readis.protocol.command.HelpText;
 import readis.protocol.command.KeySpec;
 import readis.protocol.command.Session;
 
-/// COMMAND: the command table, told to clients.
+/// COMMAND, which exposes the command table to clients.
 public final class CommandCommands {
 
     private static final String COST = "O(N) where N is the total number of Redis commands";
 
-    /// The table is complete only after this row has joined it.
+    /// The table is complete only after this command has been added.
     private final Supplier<CommandTable> table;
 
     public CommandCommands(Supplier<CommandTable> table) {
@@ -153,7 +153,7 @@ public final class CommandCommands {
         return command;
     }
 
-    /// A command that can do without keys has none where its words contradict the specification.
+    /// A command whose keys are optional has none if its arguments do not match the key specification.
     private static Optional<List<Integer>> noneOf(Command command) {
         return command.has(CommandFlag.NO_MANDATORY_KEYS) ? Optional.of(List.of()) : Optional.empty();
     }

@@ -10,10 +10,10 @@ import readis.protocol.command.CommandFlag;
 import readis.protocol.command.AclCategory;
 import readis.protocol.command.KeySpec;
 
-/// A command's row, told to clients: the replies of COMMAND INFO and COMMAND DOCS.
+/// Builds the replies of COMMAND INFO and COMMAND DOCS from the command table.
 final class CommandDescriptions {
 
-    /// A token of no letters, as it is typed.
+    /// The empty token, as it is typed.
     private static final String EMPTY = "\"\"";
 
     private CommandDescriptions() {
@@ -35,7 +35,7 @@ final class CommandDescriptions {
                 subcommands(command));
     }
 
-    /// Redis says "none" with an empty set, but some with an array.
+    /// Redis returns an empty set if there are no subcommands, and an array otherwise.
     private static Reply subcommands(Command command) {
         return command.isContainer()
                 ? new Reply.Array(command.subcommands().stream().map(CommandDescriptions::info).toList())

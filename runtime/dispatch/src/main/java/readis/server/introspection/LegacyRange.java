@@ -3,13 +3,13 @@ package readis.server.introspection;
 import java.util.List;
 import readis.protocol.command.KeySpec;
 
-/// A command's keys as first, last and step: what COMMAND told before there were key specifications, and still tells.
+/// A command's key positions as first, last and step. COMMAND still reports this format, which predates key specifications.
 ///
-/// Only plain ranges that follow one another can be told so; any other specification is left out (Redis:
+/// It can express only consecutive plain ranges; other specifications are omitted (Redis:
 /// `populateCommandLegacyRangeSpec`).
 ///
-/// @param first the word of the first key, or 0 when there is none that can be told
-/// @param last the word of the last key; negative ones count from the end of the request
+/// @param first the index of the first key, or 0 if none can be expressed
+/// @param last the index of the last key; negative values count from the end of the request
 /// @param step from one key to the next
 record LegacyRange(int first, int last, int step) {
 

@@ -1,2 +1,2 @@
-/// COMMAND: what the server tells about its commands, all of it derived from their rows.
+/// COMMAND: introspection, derived entirely from the command table.
 package readis.server.introspection;

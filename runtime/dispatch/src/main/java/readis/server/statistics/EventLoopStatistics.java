@@ -3,8 +3,8 @@ package readis.server.statistics;
 import java.util.function.LongSupplier;
 import readis.protocol.command.InfoPage;
 
-/// How often the event loop goes round, and how long a round takes from the moment at which something is ready (Redis 7.2:
-/// `durationAddSample`). If rounds take long, all clients wait, whatever the commands cost.
+/// Counts event loop rounds and times each from the moment an event is ready (Redis 7.2: `durationAddSample`). Long rounds
+/// delay all clients, however cheap their commands are.
 ///
 /// Owned by the command thread.
 public final class EventLoopStatistics {
@@ -24,28 +24,28 @@ public final class EventLoopStatistics {
     private long writingBegun;
     private long commandsBefore;
 
-    /// @param stopwatch tells ns
+    /// @param stopwatch returns the time in ns
     EventLoopStatistics(LongSupplier stopwatch) {
         this.stopwatch = stopwatch;
     }
 
-    /// A round begins; so many commands have run by now.
+    /// Starts a round, given the number of commands run so far.
     public void begin(long commands) {
         begun = stopwatch.getAsLong();
         commandsBefore = commands;
     }
 
-    /// The housekeeping is over, with which this round began.
+    /// Marks the end of the periodic tasks at the start of this round.
     public void ticked() {
         ticks += stopwatch.getAsLong() - begun;
     }
 
-    /// What the commands of this round have changed is to be written into the AOF.
+    /// Marks the start of this round's AOF write.
     public void beginToWrite() {
         writingBegun = stopwatch.getAsLong();
     }
 
-    /// It has been written.
+    /// Marks the end of the AOF write.
     public void written() {
         writing += stopwatch.getAsLong() - writingBegun;
     }
@@ -79,7 +79,7 @@ public final class EventLoopStatistics {
         page.add("Debug", "eventloop_cmd_per_cycle_max", mostCommands);
     }
 
-    /// Begins to count anew.
+    /// Resets the counters.
     void reset() {
         rounds = 0;
         nanos = 0;

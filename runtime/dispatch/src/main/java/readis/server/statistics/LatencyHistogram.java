@@ -5,12 +5,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import readis.observability.CommandLatencies.Distribution;
 
-/// How long the calls of a command took: how many took how long, to two digits (Redis: HdrHistogram).
+/// A histogram of a command's latencies, accurate to two significant digits (Redis: HdrHistogram).
 ///
-/// A counter for each nanosecond would be a thousand million counters. But it does not matter whether a call took 1 200 003
-/// or 1 200 004 ns. So values below 256 have a cell each, and from there on each doubling has 128: no cell is wider than a
-/// hundredth of what it stands for, and a second is cell 3000. To count a call costs one shift and one addition, and what
-/// is asked seldom, the percentiles, walks over the cells.
+/// One counter per nanosecond would need a billion counters, yet the difference between 1,200,003 and 1,200,004 ns does not
+/// matter. So values below 256 get one bucket (cell) each, and every further power of two gets 128. No bucket is wider than
+/// 1% of its value, and one second is near bucket 3000. Recording costs one shift and one addition; percentile queries,
+/// which are rare, scan the buckets.
 final class LatencyHistogram {
 
     private static final long LONGEST = 1_000_000_000;
@@ -23,7 +23,7 @@ final class LatencyHistogram {
     private long[] cells = new long[0];
     private long total;
 
-    /// A call has taken `nanos` ns; more than a second counts as a second.
+    /// Records a call of `nanos` ns, capped at one second.
     void record(long nanos) {
         int cell = cell(Math.clamp(nanos, 1, LONGEST));
         if (cell >= cells.length) {
@@ -37,8 +37,7 @@ final class LatencyHistogram {
         return total == 0;
     }
 
-    /// The duration, in ns, that so many per cent of the calls did not exceed: the largest that is counted with it, and for
-    /// 0 per cent the smallest that is counted with the shortest call.
+    /// The given percentile in ns: the upper bound of its bucket or, for 0, the lower bound of the shortest call's bucket.
     long percentile(double percent) {
         long wanted = Math.max(1, (long) (percent / 100 * total + 0.5));
         int cell = 0;
@@ -48,7 +47,7 @@ final class LatencyHistogram {
         return percent == 0 ? least(cell) : least(cell + 1) - 1;
     }
 
-    /// How many calls took at most so many µs, at each doubling of 1024 ns at which there are more than before.
+    /// Cumulative call counts by latency in µs, at each doubling of 1024 ns where the count increases.
     Distribution distribution() {
         SortedMap<Long, Long> upTo = new TreeMap<>();
         long counted = 0;
@@ -70,7 +69,7 @@ final class LatencyHistogram {
         return shift * CELLS_A_DOUBLING + (int) (value >>> shift);
     }
 
-    /// The least value that is counted in `cell`.
+    /// The lower bound of `cell`.
     private static long least(int cell) {
         int shift = Math.max(0, cell / CELLS_A_DOUBLING - 1);
         return (long) (cell - shift * CELLS_A_DOUBLING) << shift;

@@ -10,7 +10,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Doubles;
 import readis.protocol.command.Directive;
 
-/// Whether it is remembered how long commands take, and which percentiles of that INFO shows.
+/// Whether command latencies are tracked, and which percentiles INFO shows.
 final class LatencyTracking {
 
     private static final String NAME = "latency-tracking-info-percentiles";

@@ -2,8 +2,8 @@ package readis.server.statistics;
 
 import java.util.Arrays;
 
-/// How fast a counter grows: the mean of its last sixteen samples, taken every tenth of a second or more seldom
-/// (Redis: `trackInstantaneousMetric`).
+/// A counter's growth rate: the mean of the last 16 samples, taken at least 100 ms apart (Redis:
+/// `trackInstantaneousMetric`).
 ///
 /// Owned by the command thread.
 final class Rate {
@@ -16,7 +16,7 @@ final class Rate {
     private long lastTime;
     private long lastCount;
 
-    /// The counter stands at `count` at the time `now` (ms).
+    /// Records the value `count` at time `now` (ms).
     void sample(long now, long count) {
         long passed = now - lastTime;
         if (passed < INTERVAL_MS) {
@@ -28,7 +28,7 @@ final class Rate {
         lastCount = count;
     }
 
-    /// Begins anew.
+    /// Discards all samples.
     void reset() {
         Arrays.fill(samples, 0);
         lastTime = 0;

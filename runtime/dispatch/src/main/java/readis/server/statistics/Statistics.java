@@ -14,14 +14,14 @@ import readis.protocol.command.Command;
 import readis.protocol.command.Directive;
 import readis.protocol.command.InfoPage;
 
-/// What is counted about traffic and commands, for INFO.
+/// Traffic and command counters for INFO.
 ///
 /// Owned by the command thread.
 public final class Statistics implements CommandLatencies {
 
     private static final int MOST_CODES = 128;
 
-    /// What is counted about one command.
+    /// The counters of one command.
     private static final class Figures {
         private final Command command;
         private long calls;
@@ -47,12 +47,12 @@ public final class Statistics implements CommandLatencies {
     public long commandsProcessed;
     public long bytesRead;
     public long bytesWritten;
-    /// How many of both belong to replication: what masters have sent, and what replicas have got.
+    /// The replication share of the traffic: bytes received from masters and sent to replicas.
     public long replicationBytesRead;
     public long replicationBytesWritten;
     public long reads;
     public long writes;
-    /// Errors that should be impossible: those of commands of an AOF.
+    /// Errors from commands replayed from the AOF, which should never occur.
     public long unexpectedErrors;
     private long commandNanos;
     private long errors;
@@ -71,7 +71,8 @@ public final class Statistics implements CommandLatencies {
         loop = new EventLoopStatistics(nanoTime);
     }
 
-    /// `command` has run, for so many ns, and gave an error if it `hasFailed`: that one is told to [#failed].
+    /// Records a call of `command` and its duration in ns. If it `hasFailed`, the error is reported separately to
+    /// [#failed].
     public void ran(Command command, long nanos, boolean hasFailed) {
         Figures figures = of(command);
         commandsProcessed++;
@@ -85,7 +86,7 @@ public final class Statistics implements CommandLatencies {
         }
     }
 
-    /// All commands together, each with those that it runs inside, have taken so many ns more.
+    /// Adds to the total command time in ns, which includes nested commands.
     public void spent(long nanos) {
         commandNanos += nanos;
     }
@@ -99,13 +100,13 @@ public final class Statistics implements CommandLatencies {
         return tracking.directives();
     }
 
-    /// A gate answered instead of `command`.
+    /// Counts a call of `command` that a gate rejected.
     public void rejected(Command command, Reply.Error error) {
         of(command).rejected++;
         failed(error);
     }
 
-    /// A call inside a script was refused; there need not be such a command.
+    /// Counts a refused call inside a script. The command may be unknown.
     public void refused(Optional<Command> command, Reply.Error error) {
         command.ifPresentOrElse(known -> rejected(known, error), () -> failed(error));
     }
@@ -121,13 +122,14 @@ public final class Statistics implements CommandLatencies {
         return commands[number];
     }
 
-    /// These commands are gone, and their numbers may be given to others.
+    /// Drops the counters of removed commands, whose numbers may be reused.
     public void forget(List<Command> gone) {
         gone.stream().flatMap(Command::withSubcommands).filter(command -> command.number() < commands.length)
                 .forEach(command -> commands[command.number()] = null);
     }
 
-    /// A client, or a script, got an error. A script can make ever new codes, so only so many are counted one by one.
+    /// Counts an error returned to a client or script. Scripts can invent error codes, so the number of tracked codes is
+    /// capped.
     public void failed(Reply.Error error) {
         errors++;
         String code = code(error.text());
@@ -142,7 +144,7 @@ public final class Statistics implements CommandLatencies {
         return blank < 0 ? line : line.substring(0, blank);
     }
 
-    /// Measures the rates anew.
+    /// Samples the rates.
     void sample(long now) {
         commandRate.sample(now, commandsProcessed);
         inputRate.sample(now, bytesRead);
@@ -206,7 +208,7 @@ public final class Statistics implements CommandLatencies {
         return String.format(Locale.ROOT, "%.2f", rate.perSecond() / 1024);
     }
 
-    /// Begins to count anew.
+    /// Resets the counters.
     void reset() {
         connectionsReceived = 0;
         connectionsRejected = 0;

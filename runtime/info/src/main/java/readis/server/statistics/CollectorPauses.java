@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import readis.observability.LatencyMonitor;
 import readis.protocol.command.Subsystem;
 
-/// Tells the latency monitor how long the garbage collector stopped the server: the event `gc-pause`.
+/// Reports garbage collection pauses to the latency monitor as the event `gc-pause`.
 ///
-/// It looks at each collector's last run at every tick; of several runs between two ticks only the last one counts.
+/// Each tick polls every collector's last run, so earlier runs between two ticks are missed.
 public final class CollectorPauses implements Subsystem {
 
     private final LatencyMonitor latency;

@@ -22,16 +22,16 @@ import readis.server.process.ServerMode;
 public final class InfoCommand {
 
     private static final Set<String> EVERYTHING = Set.of("all", "everything");
-    /// Too long to be shown unasked.
+    /// Too long to show by default.
     private static final Set<String> ONLY_WHEN_ASKED = Set.of("commandstats", "latencystats");
-    /// For work on the server itself: not even shown with everything.
+    /// For debugging the server: omitted even from INFO everything.
     private static final String HIDDEN = "debug";
 
     private final Supplier<List<Subsystem>> subsystems;
     private final Supplier<ServerMode> mode;
 
     /// @param subsystems report, in this order
-    /// @param mode says which sections there are
+    /// @param mode determines which sections exist
     public InfoCommand(Supplier<List<Subsystem>> subsystems, Supplier<ServerMode> mode) {
         this.subsystems = subsystems;
         this.mode = mode;
@@ -64,7 +64,7 @@ public final class InfoCommand {
                 || !section.equals(HIDDEN) && (whole || usual && !ONLY_WHEN_ASKED.contains(section));
     }
 
-    /// A module's section is shown to those that ask for it, for its module, for all modules or for everything.
+    /// A module's section is selected by its name, its module's name, `modules` or `everything`.
     private static boolean isShownOfModule(String section, Set<String> asked) {
         return asked.stream().anyMatch(word -> word.equals("everything") || word.equals("modules") || word.equals(section)
                 || section.startsWith(word + "_"));

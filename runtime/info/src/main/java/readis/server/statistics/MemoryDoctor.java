@@ -3,23 +3,22 @@ package readis.server.statistics;
 import java.util.ArrayList;
 import java.util.List;
 
-/// MEMORY DOCTOR: looks at a few figures and says in words what is wrong (Redis: `getMemoryDoctorReport` in `object.c`).
+/// MEMORY DOCTOR: describes memory problems found in a few metrics (Redis: `getMemoryDoctorReport` in `object.c`).
 ///
-/// Differs from Redis in: what ails a Java heap is not what ails an allocator. There is no fragmentation,
-/// but there is garbage, and a limit that cannot be exceeded.
+/// Differs from Redis in: it diagnoses a Java heap, which has garbage and a hard limit instead of fragmentation.
 ///
-/// @param used data, tables and buffers, in bytes, as all figures
+/// @param used data, tables and buffers; all values are in bytes
 /// @param peak the most that was ever used
-/// @param buffers of all clients that are no replicas
+/// @param buffers client buffers, excluding replicas
 /// @param limit `maxmemory`, 0 for none
-/// @param allocated of the heap, garbage included
-/// @param heapLimit more than this the heap can never have
+/// @param allocated used heap, including garbage
+/// @param heapLimit the maximum heap size
 record MemoryDoctor(long used, long peak, long buffers, long clients, long limit, long allocated, long heapLimit) {
 
     private static final long LITTLE = 5L << 20;
     private static final long MUCH = 10L << 20;
     private static final long MUCH_FOR_A_CLIENT = 200 * 1024;
-    /// A collector needs room to work in.
+    /// The garbage collector needs headroom.
     private static final double CROWDED = 0.8;
 
     private static final String EMPTY = "Hi Sam, this instance is empty or is using very little memory, my issues "
@@ -37,7 +36,7 @@ record MemoryDoctor(long used, long peak, long buffers, long clients, long limit
     private static final String PATIENT = "Sam, I detected a few issues in this Readis instance memory implants:\n\n";
     private static final String FAREWELL = "I'm here to keep you safe, Sam. I want to help you.\n";
 
-    /// What it has found.
+    /// The text of the report.
     String diagnosis() {
         if (used < LITTLE) {
             return EMPTY;

@@ -50,13 +50,13 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
         this.logBuffer = logBuffer;
     }
 
-    /// What there is to tell at one moment, in bytes.
+    /// A sample of memory use, in bytes.
     ///
     /// @param buffers of clients, without replicas
-    /// @param allocated of the heap, garbage included
-    /// @param active of the heap, had from the system
-    /// @param reserved had from the system by the platform, the heap and all else
-    /// @param resident of the process, as the system sees it; as reserved where it does not tell
+    /// @param allocated used heap, including garbage
+    /// @param active committed heap
+    /// @param reserved committed heap and non-heap memory
+    /// @param resident the resident set size; equal to `reserved` where the system does not report it
     private record Figures(long used, long peak, long startup, long overhead, long buffers, long keys, long allocated,
             long active, long reserved, long resident) {
 
@@ -64,7 +64,7 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
             return used - overhead;
         }
 
-        /// Without what an empty server has.
+        /// Excludes the memory of an empty server.
         long net() {
             return used - startup;
         }
@@ -92,7 +92,7 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
         }
     }
 
-    /// Replicas read from the backlog, which becomes larger than its size for one that is slow (Redis: `repl_buffer_mem`).
+    /// Replicas read from the backlog, which grows past its configured size for a slow replica (Redis: `repl_buffer_mem`).
     private void reportReplication(InfoPage page) {
         page.add(SECTION, "mem_replication_backlog", backlog());
         page.add(SECTION, "mem_total_replication_buffers", backlog() + replicas());

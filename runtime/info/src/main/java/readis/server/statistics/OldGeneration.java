@@ -57,13 +57,13 @@ final class OldGeneration {
     /// The heap operations that the policy needs.
     interface Heap {
 
-        /// How many bytes the old generation holds; 0 when no cycle may be asked for.
+        /// The size of the old generation in bytes; 0 if no cycle may be requested.
         long old();
 
-        /// How many bytes the whole heap has taken from the system since the start.
+        /// The growth of the committed heap since startup, in bytes.
         long taken();
 
-        /// How many young collections there were.
+        /// The number of young collections so far.
         long collections();
 
         /// Runs a marking cycle, and returns when it has finished.
@@ -75,14 +75,14 @@ final class OldGeneration {
         this.background = background;
     }
 
-    /// That of this process. Each cycle has a thread of its own, which waits for its end.
+    /// The instance for this process. Each cycle is awaited on its own thread.
     static OldGeneration ofProcess() {
         return new OldGeneration(new ProcessHeap(), task -> Thread.ofPlatform().daemon().name("collector").start(task));
     }
 
-    /// Whether to look again, between two ticks.
+    /// Whether another check is due between two ticks.
     ///
-    /// @param now as [System#nanoTime()] tells it
+    /// @param now from [System#nanoTime()]
     boolean isDue(long now) {
         boolean isDue = now - lookedAt >= BETWEEN_LOOKS;
         lookedAt = isDue ? now : lookedAt;

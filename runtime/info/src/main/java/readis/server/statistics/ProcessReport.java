@@ -9,15 +9,15 @@ import java.util.OptionalLong;
 import readis.protocol.command.InfoPage;
 import readis.protocol.command.Subsystem;
 
-/// What INFO tells about the processor time of the process, and of the command thread, which asks. What only Linux tells,
-/// in `/proc`, is left out elsewhere.
+/// The INFO fields for the CPU time of the process and of the calling command thread. Fields read from `/proc` are omitted
+/// outside Linux.
 public final class ProcessReport implements Subsystem {
 
     private static final long PAGE = 4096;
     private static final double TICKS_PER_SECOND = 100;
     private static final int USER_TIME = 11;
     private static final int SYSTEM_TIME = 12;
-    /// By how much the times of children stand behind one's own.
+    /// The offset from the process's time fields to those of its children.
     private static final int CHILDREN = 2;
 
     @Override
@@ -37,7 +37,7 @@ public final class ProcessReport implements Subsystem {
         });
     }
 
-    /// How many bytes of memory the process has from the system, as far as it has touched them.
+    /// The resident set size in bytes.
     static OptionalLong residentBytes() {
         return words("/proc/self/statm").map(words -> OptionalLong.of(Long.parseLong(words[1]) * PAGE))
                 .orElse(OptionalLong.empty());
@@ -47,7 +47,7 @@ public final class ProcessReport implements Subsystem {
         return String.format(Locale.ROOT, "%.6f", Long.parseLong(ticks) / TICKS_PER_SECOND);
     }
 
-    /// The words of a file of figures; those of `stat` behind the program's name, which may hold blanks.
+    /// The fields of a `/proc` file. For `stat`, those after the program name, which may contain spaces.
     private static Optional<String[]> words(String file) {
         try {
             String text = Files.readString(Path.of(file));

@@ -20,7 +20,7 @@ import readis.server.config.ServerSettings;
 import readis.server.process.ServerMode;
 import readis.server.process.Version;
 
-/// What INFO tells about the process, its clients and its traffic.
+/// The INFO fields for the process, its clients and its traffic.
 public final class ServerReport implements Subsystem {
 
     private static final long MS_A_SECOND = 1000;
@@ -94,7 +94,7 @@ public final class ServerReport implements Subsystem {
         page.add("Server", "multiplexing_api", multiplexing());
     }
 
-    /// The JDK's name for it without what all of its names have: `epoll`, `kqueue`, `poll`, `wepoll`.
+    /// The name of the JDK's selector without the common suffix: `epoll`, `kqueue`, `poll`, `wepoll`.
     private static String multiplexing() {
         return SelectorProvider.provider().getClass().getSimpleName().replaceAll("SelectorProvider.*", "")
                 .toLowerCase(Locale.ROOT);

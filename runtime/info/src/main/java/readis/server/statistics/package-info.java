@@ -1,2 +1,2 @@
-/// What the server measures of itself, and INFO, which shows it together with what every subsystem reports.
+/// The server's own metrics, and INFO, which combines them with every subsystem's report.
 package readis.server.statistics;

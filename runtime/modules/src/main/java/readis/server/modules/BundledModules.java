@@ -11,28 +11,28 @@ import java.util.stream.Stream;
 
 /// The modules that come with Readis, which are loaded by their names: `loadmodule tagging`.
 ///
-/// They are jars in the folder `modules` beside the server's own jar, wherever that has been installed. So a configuration
-/// that names one outlives an upgrade.
+/// They are jars in the `modules` folder next to the server's jar, wherever that is installed, so a configuration that
+/// names one survives an upgrade.
 ///
-/// @param folders where they are looked for
+/// @param folders the folders to search
 record BundledModules(List<Path> folders) {
 
     private static final String SUFFIX = ".jar";
 
-    /// Those beside what Java runs. (A class that comes from a cache of the JVM cannot tell its jar.)
+    /// The modules next to the class path entries. (A class loaded from the JVM's cache cannot report its jar.)
     static BundledModules ofThisServer() {
         return new BundledModules(Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(entry -> Path.of(entry).toAbsolutePath().normalize().resolveSibling("modules")).distinct().toList());
     }
 
-    /// The jar of the module called `name`. What has a dot or a slash in it is a path.
+    /// The jar of the module called `name`. A name that contains a dot or a slash is a path.
     Optional<Path> find(String name) {
         return name.matches("[\\w-]+")
                 ? folders.stream().map(folder -> folder.resolve(name + SUFFIX)).filter(Files::isRegularFile).findFirst()
                 : Optional.empty();
     }
 
-    /// What to write for `jar`, so that it is found again: its name, or the path where it is none of these.
+    /// How a configuration refers to `jar`: by name if it is bundled, otherwise by path.
     String reference(Path jar) {
         return folders.contains(jar.getParent()) ? name(jar) : jar.toString();
     }

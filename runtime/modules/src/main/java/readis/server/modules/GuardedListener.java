@@ -7,7 +7,7 @@ import readis.storage.KeyspaceEvent;
 import readis.storage.KeyspaceListener;
 import readis.storage.Place;
 
-/// The listener of a module: when it fails, the command that has changed something does not.
+/// Wraps a module's listener so that its failure does not fail the command that triggered it.
 record GuardedListener(KeyspaceListener listener, ModuleFailures failures) implements KeyspaceListener {
 
     @Override

@@ -23,8 +23,7 @@ import readis.storage.modules.LoadableModule;
 import readis.storage.modules.ModuleContext;
 import readis.storage.modules.ModuleIdentity;
 
-/// A module, and all that it has brought to the server: so it can [leave][#leave] without a trace, also when it is refused
-/// halfway.
+/// A module and everything it has registered, so that it can be [unloaded][#leave] completely, even after a partial load.
 ///
 /// Owned by the command thread.
 final class LoadedModule implements ModuleContext {
@@ -43,7 +42,7 @@ final class LoadedModule implements ModuleContext {
     private List<UserRule> userRules = List.of();
     private Optional<Gate> gate = Optional.empty();
 
-    /// @throws IllegalArgumentException when it is none for this server
+    /// @throws IllegalArgumentException if the module is not valid for this server
     LoadedModule(ModuleHost host, LoadableModule module, Path path, List<Bytes> arguments) {
         this.host = host;
         this.module = module;
@@ -61,7 +60,7 @@ final class LoadedModule implements ModuleContext {
         failures = new ModuleFailures(identity.name(), host.clock());
     }
 
-    /// Brings all that the module has.
+    /// Registers everything the module provides.
     ///
     /// @param settings values for its settings
     void join(Map<String, String> settings) {
@@ -78,7 +77,7 @@ final class LoadedModule implements ModuleContext {
         gate = module.gate().map(failures::guarded);
     }
 
-    /// Takes away all that it has brought.
+    /// Unregisters everything the module has registered.
     void leave() {
         listeners.forEach(host.keyspace()::removeListener);
         host.configuration().remove(directives);
@@ -94,8 +93,7 @@ final class LoadedModule implements ModuleContext {
         return identity;
     }
 
-    /// The number that stands for its name in messages between nodes: the same everywhere, and another one for each name as
-    /// far as a hash can promise that (FNV-1a).
+    /// The module's ID in messages between nodes: the FNV-1a hash of its name, and so the same on every node.
     long number() {
         long hash = 0xcbf29ce484222325L;
         for (byte letter : Bytes.of(identity.name()).toArray()) {
@@ -124,7 +122,7 @@ final class LoadedModule implements ModuleContext {
         return failures;
     }
 
-    /// Whether it has made this attachment: the class behind it comes from the module's jar.
+    /// Whether this attachment's class comes from the module's jar.
     boolean owns(Session.Attachment<?> attachment) {
         return attachment.initial().getClass().getClassLoader() == module.getClass().getClassLoader();
     }
@@ -171,7 +169,7 @@ final class LoadedModule implements ModuleContext {
         return host.security().allUsers();
     }
 
-    /// The users for whom one of its rules says something.
+    /// The users to which one of its ACL rules applies.
     List<Permissions> boundUsers() {
         return users().stream()
                 .filter(user -> userRules.stream().anyMatch(rule -> user.rule(rule.name()).isPresent())).toList();

@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
-/// The classes of one jar, kept in memory: the file can be replaced while its module is loaded, and the next MODULE LOAD
-/// takes what is there by then.
+/// Loads a jar's classes from memory, so the file can be replaced while the module is loaded. The next MODULE LOAD reads
+/// the new file.
 ///
-/// Classes that the server has are the server's. Of resources, `ServiceLoader` gets to see only those of the jar.
+/// The server's classes take precedence. `ServiceLoader` sees only the jar's resources.
 final class ModuleClassLoader extends ClassLoader {
 
     private final Map<String, byte[]> entries;
@@ -29,7 +29,7 @@ final class ModuleClassLoader extends ClassLoader {
         this.entries = entries;
     }
 
-    /// @throws IOException when the file cannot be read, or is no jar
+    /// @throws IOException if the file cannot be read or is not a jar
     static ModuleClassLoader of(Path jar) throws IOException {
         Map<String, byte[]> entries = new HashMap<>();
         try (JarFile file = new JarFile(jar.toFile())) {

@@ -81,7 +81,7 @@ final class ModuleCommands {
         return load(request.word(2), request.words().subList(3, request.size()), Map.of());
     }
 
-    /// Behind the path stand settings, each after the word CONFIG, and then arguments after the word ARGS.
+    /// The path is followed by settings, each after CONFIG, and then by arguments after ARGS.
     private Reply loadWith(Session session, Request request) {
         Map<String, String> settings = new LinkedHashMap<>();
         int position = 3;

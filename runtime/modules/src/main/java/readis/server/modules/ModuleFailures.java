@@ -11,7 +11,7 @@ import readis.protocol.command.Gate;
 import readis.protocol.command.UserRule;
 import readis.server.process.Log;
 
-/// Keeps what a module does wrong from the rest of the server: it is written into the log, and the server goes on.
+/// Isolates the server from module failures: they are logged, and the server continues.
 ///
 /// Owned by the command thread.
 final class ModuleFailures {
@@ -28,7 +28,7 @@ final class ModuleFailures {
         this.clock = clock;
     }
 
-    /// What the module answers, or `otherwise` when it fails.
+    /// Returns the module's result, or `otherwise` if it fails.
     <T> T ask(Supplier<T> question, T otherwise) {
         try {
             return question.get();
@@ -45,7 +45,7 @@ final class ModuleFailures {
         }, false);
     }
 
-    /// The same command, which answers an error where the module fails.
+    /// Wraps a command to return an error if the module fails.
     CommandHandler guarded(CommandHandler handler) {
         return (session, request) -> {
             try {
@@ -60,13 +60,13 @@ final class ModuleFailures {
         };
     }
 
-    /// The same gate; where the module fails nothing passes, since the gate may be what keeps clients apart.
+    /// Wraps a gate to fail closed, because it may be what isolates clients from each other.
     Gate guarded(Gate gate) {
         return (session, command, request) -> ask(() -> gate.check(session, command, request),
                 new Gate.Verdict.Answer(Reply.error("ERR the module '%s' has failed".formatted(module))));
     }
 
-    /// The same rule; where the module fails it allows nothing.
+    /// Wraps a rule to deny access if the module fails.
     UserRule guarded(UserRule rule) {
         String name = rule.name();
         return new UserRule() {
@@ -82,7 +82,7 @@ final class ModuleFailures {
         };
     }
 
-    /// Once a minute at most: what fails in the housekeeping fails ten times a second.
+    /// Logs at most once per minute, because a failing periodic task fails ten times per second.
     private void report(Throwable broken) {
         if (clock.millis() >= nextReport) {
             nextReport = clock.millis() + INTERVAL_MS;

@@ -15,7 +15,7 @@ import readis.security.Security;
 import readis.server.config.Configuration;
 import readis.storage.Keyspace;
 
-/// What the server does for modules.
+/// The services that the server provides to modules.
 public interface ModuleHost {
 
     Keyspace keyspace();
@@ -30,16 +30,16 @@ public interface ModuleHost {
 
     Security security();
 
-    /// The folder `dir`, where relative paths begin.
+    /// The `dir` setting, against which relative paths are resolved.
     Path folder();
 
-    /// Whether this server serves data, and is no sentinel.
+    /// Whether this server holds data, unlike a sentinel.
     boolean hasData();
 
     /// Runs a command for a module; see [readis.storage.modules.ModuleContext#run].
     Reply run(Session session, Request request);
 
-    /// Runs a command from a file again.
+    /// Replays a command from a file.
     Reply replay(Session session, Command command, Request request);
 
     void send(Collection<Session> clients, Reply message);
@@ -49,6 +49,6 @@ public interface ModuleHost {
 
     boolean isReplaying();
 
-    /// Other commands and gates are there than before. These commands have gone.
+    /// Called when the commands and gates have changed, with the commands that were removed.
     void changed(List<Command> gone);
 }

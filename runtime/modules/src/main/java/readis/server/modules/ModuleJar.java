@@ -15,8 +15,8 @@ final class ModuleJar {
 
     /// The one module that the jar names as a service.
     ///
-    /// @throws IllegalArgumentException when the file is no such jar
-    /// @throws java.util.ServiceConfigurationError when the module cannot be made, for the reason that is its cause
+    /// @throws IllegalArgumentException if the file is not a module jar
+    /// @throws java.util.ServiceConfigurationError if the module cannot be instantiated; see its cause
     static LoadableModule read(Path jar) {
         String services = "META-INF/services/" + LoadableModule.class.getName();
         List<ServiceLoader.Provider<LoadableModule>> found =

@@ -16,7 +16,7 @@ import readis.protocol.SurrogateEscape;
 import readis.protocol.command.Directive;
 import readis.protocol.command.Spelling;
 
-/// The settings that name modules: each counts as soon as it is read.
+/// The settings that load modules. Each takes effect as soon as it is read.
 final class ModuleSettings {
 
     private final Modules modules;
@@ -58,7 +58,7 @@ final class ModuleSettings {
         jars.stream().sorted().forEach(jar -> modules.load(jar.toString(), List.of(), Map.of()));
     }
 
-    /// CONFIG REWRITE writes the modules that are loaded; those in the folder come by themselves.
+    /// CONFIG REWRITE lists the loaded modules, except those loaded automatically from the folder.
     private List<Directive.Line> written() {
         return modules.all().stream().filter(module -> !isInFolder(module)).map(module -> new Directive.Line(
                 Stream.concat(Stream.of(SurrogateEscape.encode(modules.reference(module))), module.arguments().stream())

@@ -55,7 +55,7 @@ public final class Modules implements Subsystem, ModuleState {
         return Collections.unmodifiableCollection(loaded.values());
     }
 
-    /// Where a file is that a setting or a client names.
+    /// Resolves a path given by a setting or a client.
     Path resolve(String path) {
         return host.folder().resolve(path).toAbsolutePath().normalize();
     }
@@ -69,7 +69,7 @@ public final class Modules implements Subsystem, ModuleState {
     ///
     /// @param jar its path, or the name of a module that comes with Readis
     /// @param values for its settings
-    /// @throws IllegalArgumentException with the reason when it is refused; then the server is as it was
+    /// @throws IllegalArgumentException with the reason if it is refused; the server is then unchanged
     void load(String jar, List<Bytes> arguments, Map<String, String> values) {
         Path path = bundled.find(jar).orElseGet(() -> resolve(jar));
         Optional<LoadedModule> begun = Optional.empty();
@@ -105,9 +105,9 @@ public final class Modules implements Subsystem, ModuleState {
                 : "it has failed: " + broken;
     }
 
-    /// Takes a module away, with all that it has brought (law SRV-15).
+    /// Unloads a module and everything it has registered (law SRV-15).
     ///
-    /// @throws IllegalArgumentException with the reason when it has to stay
+    /// @throws IllegalArgumentException with the reason if it cannot be unloaded
     void unload(String name) {
         LoadedModule module = loaded.get(name);
         if (module == null) {
@@ -141,7 +141,7 @@ public final class Modules implements Subsystem, ModuleState {
         host.changed(gone);
     }
 
-    /// Whether a module wants to see requests before they run.
+    /// Whether any module has a gate.
     public boolean hasGates() {
         return !gates.isEmpty();
     }
@@ -181,7 +181,7 @@ public final class Modules implements Subsystem, ModuleState {
         }
     }
 
-    /// Each module has sections of its own, which begin with its name, as do the names of its statistics.
+    /// Each module has its own sections. Section and field names are prefixed with the module's name.
     @Override
     public void report(InfoPage page) {
         if (!loaded.isEmpty()) {
@@ -202,7 +202,7 @@ public final class Modules implements Subsystem, ModuleState {
                 module.identity().version(), module.identity().apiVersion(), module.gate().isPresent() ? 1 : 0);
     }
 
-    /// How many bytes they keep beside the keys and values.
+    /// The modules' memory use in bytes, excluding keys and values.
     public long memoryUsage() {
         long bytes = 0;
         for (LoadedModule module : loaded.values()) {
@@ -247,14 +247,14 @@ public final class Modules implements Subsystem, ModuleState {
         return new SavedModules(this, host.keyspace().databases().stream().map(Database::contents).toList());
     }
 
-    /// What modules keep about a key: the commands that make it anew.
+    /// The commands that recreate the modules' data for a key.
     public List<Request> saved(Contents contents, Bytes key) {
         return loaded.values().stream().flatMap(module ->
                 module.failures().ask(() -> module.module().saved(contents, key), List.<Request>of()).stream()).toList();
     }
 
-    /// Only commands of modules run: a file from elsewhere must not be able to order anything else. What they change is part
-    /// of the file, so nobody else is told.
+    /// Runs only module commands, so that an untrusted file cannot execute anything else. Their changes are part of the
+    /// file and are not propagated.
     @Override
     public void run(int database, Request request) {
         Optional<Command> command = host.table().findReplayed(request)

@@ -6,7 +6,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Request;
 import readis.storage.Contents;
 
-/// What a snapshot asks the modules, though FLUSHDB and SWAPDB come while it is being written.
+/// A snapshot's view of module data, unaffected by FLUSHDB or SWAPDB while the snapshot is written.
 ///
 /// @param databases what each database held when the snapshot began
 record SavedModules(Modules modules, List<Contents> databases) implements ModuleState {

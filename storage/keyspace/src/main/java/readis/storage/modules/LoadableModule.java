@@ -17,72 +17,72 @@ import readis.storage.Contents;
 ///         public List<Command> commands() { return List.of(Command.named("hi").runs((_, _) -> Reply.simple("Hello!"))); }
 ///     }
 ///
-/// The jar names the class in `META-INF/services/readis.storage.modules.LoadableModule`. The class is public and has a
-/// constructor without parameters. The server calls, in this order: the constructor, [#identity], [#directives], [#load],
-/// [#commands], [#userRules], [#gate]. Whatever of these throws, the module is refused, and the server is as it was.
+/// The jar names the class in `META-INF/services/readis.storage.modules.LoadableModule`. The class must be public and have
+/// a no-argument constructor. The server calls, in this order: the constructor, [#identity], [#directives], [#load],
+/// [#commands], [#userRules], [#gate]. If any of them throws, the module is refused and the server is unchanged.
 ///
-/// Everything that a [Subsystem] is asked for works as for the server's own parts. What the module wants to know of a client
-/// stands in its session, under a [Session.Attachment].
+/// All [Subsystem] callbacks work as for built-in subsystems. Store per-client state in the session, under a
+/// [Session.Attachment].
 public interface LoadableModule extends Subsystem {
 
-    /// The version of the interfaces in this package. It grows when modules have to be compiled anew.
+    /// The version of this package's interfaces. It increases when modules must be recompiled.
     int API_VERSION = 2;
 
     ModuleIdentity identity();
 
-    /// Takes what the module may use. Its settings have their values already.
+    /// Initializes the module with its context. Its settings already have their values.
     ///
-    /// @param arguments those behind the path, in `loadmodule` or MODULE LOAD
-    /// @throws IllegalArgumentException with the reason when it cannot serve; the module is then refused
+    /// @param arguments the arguments after the path, in `loadmodule` or MODULE LOAD
+    /// @throws IllegalArgumentException with the reason if initialization fails; the module is then refused
     default void load(ModuleContext server, List<Bytes> arguments) {
     }
 
-    /// The module is about to go; what it observes ends by itself.
+    /// Called before the module is unloaded. Its listeners are removed automatically.
     ///
-    /// @throws IllegalStateException with the reason when it has to stay
+    /// @throws IllegalStateException with the reason if it cannot be unloaded
     default void unload() {
     }
 
-    /// What looks at each request of a client before it runs, behind the rules of users (Redis: command filters). It is
-    /// asked again when a queued command runs, and when a script or a module runs one; never about what is replayed. A
-    /// module without a gate costs a command nothing.
+    /// The gate that checks each client request after the ACL rules (Redis: command filters). It also checks queued
+    /// commands when they run, and calls from scripts and modules, but never replayed commands. A module without a gate
+    /// adds no overhead.
     default Optional<Gate> gate() {
         return Optional.empty();
     }
 
-    /// The rules that it adds to those of ACL SETUSER. What they say of a client stands in its
+    /// The rules that it adds to ACL SETUSER. A client's values for them are in its
     /// [permissions][readis.protocol.command.Permissions#rule].
     default List<UserRule> userRules() {
         return List.of();
     }
 
-    /// The commands that make anew, on a server without data, what this module keeps beside the keys: the first part of
-    /// every snapshot. They run in database 0, and must be commands of the module.
+    /// The commands that recreate the module's global state on an empty server. They come first in every snapshot, run in
+    /// database 0, and must be commands of the module.
     default List<Request> saved() {
         return List.of();
     }
 
-    /// The commands that make anew what this module keeps about `key`: saved together with the key, and run when the key is
-    /// there again. Called for each key of a snapshot, also in the middle of a command that is about to change the key.
+    /// The commands that recreate the module's data for `key`. They are saved with the key and run after it is loaded.
+    /// Called for each key of a snapshot, possibly during a command that is about to change the key.
     ///
-    /// Before the module changes what it keeps about a key, it calls [readis.storage.Database#beforeChange]: a snapshot that
-    /// is being written then takes the key as it was.
+    /// The module must call [readis.storage.Database#beforeChange] before changing its data for a key, so that a snapshot
+    /// in progress saves the previous state.
     ///
-    /// @param contents where the key stands. A snapshot still asks for those of a database that FLUSHDB has emptied, or that
-    ///     has changed places by SWAPDB. So what a module keeps about keys best hangs on the
-    ///     [contents][readis.storage.Database#contents] of their database, in a [java.util.WeakHashMap]
+    /// @param contents holds the key. A snapshot may pass the contents of a database that has since been flushed or
+    ///     swapped, so index per-key data by the
+    ///     [contents][readis.storage.Database#contents] of the database, in a [java.util.WeakHashMap]
     default List<Request> saved(Contents contents, Bytes key) {
         return List.of();
     }
 
-    /// How many bytes it keeps beside the keys and values: they count for `maxmemory`, and are asked for at each change. So
-    /// this has to be quick, and may be an estimate.
+    /// The module's memory use in bytes, excluding keys and values. It counts against `maxmemory` and is queried on every
+    /// change, so it must be fast and may be an estimate.
     default long memoryUsage() {
         return 0;
     }
 
-    /// Forgets all that [#saved()] tells: the data of a file or of a master takes its place. The databases are emptied by
-    /// themselves, and observers are told.
+    /// Discards the state that [#saved()] describes, before data is loaded from a file or a master. The server empties the
+    /// databases and notifies observers.
     default void clear() {
     }
 

@@ -17,9 +17,9 @@ import readis.protocol.command.Session;
 import readis.storage.Database;
 import readis.storage.Keyspace;
 
-/// LMPUSH: the same elements to the heads of several lists, as one LPUSH for each would put them there.
+/// LMPUSH: pushes the same elements onto several lists, like one LPUSH per list.
 ///
-/// Redis does not have it, so replicas and the AOF are told those LPUSHes.
+/// Redis lacks this command, so it is propagated as those LPUSHes.
 final class MultiplePushCommand {
 
     private static final Bytes LPUSH = Bytes.of("LPUSH");
@@ -27,7 +27,7 @@ final class MultiplePushCommand {
     private static final Reply.Error TOO_MUCH =
             Reply.error("ERR the elements are too many for so many lists: push them in several requests");
 
-    /// What one request may make of its words, in bytes. Each element counts some more than it has.
+    /// The most data that one request may create, in bytes, including an overhead per element.
     private static final long MOST = 512L << 20;
     private static final int ELEMENT = 512;
 

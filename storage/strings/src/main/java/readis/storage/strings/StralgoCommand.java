@@ -45,7 +45,7 @@ final class StralgoCommand {
                 .flags(READONLY).categories(STRING).runs(this::run);
     }
 
-    /// Behind the word KEYS, unless STRINGS comes first: then that word is one of them.
+    /// The position after KEYS, unless STRINGS comes first and KEYS is one of the strings.
     private static int firstKey(Request request) {
         for (int i = 1; i < request.size() && !request.word(i).equalsIgnoreCase("strings"); i++) {
             if (request.word(i).equalsIgnoreCase("keys") && i + STRINGS < request.size()) {

@@ -16,7 +16,7 @@ import readis.testing.TestRedis;
 /// void sessionsExpire(TestRedis redis) { ... }
 /// ```
 ///
-/// For one server a class, or for other settings, see [RedisExtension].
+/// For one server per class, or for other settings, see [RedisExtension].
 @Documented
 @Test
 @ExtendWith(RedisExtension.class)

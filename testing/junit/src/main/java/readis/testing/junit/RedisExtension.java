@@ -12,16 +12,16 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import readis.testing.TestRedis;
 import readis.testing.TestRedisBuilder;
 
-/// A [TestRedis] that starts and ends with the tests. In a static field it is one server for the class, as new
-/// ([TestRedis#reset]) before each test:
+/// Starts and stops a [TestRedis] with the tests. A static field gives one server per class, which is
+/// [reset][TestRedis#reset] before each test:
 ///
 /// ```java
 /// @RegisterExtension
 /// static RedisExtension redis = RedisExtension.builder().config("maxmemory", "10mb").build();
 /// ```
 ///
-/// In a field of the instance it is a new server for each test, so that tests may run at the same time. Tests may also have
-/// it as a parameter of the type [TestRedis]; with `@ExtendWith(RedisExtension.class)` that needs no field.
+/// An instance field gives a new server per test, so tests can run in parallel. Tests can also take a [TestRedis]
+/// parameter; with `@ExtendWith(RedisExtension.class)` that needs no field.
 public final class RedisExtension
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
 
@@ -45,7 +45,7 @@ public final class RedisExtension
         return new Builder();
     }
 
-    /// Says what kind of server it is to be.
+    /// Configures the server.
     public static final class Builder {
 
         private final TestRedisBuilder settings = TestRedis.builder();

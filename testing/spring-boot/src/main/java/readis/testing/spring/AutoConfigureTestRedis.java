@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import readis.testing.TestRedis;
 
-/// Lets the application under test use a [TestRedis] instead of the Redis that its properties name. It stands beside
+/// Lets the application under test use a [TestRedis] instead of the Redis that its properties name. Use it with
 /// `@SpringBootTest` or `@DataRedisTest`:
 ///
 /// ```java

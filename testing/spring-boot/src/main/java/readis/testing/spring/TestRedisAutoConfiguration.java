@@ -9,7 +9,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import readis.testing.TestRedis;
 
-/// A server, and where it is: Spring Boot then asks no properties. The type that says so has got another name with
+/// Provides a server and its connection details, which override Spring Boot's properties. The details type was renamed in
 /// version 4; the class for the other version is never loaded.
 @AutoConfiguration(beforeName = {"org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration",
     "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration"})

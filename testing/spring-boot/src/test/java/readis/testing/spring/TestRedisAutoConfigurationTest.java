@@ -10,7 +10,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import readis.testing.TestRedis;
 
-/// With Spring Boot 3. With 4 a sample project shows it, since the two cannot share a class path.
+/// Tests Spring Boot 3. A sample project covers version 4, because the two cannot share a class path.
 class TestRedisAutoConfigurationTest {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()

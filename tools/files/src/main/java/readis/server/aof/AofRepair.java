@@ -13,10 +13,9 @@ import readis.persistence.FileDisk;
 import readis.persistence.aof.LogWalk;
 import readis.server.rdb.HexDump;
 
-/// Cuts a file of the AOF off behind the last command, or transaction, that is whole (Redis: `redis-check-aof --fix`).
+/// Truncates an AOF file after its last complete command or transaction (Redis: `redis-check-aof --fix`).
 ///
-/// What stands behind a place that makes no sense may be good, and is lost all the same. So it first shows what would go and
-/// asks, and then keeps a copy of the file as it was.
+/// Valid data after a corrupt position is lost too, so this shows the tail, asks for confirmation and keeps a backup.
 final class AofRepair {
 
     private final Disk disk = new FileDisk();
@@ -24,14 +23,14 @@ final class AofRepair {
     private final PrintStream out;
     private final InputStream answers;
 
-    /// @param answers where the person says `y`
+    /// @param answers the input from which the confirmation is read
     AofRepair(Path file, PrintStream out, InputStream answers) {
         this.file = file.toAbsolutePath();
         this.out = out;
         this.answers = answers;
     }
 
-    /// True when the file is whole afterwards.
+    /// Returns true if the file is valid afterwards.
     boolean run() throws IOException {
         long size = disk.size(file);
         long whole = walk((_, _, _, _) -> { });
@@ -58,7 +57,7 @@ final class AofRepair {
         return true;
     }
 
-    /// Shows `reader` all that can be read; returns how many bytes are whole.
+    /// Passes everything readable to `reader`, and returns the length of the valid prefix.
     private long walk(LogWalk.Reader reader) throws IOException {
         try (InputStream bytes = new BufferedInputStream(disk.read(file))) {
             LogWalk walk = new LogWalk(bytes, reader);
