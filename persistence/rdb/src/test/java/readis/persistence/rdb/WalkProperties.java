@@ -36,7 +36,7 @@ class WalkProperties {
         Mutants.assertRejected(stories(), story -> {
             Bytes file = Archive.save(story.told());
             try {
-                areWhole(parts(file).stream().filter(part -> !part.meaning().startsWith("dies")).toList(), file.length());
+                areWhole(parts(file).stream().filter(part -> !part.meaning().startsWith("expires")).toList(), file.length());
             } catch (IOException broken) {
                 throw new IllegalStateException(broken);
             }
