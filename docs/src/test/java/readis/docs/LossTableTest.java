@@ -15,8 +15,7 @@ import readis.protocol.Reply;
 import readis.server.TestServer;
 import readis.server.WireClient;
 
-/// The table in the chapter on replication that says what can be lost, and when. Each cell is played by servers whose disks
-/// forget at a crash what was not synced.
+/// Checks the replication chapter's data loss table. Each cell runs on servers whose disks lose unsynced data in a crash.
 class LossTableTest {
 
     private static final Reply ONE = Reply.integer(1);
@@ -45,7 +44,7 @@ class LossTableTest {
                 rows.get(promises.indexOf(promise))[2 + disasters.indexOf(disaster)])));
     }
 
-    /// There are two writes: an early one, which had all the time it needed, and the last.
+    /// There are two writes: an early one that is replicated and synced, and the last one.
     @ParameterizedTest
     @MethodSource("cells")
     void isLost(Cell cell) {
@@ -61,7 +60,7 @@ class LossTableTest {
             awaitSafety(client, hasReplica, master, replica);
             beginSecond(client, master);
             if (cell.promise() == Promise.REPLICA || cell.promise() == Promise.ALWAYS) {
-                // the last write is on the way to the replica for ever
+                // the last write never reaches the replica
                 other.call("REPLICAOF NO ONE");
             }
             client.call("SET last x");
@@ -79,7 +78,7 @@ class LossTableTest {
                 "--repl-diskless-sync-delay", "0", "--repl-diskless-load", "swapdb", "--repl-timeout", "1000000");
     }
 
-    /// Lets seconds pass until all disks have what there is.
+    /// Advances time until all disks are synced.
     private static void awaitSafety(WireClient client, boolean hasReplica, TestServer... servers) {
         Reply wanted = Reply.array(ONE, Reply.integer(hasReplica ? 1 : 0));
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
@@ -91,7 +90,7 @@ class LossTableTest {
         }
     }
 
-    /// The AOF has just been synced: what is written now is not safe before a second has passed.
+    /// The AOF has just been synced, so the next write is not durable for another second.
     private static void beginSecond(WireClient client, TestServer master) {
         master.clock().advance(Duration.ofSeconds(2));
         client.call("SET early y");
@@ -110,7 +109,7 @@ class LossTableTest {
         }
     }
 
-    /// @param some what it is called when only the last write is missing
+    /// @param some the label to use if only the last write is lost
     private static String loss(WireClient client, String some) {
         if (client.call("EXISTS last").equals(ONE)) {
             return "nothing";

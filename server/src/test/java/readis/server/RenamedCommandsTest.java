@@ -37,7 +37,7 @@ class RenamedCommandsTest {
         }
     }
 
-    /// What expires is written down as a DEL, by a server that has no such command for its clients.
+    /// Expiration is logged as DEL even if clients cannot call DEL.
     @Test
     void theAofIsReadAgain(@TempDir Path folder) {
         String[] settings = {"--rename-command", "DEL", "remove", "--appendonly", "yes", "--dir", folder.toString()};

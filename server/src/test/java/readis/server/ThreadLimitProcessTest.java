@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
-/// A real process to which the system gives no thread any more. It cannot refuse one to its administrator.
+/// A process that has reached its thread limit. The limit does not apply to root.
 @Tag("ci")
 class ThreadLimitProcessTest {
 

@@ -20,7 +20,7 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.WireClient;
 
-/// What the admin pages tell.
+/// The content of the admin pages.
 class AdminPagesTest {
 
     @Test
@@ -77,7 +77,7 @@ class AdminPagesTest {
         }
     }
 
-    /// Such a key comes as JSON and goes back as part of an address.
+    /// Such a key must survive a round trip through JSON and a URL.
     @Test
     void aKeyOfAnyBytesCanBeAskedFor() {
         try (AdminHarness pages = new AdminHarness(); WireClient client = pages.server().connect()) {
@@ -145,7 +145,7 @@ class AdminPagesTest {
         }
     }
 
-    /// Who looks at keys does not use them: eviction must not spare what a page has shown.
+    /// Viewing a key is not an access, and must not protect it from eviction.
     @Test
     void toLookAtAKeyIsNoUse() {
         try (AdminHarness pages = new AdminHarness()) {

@@ -138,7 +138,7 @@ class ServerClusterTest {
                 .contains("Can't assign hashslot 2326");
     }
 
-    /// Payloads are looked at in any case. Who reads the figure wants to know whether the setting works.
+    /// Payloads are always validated. The counter shows whether the setting takes effect.
     @Test
     void keysThatMoveCountAsCheckedOnlyWhenThatIsWanted() {
         client.call("SET ann 1");
@@ -152,7 +152,7 @@ class ServerClusterTest {
         assertThat(client.call("INFO stats").toString()).contains("dump_payload_sanitizations:1");
     }
 
-    /// A key that has expired and is not deleted yet is not here, so the client is sent after the slot.
+    /// An expired key counts as missing even before it is deleted, so the client is redirected to the slot's target.
     @Test
     void anExpiredKeyDoesNotKeepAClient() {
         client.call("DEBUG SET-ACTIVE-EXPIRE 0");

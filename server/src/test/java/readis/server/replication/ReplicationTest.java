@@ -52,7 +52,7 @@ class ReplicationTest {
         }
     }
 
-    /// Clients of a replica that is made anew hear of a small data set only when it is there.
+    /// During a full resync of a small data set, the replica's clients get replies only once it has loaded.
     @Test
     void aSmallSnapshotIsLoadedAtOnce() {
         try (ReplicaServer master = new ReplicaServer(one); ReplicaServer replica = new ReplicaServer(two)) {
@@ -66,7 +66,7 @@ class ReplicationTest {
         }
     }
 
-    /// The second time it has data that it could lose, and writes the snapshot down first.
+    /// The second time it has data to lose, so it saves the snapshot to disk first.
     @Test
     void aReplicaWithoutDataNeedsNoFile() {
         try (ReplicaServer master = new ReplicaServer(one); ReplicaServer other = new ReplicaServer(three);
@@ -125,7 +125,7 @@ class ReplicationTest {
                 + "callback=function() return '" + word + "' end, flags={'no-writes'}}\"";
     }
 
-    /// The replica comes back too late: the backlog has less than it lacks.
+    /// The replica reconnects after its offset has left the backlog.
     private static void loseLink(ReplicaServer master) {
         master.call("MULTI");
         master.call("CLIENT KILL TYPE replica");
@@ -135,7 +135,7 @@ class ReplicationTest {
         master.call("EXEC");
     }
 
-    /// For its own replicas, and for its master, it stands still as well.
+    /// It also makes no progress as seen by its replicas and its master.
     @Test
     void aPausedReplicaLetsItsMasterWait() {
         try (ReplicaServer master = new ReplicaServer(one); ReplicaServer replica = new ReplicaServer(two);
@@ -158,7 +158,7 @@ class ReplicationTest {
         }
     }
 
-    /// What it does not read waits at the master.
+    /// The master buffers what it does not read.
     @Test
     void aPausedReplicaKeepsOnlySoMuch() {
         try (ReplicaServer master = new ReplicaServer(one);
@@ -178,7 +178,7 @@ class ReplicationTest {
         }
     }
 
-    /// The master's keys stay until it says otherwise.
+    /// The master's keys stay until the master deletes them.
     @Test
     void keysOfAWritableReplicaExpireByThemselves() {
         try (ReplicaServer master = new ReplicaServer(one);
@@ -221,7 +221,7 @@ class ReplicationTest {
         }
     }
 
-    /// A PING that only the other replica has got would be more than the new master has.
+    /// A PING received only by the other replica would put its offset ahead of the new master's.
     @Test
     void aPromotedReplicaIsFollowedWithoutASnapshot() {
         try (ReplicaServer master = new ReplicaServer(one, "--repl-ping-replica-period", "3600");
