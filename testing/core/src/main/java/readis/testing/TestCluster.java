@@ -108,7 +108,8 @@ public final class TestCluster implements AutoCloseable {
 
     private static boolean isReplica(TestRedis node, TestRedis master) {
         Map<String, String> state = node.replication();
-        return "up".equals(state.get("master_link_status")) && String.valueOf(master.port()).equals(state.get("master_port"));
+        return "up".equals(state.get("master_link_status"))
+                && String.valueOf(master.port()).equals(state.get("master_port"));
     }
 
     /// See [TestRedis#reset]. Slot assignments are unchanged.
