@@ -249,7 +249,7 @@ public class Server {
                 gate("slot", cluster.module().gates()::checkUnblocked, UNBLOCKED),
                 gate("slot", cluster.module().gates()::checkModule, MODULE),
                 gate("memory", new MemoryGate(eviction, transactions, events, observability.latency(), clock),
-                        CLIENT, UNBLOCKED),
+                        CLIENT, UNBLOCKED, MASTER),
                 gate("disk", files.writeErrors()::check, CLIENT, UNBLOCKED),
                 gate("disk", files.writeErrors()::checkScript, SCRIPT),
                 gate("read-only replica", contents::checkWrite, CLIENT, UNBLOCKED, SCRIPT, MODULE),

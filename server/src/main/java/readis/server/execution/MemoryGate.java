@@ -28,7 +28,8 @@ public record MemoryGate(Eviction eviction, Transactions transactions, EventsWhi
             return Verdict.PASS;
         }
         boolean isQueued = transactions.queued(session) >= 0 && !ENDS_OF_TRANSACTIONS.contains(command.fullName());
-        boolean needsMemory = isQueued || transactions.has(session, command, request, DENYOOM);
+        // A replica may evict for its master's writes, but rejecting one would make it diverge.
+        boolean needsMemory = !session.isReplay() && (isQueued || transactions.has(session, command, request, DENYOOM));
         if (!latency.isOn()) {
             return eviction.check(needsMemory);
         }
