@@ -41,7 +41,8 @@ final class Contents {
         group("Practice", List.of("docs/codecrafters.md"), "docs/stages");
         group("Guides", List.of("docs/use-as-your-redis.md", "docs/admin.md", "docs/testing.md", "docs/modules.md"));
         group("Reference", List.of("docs/commands.md", "docs/settings.md", "docs/differences.md", "docs/laws.md",
-                "docs/glossary.md", "docs/redis-source-map.md", "docs/benchmarks.md", "docs/promises.md"));
+                "docs/glossary.md", "docs/redis-source-map.md", "docs/benchmarks.md", "docs/test-strength.md",
+                "docs/promises.md"));
         groupModules(modules);
         group("The project", List.of("docs/decisions/" + README), "docs/decisions");
         group("The project", List.of("docs/CONTRIBUTING.md", README));
