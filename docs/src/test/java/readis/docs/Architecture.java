@@ -88,8 +88,8 @@ final class Architecture {
             .and(describe("are not the way to files", type -> !WAY_TO_FILES.matcher(type.getFullName()).matches()))
             .should().dependOnClassesThat(
             describe("do input or output", used -> isIn("java.net", used)
-                    // A channel interface is like an OutputStream: the caller decides where the bytes go.
-                    || isIn("java.nio.channels", used) && !used.isInterface()
+                    // This interface is like an OutputStream: the caller decides where the bytes go.
+                    || isIn("java.nio.channels", used) && !used.getSimpleName().equals("GatheringByteChannel")
                     || isIn("java.nio.file", used) && !NAMES_OF_FILES.contains(used.getFullName())
                     || used.getFullName().startsWith("java.io.File")
                     || used.getFullName().startsWith("java.io.RandomAccess")

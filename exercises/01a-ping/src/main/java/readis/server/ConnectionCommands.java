@@ -10,6 +10,7 @@ import static readis.protocol.command.CommandFlag.STALE;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -28,18 +29,20 @@ import readis.server.client.ClientState;
 import readis.server.process.ServerMode;
 import readis.server.process.Version;
 
-/// The commands by which a client gets to know the server and the server the client.
+/// The connection commands: PING, ECHO, QUIT, HELLO and RESET.
 final class ConnectionCommands implements Subsystem {
 
     private final Authentication authentication;
     private final Predicate<Session> listening;
     private final Consumer<Session> forgetting;
     private final Supplier<ServerMode> mode;
+    private final BooleanSupplier isMaster;
 
-    /// @param listening whether a client listens to messages
-    /// @param forgetting lets all rooms forget what they know of a client
+    /// @param listening whether a client has subscriptions
+    /// @param forgetting clears a client's state in all subsystems
     ConnectionCommands(Authentication authentication, Predicate<Session> listening, Consumer<Session> forgetting,
-            Supplier<ServerMode> mode) {
+            Supplier<ServerMode> mode, BooleanSupplier isMaster) {
+        this.isMaster = isMaster;
         this.mode = mode;
         this.authentication = authentication;
         this.listening = listening;
@@ -72,7 +75,7 @@ final class ConnectionCommands implements Subsystem {
                         .runs(this::reset));
     }
 
-    /// Who listens in RESP2 expects nothing but arrays, as all messages are.
+    /// A RESP2 subscriber expects only arrays, like the messages that it receives.
     private Reply ping(Session session, Request request) {
         throw new UnsupportedOperationException("01a task 2: PING answers PONG");
     }
@@ -82,7 +85,7 @@ final class ConnectionCommands implements Subsystem {
         return Reply.OK;
     }
 
-    /// The client is again as it was when it came.
+    /// Restores the state of a new connection.
     private Reply reset(Session session, Request request) {
         ClientState.of(session).reset();
         forgetting.accept(session);
@@ -112,7 +115,7 @@ final class ConnectionCommands implements Subsystem {
                 Reply.entry("id", Reply.integer(session.id())),
                 Reply.entry("mode", Reply.bulk(mode.get().toString()))));
         if (mode.get() != ServerMode.SENTINEL) {
-            facts.add(Reply.entry("role", Reply.bulk("master")));
+            facts.add(Reply.entry("role", Reply.bulk(isMaster.getAsBoolean() ? "master" : "replica")));
         }
         facts.add(Reply.entry("modules", Reply.EMPTY_ARRAY));
         return new Reply.Map(facts);

@@ -33,10 +33,11 @@ record MetricsScenario(List<String> happens, List<String> moves) {
             of("RPUSH queue job; 2> SUBSCRIBE c; 2> PSUBSCRIBE p*; 2> SSUBSCRIBE s",
                     "pubsub_channels pubsub_patterns pubsubshard_channels"),
             of("CONFIG SET maxclients 1; 3> PING", "max_clients rejected_connections_total"),
-            of("CONFIG SET maxclients 1000; SET large LARGE; GET large", "memory_used_peak_bytes mem_clients_normal "
+            of("CONFIG SET maxclients 1000; SET large LARGE; GET large", "memory_used_peak_bytes "
                     + "client_recent_max_input_buffer_bytes "
                     + "allocator_allocated_bytes memory_used_rss_bytes mem_fragmentation_ratio "
                     + "cpu_user_seconds_total cpu_sys_seconds_total"),
+            of("9> MULTI; 9> SET queued value", "mem_clients_normal"),
             of("EVAL 'x = nil return 1' 0; FUNCTION LOAD \"#!lua name=l\\nredis.register_function('f', "
                     + "function() return 1 end)\"", "number_of_cached_scripts number_of_functions number_of_libraries "
                             + "memory_used_scripts_bytes memory_used_lua_bytes"),

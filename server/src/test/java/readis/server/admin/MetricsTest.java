@@ -1,6 +1,7 @@
 package readis.server.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,6 @@ class MetricsTest {
     private static final Pattern LINE = Pattern.compile("(?m)^redis_(\\w+)(\\{.*})? (\\S+)$");
     private static final Pattern SERIES = Pattern.compile("\\bredis_(\\w+)");
     private static final Pattern PASSING = Pattern.compile("-- (\\d+) s pass --");
-    private static final long PATIENCE_NANOS = 10_000_000_000L;
     private static final Duration MOMENT = Duration.ofMillis(200);
     private static final String LARGE = "x".repeat(1 << 20);
 
@@ -137,12 +137,11 @@ class MetricsTest {
     private static Set<String> awaitMoves(MetricsScenario scenario, Map<String, String> before,
             Supplier<Map<String, String>> look) {
         Set<String> missing = new HashSet<>(scenario.moves());
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (!missing.isEmpty() && System.nanoTime() < end) {
+        await(() -> missing + " move after " + scenario.happens(), () -> {
             Map<String, String> now = look.get();
             missing.removeIf(series -> !of(series, now).equals(of(series, before)));
-        }
-        assertThat(missing).as("do not move by: %s", scenario.happens()).isEmpty();
+            return missing.isEmpty();
+        });
         return scenario.moves().stream().map(MetricsTest::name).collect(Collectors.toSet());
     }
 

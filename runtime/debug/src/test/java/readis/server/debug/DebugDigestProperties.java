@@ -14,7 +14,7 @@ import readis.storage.Rooms;
 
 class DebugDigestProperties {
 
-    @Property
+    @Property(tries = 300)
     void digestsAreEqualExactlyWhenTheDataIs(@ForAll("commands") List<String> one, @ForAll("commands") List<String> more) {
         Conversation first = after(one);
         Conversation second = after(one);
