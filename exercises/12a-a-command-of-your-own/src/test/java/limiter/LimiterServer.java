@@ -9,7 +9,7 @@ import readis.server.TestServer;
 import readis.server.WireClient;
 import readis.server.modules.ModuleJars;
 
-/// A server that has loaded your module from a jar, with a client, its files in a folder, and a clock that the test turns.
+/// A server that has loaded your module from a jar, with a client, a data directory and a manual clock.
 record LimiterServer(TestServer server, WireClient client) implements AutoCloseable {
 
     static LimiterServer start(Path folder) {
@@ -25,7 +25,7 @@ record LimiterServer(TestServer server, WireClient client) implements AutoClosea
         return client.call(line);
     }
 
-    /// What the command answers when it is sent so many times.
+    /// Sends the command repeatedly and returns the replies.
     long[] ask(int times, String line) {
         return Stream.generate(() -> ask(line)).limit(times)
                 .mapToLong(reply -> reply instanceof Reply.Int(long left) ? left : Long.MIN_VALUE).toArray();

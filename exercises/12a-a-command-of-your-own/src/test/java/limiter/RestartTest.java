@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.kit.Task;
 
-/// What a restart reads, a replica gets as well: the commands by which your module has changed the data.
+/// A restart replays the same commands that a replica receives: the writes of your module.
 @Task(4)
 class RestartTest {
 

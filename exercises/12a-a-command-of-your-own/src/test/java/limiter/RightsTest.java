@@ -14,7 +14,7 @@ class RightsTest {
     @TempDir
     private Path folder;
 
-    /// The shop may limit logins. It may not read a key, nor set one: then it could give itself more attempts.
+    /// The shop may run LIMIT on login keys, but not GET or SET, with which it could reset its own count.
     @Test
     void aUserNeedsTheRightForLimitAndNoOther() {
         try (LimiterServer server = LimiterServer.start(folder)) {

@@ -106,7 +106,7 @@ public final class ReplyEncoder {
     }
 
     private static void line(char type, Bytes text, WireBuffer out) {
-        throw new UnsupportedOperationException("01a task 1: A short line on the wire");
+        throw new UnsupportedOperationException("01a task 1: Encode a line");
     }
 
     private static void number(char type, long number, WireBuffer out) {

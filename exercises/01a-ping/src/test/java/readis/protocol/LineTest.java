@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 
-/// What a short line looks like on the wire, line ends shown as `\r\n`: task 1.
+/// Task 1: the wire format of a line, with line endings shown as `\r\n`.
 @Task(1)
 class LineTest {
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.protocol.Reply;
 
-/// A whole server with your PING in it, asked through a real socket: tasks 2 and 3.
+/// Tasks 2 and 3: your PING on a whole server, over a real socket.
 class PingTest {
 
     private final TestServer server = TestServer.start();

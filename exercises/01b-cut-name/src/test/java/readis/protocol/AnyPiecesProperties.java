@@ -6,7 +6,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Provide;
 import readis.kit.Task;
 
-/// Law PRO-2 of the house, on your decoder: here for clients that say the same few words over and over, as most do.
+/// Law PRO-2 on your decoder, with a few words that repeat often, as in most real traffic.
 @Task(value = 2, only = {"requestsAreTheSameInAnyPieces", "typedLinesAreTheSameInAnyPieces"})
 class AnyPiecesProperties extends ChunkingProperties {
 

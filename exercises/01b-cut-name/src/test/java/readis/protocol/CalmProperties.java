@@ -2,7 +2,7 @@ package readis.protocol;
 
 import readis.kit.Task;
 
-/// Law PRO-5 of the house, on your decoder: it throws at nothing.
+/// Law PRO-5 on your decoder: no input makes it throw.
 @Task(value = 2, only = "requestDecoderStaysCalm")
 class CalmProperties extends NoiseProperties {
 }

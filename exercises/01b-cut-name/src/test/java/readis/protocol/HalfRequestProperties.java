@@ -2,7 +2,7 @@ package readis.protocol;
 
 import readis.kit.Task;
 
-/// Law PRO-3 of the house, on your decoder: half a request is not yet one, and no error either.
+/// Law PRO-3 on your decoder: incomplete input yields neither a request nor an error.
 @Task(value = 2, only = "aBegunRequestIsIncomplete")
 class HalfRequestProperties extends PrefixProperties {
 }

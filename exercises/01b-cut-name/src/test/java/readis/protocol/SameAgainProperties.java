@@ -2,7 +2,7 @@ package readis.protocol;
 
 import readis.kit.Task;
 
-/// Law PRO-1 of the house, on your decoder: what is encoded is what is decoded.
+/// Law PRO-1 on your decoder: requests survive a round trip.
 @Task(value = 2, only = "requestsSurviveTheWire")
 class SameAgainProperties extends RoundTripProperties {
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 
-/// What Friday's patch was good for must not be lost with its bug.
+/// The fix must keep the optimization of Friday's patch.
 @Task(2)
 class StillFastTest {
 

@@ -2,7 +2,7 @@ package readis.protocol;
 
 import readis.kit.Task;
 
-/// Examples of the house, on your decoder: what is tolerated and what is refused, in Redis's words, stays as it was.
+/// The reference's examples on your decoder: it accepts and rejects the same input, with Redis's error messages.
 @Task(2)
 class StillStrictTest extends RequestDecoderTest {
 }

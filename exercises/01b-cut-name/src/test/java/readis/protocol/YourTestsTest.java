@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.kit.Trial;
 
-/// Tests of your tests: each must hold on the house, where there is no bug, and fail where there is one.
+/// Your tests must pass on the reference and fail on the planted bugs.
 class YourTestsTest {
 
     private static final String REPORT = "readis.protocol.CutNameTest";

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
 
-/// The bug report once more, through a real socket.
+/// Reproduces the bug report over a real socket.
 class CutNameServerTest {
 
     private final TestServer server = TestServer.start();
@@ -21,6 +21,6 @@ class CutNameServerTest {
     /// Sends two commands so that the second reaches the server in two pieces, and expects both replies.
     @Test
     void theSecondCommandIsAnsweredToo() {
-        throw new UnsupportedOperationException("01b task 4: The whole server hears every word");
+        throw new UnsupportedOperationException("01b task 4: The server handles split requests");
     }
 }

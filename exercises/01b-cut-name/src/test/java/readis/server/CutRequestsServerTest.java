@@ -22,7 +22,7 @@ class CutRequestsServerTest {
         server.close();
     }
 
-    /// The reply to the first SET shows that the server has read the piece, the beginning of the second SET with it.
+    /// The reply to the first SET shows that the server has read the chunk, including the start of the second SET.
     @Test
     void yourServerUnderstandsASetThatComesInTwoPieces() {
         for (int cut = 1; cut < SET.length(); cut++) {

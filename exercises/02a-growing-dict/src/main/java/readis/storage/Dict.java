@@ -190,7 +190,7 @@ public final class Dict<V> {
     }
 
     private Optional<V> unlink(Entry<V>[] buckets, Bytes key, int hash) {
-        throw new UnsupportedOperationException("02a task 2: A key is taken out of its chain");
+        throw new UnsupportedOperationException("02a task 2: A key is removed from its chain");
     }
 
     /// So many keys are about to come: makes room for them at once, for some millions at most, as that may be a lie.

@@ -2,7 +2,7 @@ package readis.storage;
 
 import readis.kit.Task;
 
-/// Examples of the house, on your dict: who asks for many steps gets them, and a rehash has an end.
+/// The reference's examples on your dict: `rehash` takes the requested number of steps, and eventually finishes.
 @Task(value = 3, only = {"finishesItsRehashWhenTold", "shrinksWhenMostKeysAreGone"})
 class RehashTest extends DictTest {
 }

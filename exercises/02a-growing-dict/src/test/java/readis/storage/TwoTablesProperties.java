@@ -2,7 +2,7 @@ package readis.storage;
 
 import readis.kit.Task;
 
-/// Law STO-1 of the house, on your dict: it and a `HashMap` hear the same steps and must answer alike.
+/// Law STO-1 on your dict: it returns the same results as a `HashMap` for the same operations.
 @Task(value = 4, only = "answersAsAMapDoes")
 class TwoTablesProperties extends DictMachineProperties {
 }

@@ -17,6 +17,6 @@ public final class ClockDeadlines implements DeadlinePolicy {
 
     @Override
     public boolean isDead(long deadline) {
-        throw new UnsupportedOperationException("03a task 1: A key lives through its last millisecond");
+        throw new UnsupportedOperationException("03a task 1: A key is valid through its last millisecond");
     }
 }

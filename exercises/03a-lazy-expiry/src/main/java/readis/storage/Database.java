@@ -356,12 +356,12 @@ public final class Database {
 
     /// Whether `key` is dead. If so it is removed, unless the policy says that it must stay for now.
     private boolean buryIfDead(Bytes key) {
-        throw new UnsupportedOperationException("03a task 4: Whoever comes for a dead key finds nothing");
+        throw new UnsupportedOperationException("03a task 4: Reads treat an expired key as missing");
     }
 
     /// Whether there is something under `key` that is past its deadline, and has not been removed yet.
     public boolean isDead(Bytes key) {
-        throw new UnsupportedOperationException("03a task 2: Who is dead is asked of the deadline");
+        throw new UnsupportedOperationException("03a task 2: Check whether a key has expired");
     }
 
     /// Removes a dead key that was found outside any command; its DEL is a group of effects by itself.
@@ -380,6 +380,6 @@ public final class Database {
 
     /// Removes a dead key; its DEL becomes an effect, so that replay does not depend on a clock.
     private void bury(Bytes key) {
-        throw new UnsupportedOperationException("03a task 3: A burial is told");
+        throw new UnsupportedOperationException("03a task 3: Delete an expired key and propagate it");
     }
 }

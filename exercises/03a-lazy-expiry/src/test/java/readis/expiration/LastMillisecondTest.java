@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.storage.HandClock;
 
-/// The policy alone, with a clock that the test turns: task 1.
+/// Task 1: the policy in isolation, with a manual clock.
 @Task(1)
 class LastMillisecondTest {
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.protocol.Reply;
 
-/// The whole server, with a real socket and a clock that the test turns, on your classes.
+/// A whole server on your classes, with a real socket and a manual clock.
 @Task(6)
 class ForgettingServerTest {
 

@@ -11,9 +11,9 @@ import readis.kit.Task;
 import readis.protocol.Bytes;
 import readis.storage.strings.StringValue;
 
-/// One database without commands, and a policy of the test's own: tasks 2 to 4, and a part of task 5.
+/// Tasks 2 to 4 and part of task 5: one database, called directly, with a test policy.
 ///
-/// Key `mortal` has a deadline, which passes in 10 ms; key `eternal` has none.
+/// Key `mortal` expires in 10 ms; key `eternal` has no deadline.
 class GraveyardTest {
 
     private static final Bytes MORTAL = Bytes.of("mortal");

@@ -10,17 +10,16 @@ import net.jqwik.api.Provide;
 import readis.protocol.Reply;
 import readis.storage.Conversation;
 
-/// Your properties: what holds for PEXPIRE and its kin, whatever was before, whatever the time, whatever the condition.
+/// Your properties of PEXPIRE and related commands, for any initial state, time and condition.
 ///
-/// One is here with a name and nothing in it. Add more, as many as you like; and more arbitraries, where you need other
-/// inputs.
+/// Fill in the first property, then add more properties and generators as you need them.
 class ConditionProperties {
 
     private static final int TRIES = 300;
     private static final Reply REFUSED = Reply.integer(0);
     private static final Reply GRANTED = Reply.integer(1);
 
-    /// What is said before: the lines, with `;` between them.
+    /// Setup commands, separated by `;`.
     @Provide
     static Arbitrary<String> lives() {
         return Arbitraries.of("EXISTS a", "SET a", "SET a;PEXPIRE a 1000", "SET a;PEXPIRE a 2000");
@@ -32,13 +31,13 @@ class ConditionProperties {
         return Arbitraries.of(-1, 1, 1000, 1001, 2000, 3000);
     }
 
-    /// What stands behind the time, a blank before it included.
+    /// The condition after the time, including a leading space.
     @Provide
     static Arbitrary<String> conditions() {
         return Arbitraries.of("", " NX", " XX", " GT", " LT", " XX GT", " XX LT");
     }
 
-    /// A conversation in which the lines of `life` have been said.
+    /// Returns a new session that has run the setup commands in `life`.
     private static Conversation begun(String life) {
         Conversation talk = Stage.conversation();
         for (String line : life.split(";")) {
@@ -47,7 +46,7 @@ class ConditionProperties {
         return talk;
     }
 
-    /// A client that hears 0 finds the key as it was before, with the deadline that it had.
+    /// A reply of 0 leaves the key and its deadline unchanged.
     @Property(tries = TRIES)
     void aRefusalChangesNothing(@ForAll("lives") String life, @ForAll("times") int time,
             @ForAll("conditions") String condition) {

@@ -5,13 +5,13 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.kit.Trial;
 
-/// Your properties on the house, where they must hold, and on the house with one of six bugs, which they must notice.
+/// Your properties must pass on the reference and fail on each of six planted bugs.
 class HuntTest {
 
     private static final Trial YOURS = Trial.of("readis.expiration.ConditionProperties");
     private static boolean held;
 
-    /// A property that is false of the house would notice every bug.
+    /// A property that fails on the reference would appear to catch every bug.
     @BeforeEach
     void theyHoldOnTheHouse() {
         if (!held) {

@@ -7,11 +7,10 @@ import readis.storage.Conversation;
 import readis.storage.Rooms;
 import readis.storage.strings.StringValue;
 
-/// Where your properties play: the commands on times to live, and two more, with a clock that only you turn. It is here to
-/// be used, not to be changed.
+/// Test fixture with the TTL commands and a manual clock. Do not modify it.
 ///
-/// `SET a` makes a key without a deadline, `EXISTS a` says 1 or 0; then there are EXPIRE, PEXPIRE, EXPIREAT, PEXPIREAT,
-/// TTL, PTTL, EXPIRETIME, PEXPIRETIME and PERSIST. `pass(10)` lets 10 ms pass.
+/// `SET a` creates a key without a deadline, and `EXISTS a` returns 1 or 0. The other commands are EXPIRE, PEXPIRE,
+/// EXPIREAT, PEXPIREAT, TTL, PTTL, EXPIRETIME, PEXPIRETIME and PERSIST. `pass(10)` advances the clock by 10 ms.
 final class Stage {
 
     private static final Rooms KEYS = (keyspace, clock) -> List.of(
@@ -27,7 +26,7 @@ final class Stage {
     private Stage() {
     }
 
-    /// A new conversation, in which there is no key yet.
+    /// Returns a new session on an empty keyspace.
     static Conversation conversation() {
         return Mortality.conversation(ROOMS);
     }

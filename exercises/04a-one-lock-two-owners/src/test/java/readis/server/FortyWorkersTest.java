@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.protocol.Reply;
 
-/// The whole server, with a real socket for each worker, on your class: they all find the lock expired, and all want it.
+/// Workers on real sockets compete for an expired lock, on a server that uses your class.
 @Task(5)
 class FortyWorkersTest extends TwoWorkers {
 
@@ -35,7 +35,7 @@ class FortyWorkersTest extends TwoWorkers {
         return night * 7 % WORKERS;
     }
 
-    /// All watch the lock, some look at it, all prepare to take it, and then they come one after the other.
+    /// All workers watch the lock, some read it, all queue a SET, and then each sends EXEC in turn.
     private static List<Integer> owners(List<WireClient> workers, int night) {
         workers.forEach(worker -> worker.call("WATCH lock"));
         for (int i = 0; i < WORKERS; i++) {

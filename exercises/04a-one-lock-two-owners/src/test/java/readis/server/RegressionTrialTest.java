@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.kit.Trial;
 
-/// Your tests tested: they hold on the house, and fail where a bug has been planted into it.
+/// Your tests must pass on the reference and fail on the planted bugs.
 class RegressionTrialTest {
 
     @Test

@@ -5,19 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
 
-/// Your tests against bugs of the same family: two more ways in which a watched key can be nothing and become something.
+/// Your tests against related bugs: two more cases in which a key is expired or missing at WATCH.
 class RelativesTest extends TwoWorkers {
 
-    /// Worker `one` finds the lock expired and watches it. Worker `two` takes nothing, but looks at the lock,
-    /// so that the dead key is removed. Nothing has changed for `one`: it must get the lock.
+    /// Worker `one` watches the expired lock. Worker `two` only reads it, which deletes the expired key. That is not a
+    /// change, so `one` must get the lock.
     @Test
     void whoComesFirstGetsTheLock() {
-        throw new UnsupportedOperationException("04a task 4: A test against the bug's relatives");
+        throw new UnsupportedOperationException("04a task 4: Tests against related bugs");
     }
 
-    /// Worker `one` watches a lock that nobody has ever had, and `two` takes it: `one` must hear nil.
+    /// Worker `one` watches a lock that has never existed, and `two` takes it. The EXEC of `one` must return nil.
     @Test
     void aLockThatNobodyEverHadIsWatchedToo() {
-        throw new UnsupportedOperationException("04a task 4: A test against the bug's relatives");
+        throw new UnsupportedOperationException("04a task 4: Tests against related bugs");
     }
 }

@@ -11,8 +11,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.kit.Task;
 
-/// Law TRX-4 about one key that is dead when client 1 watches it, with the house's own model: whatever others say meanwhile,
-/// EXEC does what the model says. So little can happen here that the shortest conversation is soon found.
+/// Law TRX-4 for one key that is expired when client 1 watches it: EXEC must agree with the reference model, whatever
+/// other clients do. The small domain makes counterexamples quick to find and shrink.
 @Task(2)
 class DeadWhenWatchedProperties {
 

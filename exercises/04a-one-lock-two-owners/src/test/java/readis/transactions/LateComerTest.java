@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.protocol.Reply;
 
-/// Conversations of two clients with the room alone, on your class. Key `a` is dead when client 1 watches it.
+/// Two clients on your class, without a server. Key `a` is expired when client 1 watches it.
 class LateComerTest {
 
     private final Parlour parlour = new Parlour();

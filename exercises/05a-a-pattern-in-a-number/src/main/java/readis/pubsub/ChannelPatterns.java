@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import readis.protocol.Bytes;
 import readis.protocol.Glob;
 
-/// The patterns to which somebody listens, each of them read once and kept until nobody listens any more.
+/// Caches each compiled pattern until its last subscriber leaves.
 ///
 /// Owned by the command thread.
 final class ChannelPatterns {
@@ -15,28 +15,28 @@ final class ChannelPatterns {
     private final Function<Bytes, Predicate<Bytes>> reader;
     private final Map<Bytes, Predicate<Bytes>> known = new HashMap<>();
 
-    /// @param reader makes of a pattern the question whether a channel matches it; in the server it is [#reading]
+    /// @param reader compiles a pattern into a predicate on channel names; the server uses [#reading]
     ChannelPatterns(Function<Bytes, Predicate<Bytes>> reader) {
         this.reader = reader;
     }
 
-    /// Whether `channel` matches `pattern`. When it is asked about a pattern for the first time, the pattern is read.
+    /// Whether `channel` matches `pattern`. Compiles the pattern on first use.
     boolean match(Bytes pattern, Bytes channel) {
-        throw new UnsupportedOperationException("05a task 4: PUBLISH asks what has been read");
+        throw new UnsupportedOperationException("05a task 4: PUBLISH uses the compiled patterns");
     }
 
-    /// Nobody listens to `pattern` any more.
+    /// Drops a pattern that has no subscribers left.
     void forget(Bytes pattern) {
         known.remove(pattern);
     }
 
-    /// How many patterns are kept.
+    /// The number of cached patterns.
     int size() {
         return known.size();
     }
 
-    /// Reads a pattern: into a [ChannelPattern], or, when it is too long for that, into a [Glob].
+    /// Compiles a pattern into a [ChannelPattern], or falls back to [Glob] if it is too long.
     static Predicate<Bytes> reading(Bytes pattern) {
-        throw new UnsupportedOperationException("05a task 4: PUBLISH asks what has been read");
+        throw new UnsupportedOperationException("05a task 4: PUBLISH uses the compiled patterns");
     }
 }

@@ -141,7 +141,7 @@ public final class PubSub implements Subsystem {
         return notifications;
     }
 
-    /// The patterns to which somebody listens, as far as they have been read.
+    /// The cache of compiled patterns.
     ChannelPatterns patterns() {
         return patterns;
     }
@@ -189,10 +189,10 @@ public final class PubSub implements Subsystem {
                 () -> effects.repeatOnReplicas(session.database(), request));
     }
 
-    /// Sends `message` to all who listen to `channel`, by its name or by a pattern; how many copies were sent. Whether a
-    /// pattern matches is asked of [#patterns].
+    /// Sends `message` to the subscribers of `channel` and of every matching pattern, and returns the number of
+    /// deliveries. Uses [#patterns] for matching.
     public long publish(Bytes channel, Bytes message) {
-        throw new UnsupportedOperationException("05a task 4: PUBLISH asks what has been read");
+        throw new UnsupportedOperationException("05a task 4: PUBLISH uses the compiled patterns");
     }
 
     /// Sends `message` to all who listen to the shard channel; how many copies were sent.

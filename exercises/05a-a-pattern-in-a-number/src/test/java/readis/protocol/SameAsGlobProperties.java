@@ -7,7 +7,7 @@ import net.jqwik.api.Property;
 import readis.kit.Task;
 import readis.pubsub.ChannelPattern;
 
-/// Law PRO-10 of the house, on your class: on any pattern and any text it says what the house's own matcher says.
+/// Law PRO-10 on your class: it agrees with `Glob` on every pattern and text.
 @Task(value = 3, only = "saysWhatGlobSays")
 class SameAsGlobProperties extends GlobProperties {
 

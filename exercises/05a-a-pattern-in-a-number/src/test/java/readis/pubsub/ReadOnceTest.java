@@ -9,7 +9,7 @@ import readis.kit.Task;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 
-/// What is kept of patterns, and for how long.
+/// Checks when compiled patterns are cached and dropped.
 @Task(4)
 class ReadOnceTest {
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.protocol.Bytes;
 
-/// Patterns without classes: task 2. And a few with classes: task 3.
+/// Patterns without character classes (task 2) and with them (task 3).
 class ReadingTest {
 
     private static boolean matches(String pattern, String channel) {

@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.protocol.Bytes;
 
-/// The machine alone, with tables that are written by hand: task 1.
+/// Task 1: the automaton in isolation, with fixed tables.
 @Task(1)
 class StepTest {
 
-    /// `a*bc`: element 0 accepts `a`, element 1 `b`, element 2 `c`; state 1 may stay.
+    /// `a*bc`: element 0 accepts `a`, element 1 `b`, element 2 `c`; state 1 has a self-loop.
     private final ChannelPattern pattern = abc(0b10);
 
     private static ChannelPattern abc(long stars) {

@@ -17,8 +17,8 @@ import readis.persistence.LosingDisk;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 
-/// A bank on the whole server, with a real socket: each transfer is a transaction. Its log is torn at many places, and a
-/// new server starts on what is left. Whatever has become of the last transfer, no money is lost.
+/// A bank on a whole server, where each transfer is a transaction. The log is truncated at many offsets, and a new server
+/// starts on each prefix. The total balance must be preserved, whether or not the last transfer survives.
 @Task(6)
 class TornLogServerTest {
 
@@ -29,7 +29,7 @@ class TornLogServerTest {
 
     private final LosingDisk disk = new LosingDisk();
 
-    /// Ann has 100 and bob nothing; then ann pays 10, again and again.
+    /// Ann starts with 100 and Bob with 0; then Ann repeatedly transfers 10.
     @BeforeEach
     void bank() {
         try (TestServer server = start(disk)) {
@@ -56,7 +56,7 @@ class TornLogServerTest {
         client.call("EXEC");
     }
 
-    /// Waits until the server has read its log, and answers; or until it has died of it.
+    /// Waits until the server has loaded its log and replies, or has failed to start.
     private static boolean lives(TestServer server) {
         while (server.isAlive()) {
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
@@ -66,7 +66,7 @@ class TornLogServerTest {
                     return true;
                 }
             } catch (IOException _) {
-                // not yet, or not any more
+                // The server is not listening yet, or has stopped.
             }
         }
         return false;
@@ -78,7 +78,7 @@ class TornLogServerTest {
         return left;
     }
 
-    /// Around each command of the last transfer: before the LF that ends what comes before it, behind that, and inside.
+    /// Offsets around each command of the last transfer: before the preceding LF, after it, and inside the command.
     private static List<Integer> tears(String whole) {
         List<Integer> lengths = new ArrayList<>();
         for (int at = whole.lastIndexOf(BEGINS); at >= 0; at = whole.indexOf("\r\n*", at + 2)) {

@@ -7,31 +7,29 @@ import readis.protocol.command.Command;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
 
-/// Users, and commands that do nothing: all that one can find out is who may run them. It is here to be used, not to be
-/// changed.
+/// Test fixture with ACL users and stub commands, which only reveal whether a user may run them. Do not modify it.
 ///
-/// The commands are GET, SET (also with GET at its end), COPY, SELECT, PUBLISH, SUBSCRIBE, PSUBSCRIBE, CONFIG GET and CONFIG
-/// SET. `acl-pubsub-default` is `resetchannels`: who is given no channel has none.
+/// The commands are GET, SET (also with the GET option), COPY, SELECT, PUBLISH, SUBSCRIBE, PSUBSCRIBE, CONFIG GET and
+/// CONFIG SET. `acl-pubsub-default` is `resetchannels`, so a new user has no channels.
 final class AclHarness {
 
-    /// The ways on which a command comes to a gate; and ACL DRYRUN, which asks and runs nothing.
+    /// The execution paths of a command, plus ACL DRYRUN, which only checks permissions.
     enum Way { REQUEST, TRANSACTION, SCRIPT, DRYRUN }
 
     private final SecurityHarness server = new SecurityHarness();
     private final Session admin = server.connect();
 
-    /// ACL SETUSER: gives the user, who need not exist yet, some more rules, with blanks between them. False when the server
-    /// refuses them.
+    /// Runs ACL SETUSER with space-separated rules, creating the user if needed. Returns false if the rules are rejected.
     boolean give(String user, String rules) {
         return server.ask(admin, "ACL SETUSER " + user + " " + rules).equals(Reply.OK);
     }
 
-    /// Whether the user may send that line as a request.
+    /// Whether the user may run the command as a direct request.
     boolean may(String user, String line) {
         return may(user, line, Way.REQUEST);
     }
 
-    /// Whether the user may run that line on that way.
+    /// Whether the user may run the command on the given execution path.
     boolean may(String user, String line, Way way) {
         PermissionGates gates = server.security.permissions();
         return switch (way) {

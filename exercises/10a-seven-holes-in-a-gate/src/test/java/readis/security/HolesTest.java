@@ -5,14 +5,13 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.kit.Trial;
 
-/// Your properties on the reference, where they must hold, and on the reference with one of seven holes, which they must
-/// find.
+/// Your properties must pass on the reference and fail on each of seven planted bugs.
 class HolesTest {
 
     private static final Trial YOURS = Trial.of("readis.security.RightsProperties");
     private static boolean held;
 
-    /// A property that is false of the reference would find every hole.
+    /// A property that fails on the reference would appear to catch every bug.
     @BeforeEach
     void theyHoldOnTheReference() {
         if (!held) {

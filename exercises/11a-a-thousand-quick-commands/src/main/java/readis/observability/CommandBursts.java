@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import readis.protocol.command.Command;
 
-/// Many quick commands in one cycle of the event loop: each is over at once, and together they keep all other clients
-/// waiting. LATENCY knows them as the event `command-burst`.
+/// Detects event loop cycles in which many fast commands together delay other clients, and records them as the latency
+/// event `command-burst`.
 ///
 /// Owned by the command thread.
 final class CommandBursts {
@@ -18,9 +18,9 @@ final class CommandBursts {
     private long together;
     private String advice = "";
 
-    /// What one command had of a cycle.
+    /// One command's share of a cycle.
     ///
-    /// @param nanos how long all its calls took
+    /// @param nanos the total duration of its calls
     private record Share(String command, long calls, long nanos) {
 
         Share and(Share more) {
@@ -28,30 +28,30 @@ final class CommandBursts {
         }
     }
 
-    /// @param latency keeps the events, and knows from how many ns on they are kept
+    /// @param latency records the events and provides the threshold
     CommandBursts(LatencyMonitor latency) {
         this.latency = latency;
     }
 
-    /// A command begins. Others may begin and end before it ends: EXEC and EVAL run commands.
+    /// Called when a command starts. Calls can nest, because EXEC and EVAL run other commands.
     void starts() {
         throw new UnsupportedOperationException("11a task 1: The commands of a cycle are one event");
     }
 
-    /// The command that began last has ended. One that runs out of memory begins and never ends.
+    /// Called when the innermost running command ends. Not called for a command that runs out of memory.
     ///
-    /// @param nanos how long it took, with the commands that ran inside it
+    /// @param nanos its duration, including nested commands
     void ended(Command command, long nanos) {
         throw new UnsupportedOperationException("11a task 1: The commands of a cycle are one event");
     }
 
-    /// All that had come is answered, and other clients are served again: an event is kept, if that took long.
+    /// Called at the end of each cycle. Records an event if the cycle's commands together reached the threshold.
     void cycleEnds() {
         throw new UnsupportedOperationException("11a task 1: The commands of a cycle are one event");
     }
 
-    /// What LATENCY DOCTOR adds when there was a burst: a line that names the command to which most of the last one went.
+    /// Returns the LATENCY DOCTOR line that names the command with the most time in the last burst.
     String advice() {
-        throw new UnsupportedOperationException("11a task 4: The doctor names the command");
+        throw new UnsupportedOperationException("11a task 4: LATENCY DOCTOR names the command");
     }
 }

@@ -110,10 +110,10 @@ public final class Observability implements Subsystem {
         hotKeys.tick();
     }
 
-    /// Called at the end of each cycle of the event loop. It has to tell those who wait for that.
+    /// Called at the end of each event loop cycle. Notifies the components that track cycles.
     @Override
     public void beforeSleep() {
-        throw new UnsupportedOperationException("11a task 5: A server tells what kept it busy");
+        throw new UnsupportedOperationException("11a task 5: The whole server reports bursts");
     }
 
     @Override

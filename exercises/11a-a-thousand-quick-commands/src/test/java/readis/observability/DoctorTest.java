@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 
-/// LATENCY DOCTOR says of which commands the last burst consisted.
+/// LATENCY DOCTOR names the command that dominated the last burst.
 @Task(4)
 class DoctorTest {
 

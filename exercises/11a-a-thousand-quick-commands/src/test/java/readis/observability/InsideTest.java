@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 
-/// The time of EXEC and of scripts has the time of their commands in it.
+/// The duration of EXEC or a script includes its nested commands.
 @Task(2)
 class InsideTest {
 

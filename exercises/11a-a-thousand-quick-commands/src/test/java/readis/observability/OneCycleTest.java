@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 
-/// What is quick alone and long together is one event.
+/// Fast commands that together reach the threshold produce one event.
 @Task(1)
 class OneCycleTest {
 

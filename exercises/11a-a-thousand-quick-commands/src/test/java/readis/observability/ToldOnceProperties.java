@@ -13,15 +13,15 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.kit.Task;
 
-/// A command that is an event of its own is not told again as a part of a burst.
+/// A command that is reported as slow is not counted in a burst too.
 @Task(3)
 class ToldOnceProperties {
 
     private static final long THRESHOLD = 10;
 
-    /// A command, and those that run inside it.
+    /// A command and its nested commands.
     ///
-    /// @param own how many µs it takes without them
+    /// @param own its duration in µs, excluding the nested commands
     record Call(long own, List<Call> inside) {
 
         long micros() {

@@ -24,7 +24,7 @@ class BusyServerTest {
         server.close();
     }
 
-    /// A machine that is busy may make one of the commands slow: then it is no part of a burst, and others are sent.
+    /// On a busy machine a single command may be slow and so not count towards the burst. The test then retries.
     @Test
     void aClientThatSendsManyCommandsAtOnceKeepsTheOthersWaiting() {
         for (int i = 0; i < 20 && !events().contains("command-burst"); i++) {
@@ -46,7 +46,7 @@ class BusyServerTest {
                 .map(event -> ((Reply.Bulk) ((Reply.Array) event).items().getFirst()).value().toString()).toList();
     }
 
-    /// Sends commands of 30 ms each in one packet, behind `first`, and reads their replies.
+    /// Pipelines `first` and then commands of 30 ms each, and reads their replies.
     private void send(String first) {
         client.send(first + "DEBUG SLEEP 0.03\r\n".repeat(COMMANDS));
         for (int i = 0; i < COMMANDS + (first.isEmpty() ? 0 : 1); i++) {

@@ -1,9 +1,9 @@
 package readis.observability;
 
-/// How often each key was asked for, the cold ones too, with fewer counters than there are keys: a count-min sketch.
+/// A count-min sketch: estimates the access count of every key with fewer counters than keys.
 ///
-/// It has a few rows of counters. In each row a key has one counter, which it shares with other keys; in another row these
-/// are others. So all its counters may say too much, and the one that says least is nearest to the truth.
+/// A key hashes to one counter per row, and collides with different keys in each. Every counter is an upper bound on the
+/// true count, so the minimum is the best estimate.
 ///
 /// Source: Cormode and Muthukrishnan, "An Improved Data Stream Summary", 2005.
 ///
@@ -12,29 +12,29 @@ final class CountMinSketch {
 
     private final double[][] rows;
 
-    /// @param places how many counters a row has: a power of two, and 65536 at most
+    /// @param places the number of counters per row: a power of two, at most 65536
     CountMinSketch(int rows, int places) {
         this.rows = new double[rows][places];
     }
 
-    /// A key was asked for once more.
+    /// Records one access to a key.
     ///
-    /// @param identity 64 random bits that stand for the key
+    /// @param identity the key's 64-bit hash
     void count(long identity) {
-        throw new UnsupportedOperationException("11b task 1: No key is counted too little");
+        throw new UnsupportedOperationException("11b task 1: No key is underestimated");
     }
 
-    /// How often the key was asked for: never too little, and seldom much too much.
+    /// Estimates a key's access count. The result is never too low, and rarely much too high.
     ///
-    /// @param identity 64 random bits that stand for the key
+    /// @param identity the key's 64-bit hash
     double estimate(long identity) {
-        throw new UnsupportedOperationException("11b task 1: No key is counted too little");
+        throw new UnsupportedOperationException("11b task 1: No key is underestimated");
     }
 
-    /// All that was counted so far counts less from now on.
+    /// Decays all counts.
     ///
     /// @param factor between 0 and 1: 0.5 halves every count
     void fade(double factor) {
-        throw new UnsupportedOperationException("11b task 4: What was long ago counts less");
+        throw new UnsupportedOperationException("11b task 4: Old accesses decay");
     }
 }

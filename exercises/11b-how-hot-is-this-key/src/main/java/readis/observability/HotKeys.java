@@ -175,7 +175,7 @@ final class HotKeys {
     /// HOTKEYS FREQUENCY key: the key's requests per second in the current database. While tracking is off, the
     /// error says how to enable it.
     private Reply frequency(Session session, Request request) {
-        throw new UnsupportedOperationException("11b task 5: The server tells how hot a key is");
+        throw new UnsupportedOperationException("11b task 5: The server reports a key's access rate");
     }
 
     private static long count(Request request) {

@@ -5,7 +5,7 @@ import java.util.Map;
 import readis.protocol.Bytes;
 import readis.storage.SipHash;
 
-/// Keys that clients ask for, your sketch that counts them, and the truth. It is here to be used, not to be changed.
+/// Test fixture that counts key accesses both in your sketch and exactly. Do not modify it.
 final class AskedKeys {
 
     private final SipHash hashing = new SipHash(1, 2);
@@ -16,7 +16,7 @@ final class AskedKeys {
         sketch = new CountMinSketch(rows, places);
     }
 
-    /// Somebody asks for the key of this number, so many times.
+    /// Records accesses to the key with this number.
     void ask(int key, int times) {
         for (int i = 0; i < times; i++) {
             sketch.count(identity(key));
@@ -29,12 +29,12 @@ final class AskedKeys {
         exact.replaceAll((_, count) -> count * factor);
     }
 
-    /// What the sketch says of the key.
+    /// The sketch's estimate for the key.
     double estimate(int key) {
         return sketch.estimate(identity(key));
     }
 
-    /// How often it was asked for.
+    /// The key's true access count.
     double exact(int key) {
         return exact.getOrDefault(key, 0.0);
     }

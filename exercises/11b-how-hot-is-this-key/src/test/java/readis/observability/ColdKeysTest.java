@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 
-/// In one row a cold key may share its counter with a hot one. In all rows at once it hardly ever does.
+/// A cold key may collide with a hot key in one row, but rarely in all rows.
 @Task(2)
 class ColdKeysTest {
 
@@ -14,7 +14,7 @@ class ColdKeysTest {
     private static final int OFTEN = 50;
     private static final int COLD = 200;
 
-    /// There are 64 places in a row, so in each row every fourth cold key meets a hot one.
+    /// With 64 counters per row, about a quarter of the cold keys collide with a hot key in each row.
     @Test
     void fewColdKeysLookHot() {
         AskedKeys keys = new AskedKeys(4, 64);

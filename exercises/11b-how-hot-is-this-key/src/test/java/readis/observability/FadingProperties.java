@@ -12,7 +12,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import readis.kit.Task;
 
-/// When counts fade, all do, and nothing is rounded away.
+/// Decay applies to every counter, without rounding.
 @Task(4)
 class FadingProperties {
 

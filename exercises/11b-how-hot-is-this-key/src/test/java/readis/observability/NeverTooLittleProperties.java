@@ -10,7 +10,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import readis.kit.Task;
 
-/// However many keys share a counter, none of them loses a request.
+/// No key is underestimated, however many keys share a counter.
 @Task(1)
 class NeverTooLittleProperties {
 

@@ -10,7 +10,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import readis.kit.Task;
 
-/// A key that is counted may pull up those that share its counters, but only to where it stands itself.
+/// Counting a key may raise the estimates of colliding keys, but only up to its own estimate.
 @Task(3)
 class WarmedKeysProperties {
 

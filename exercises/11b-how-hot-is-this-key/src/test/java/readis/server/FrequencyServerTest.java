@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.protocol.Reply;
 
-/// The whole server, with real sockets and a clock that the test turns.
+/// A whole server with real sockets and a manual clock.
 @Task(5)
 class FrequencyServerTest {
 

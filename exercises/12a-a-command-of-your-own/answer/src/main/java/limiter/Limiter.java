@@ -17,8 +17,8 @@ import readis.storage.modules.LoadableModule;
 import readis.storage.modules.ModuleContext;
 import readis.storage.modules.ModuleIdentity;
 
-/// The module `limiter`, with one command. `LIMIT key most seconds` counts that something has happened, and tells how often
-/// it may still happen. The count stands in the key, and goes with it after so many seconds.
+/// The module `limiter`, a fixed-window rate limiter. `LIMIT key most seconds` counts an attempt and returns how many
+/// remain. The count is stored in the key, which expires after `seconds`.
 public final class Limiter implements LoadableModule {
 
     private ModuleContext server;
@@ -38,15 +38,15 @@ public final class Limiter implements LoadableModule {
         return List.of(row().runs(this::limit));
     }
 
-    /// All that the server has to know of LIMIT before it runs: its words, which of them is a key, and that it changes data.
+    /// Declares LIMIT: its syntax, which argument is a key, and that it writes.
     private Command.Row row() {
         return Command.named("limit").summary("Counts an event, and tells how many more are allowed.")
                 .syntax("key most:integer seconds:integer").keys(KeySpec.at(1, "RW access update")).flags(WRITE, DENYOOM);
     }
 
-    /// Counts one event, and returns how many more are allowed before the time is over, which began with the first one. When
-    /// none is allowed it returns -1 and changes nothing, as with words that are wrong: `most` and `seconds` are whole numbers
-    /// above 0.
+    /// Counts one attempt and returns how many remain in the window, which starts at the first attempt. Returns -1 if the
+    /// limit was already reached, and an error unless `most` and `seconds` are positive integers. Neither case changes any
+    /// data.
     private Reply limit(Session client, Request request) {
         Bytes key = request.word(1);
         long most = atLeast(1, request.word(2));

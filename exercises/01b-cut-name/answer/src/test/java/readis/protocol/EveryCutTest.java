@@ -8,23 +8,23 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// One conversation, cut in two at every place there is.
+/// One sequence of requests, split in two at every offset.
 class EveryCutTest {
 
-    /// What the requests look like on the wire, one behind the other.
+    /// Encodes the requests and concatenates them.
     private static byte[] wireOf(List<Request> requests) {
         ByteArrayOutputStream wire = new ByteArrayOutputStream();
         requests.forEach(request -> wire.writeBytes(Wire.encode(request)));
         return wire.toByteArray();
     }
 
-    /// The requests that a new decoder makes of `wire` when it comes in two pieces, of which the first has `cut` bytes.
+    /// Decodes `wire` as two chunks, the first of which has `cut` bytes.
     private static List<Request> heardInTwo(byte[] wire, int cut) {
         return Wire.hear(Wire.requestDecoder(), List.of(ByteBuffer.wrap(Arrays.copyOfRange(wire, 0, cut)),
                 ByteBuffer.wrap(Arrays.copyOfRange(wire, cut, wire.length)))).values();
     }
 
-    /// Cuts one conversation in two at every place, and expects the same requests each time. Which conversation?
+    /// Every split must decode to the same requests. Choose requests that cover all paths through the decoder.
     @Test
     void twoPiecesMakeTheSameRequests() {
         List<Request> requests = List.of(Request.of("SET", "k", "v"), Request.of("GET", "k"), Request.of("GET", "k"));

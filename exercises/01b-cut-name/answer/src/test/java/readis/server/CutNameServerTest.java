@@ -6,7 +6,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
 
-/// The bug report once more, through a real socket.
+/// Reproduces the bug report over a real socket.
 class CutNameServerTest {
 
     private final TestServer server = TestServer.start();

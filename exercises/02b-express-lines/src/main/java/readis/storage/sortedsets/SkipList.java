@@ -205,7 +205,7 @@ final class SkipList {
 
     /// The lowest node of the member at `rank`, counted from 0. There must be one.
     LowestNode at(int rank) {
-        throw new UnsupportedOperationException("02b task 2: Who is at this place?");
+        throw new UnsupportedOperationException("02b task 2: Find a member by rank");
     }
 
     /// How many members come before that of `node`, which is in the list.
@@ -232,7 +232,7 @@ final class SkipList {
 
     /// Adds a member that is not there yet, and returns the highest of its nodes, by which it is known from now on.
     Node insert(Bytes member, double score) {
-        throw new UnsupportedOperationException("02b task 4: A station is opened, and every span is right");
+        throw new UnsupportedOperationException("02b task 4: Insert a member and update the spans");
     }
 
     /// The nodes of a member, one above the other, as many as the coins say; but at most one level is new to the list.
@@ -246,7 +246,7 @@ final class SkipList {
 
     /// Puts a member that is not in the list into its place, with all its nodes.
     private void insert(Node highest) {
-        throw new UnsupportedOperationException("02b task 4: A station is opened, and every span is right");
+        throw new UnsupportedOperationException("02b task 4: Insert a member and update the spans");
     }
 
     /// Removes a member of this list, given by its highest node, and returns the lowest. On the lowest level, where the
@@ -286,7 +286,7 @@ final class SkipList {
     /// Takes out the member to which `way` leads and which stands on all levels up to `highestLevel`, and returns its lowest
     /// node. Then the way leads to the one behind it.
     private LowestNode unlink(Way way, int highestLevel) {
-        throw new UnsupportedOperationException("02b task 5: A station is closed, and nobody notices");
+        throw new UnsupportedOperationException("02b task 5: Remove a member and update the spans");
     }
 
     /// Lets `node`, or the end of the list, know who stands before it on the lowest level.
@@ -300,11 +300,11 @@ final class SkipList {
 
     /// The way to the place where this member with this score stands, or would stand, down to `lastLevel`.
     private Way wayTo(Bytes member, double score, int lastLevel) {
-        throw new UnsupportedOperationException("02b task 3: The way is remembered");
+        throw new UnsupportedOperationException("02b task 3: Record the search path");
     }
 
     /// The way to the member at `rank`, counted from 0.
     private Way wayTo(int rank) {
-        throw new UnsupportedOperationException("02b task 3: The way is remembered");
+        throw new UnsupportedOperationException("02b task 3: Record the search path");
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import readis.kit.Task;
 import readis.storage.sortedsets.Railway.Stop;
 
-/// Your `unlink` closes a station; the railway must look as if it had never been there: task 5.
+/// Task 5: after `unlink`, the list must look as if the member had never been inserted.
 @Task(5)
 class ClosingTest {
 

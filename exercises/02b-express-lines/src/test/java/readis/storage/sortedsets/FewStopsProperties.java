@@ -2,7 +2,7 @@ package readis.storage.sortedsets;
 
 import readis.kit.Task;
 
-/// Law STO-41 of the house, on your list: the stops are counted, with up to 20000 members.
+/// Law STO-41 on your list: counts the search steps with up to 20,000 members.
 @Task(value = 6, only = {"ranksAreFoundInLogarithmicTime", "rangesAreFoundInLogarithmicTime",
         "membersComeAndGoInLogarithmicTime"})
 class FewStopsProperties extends LogarithmProperties {

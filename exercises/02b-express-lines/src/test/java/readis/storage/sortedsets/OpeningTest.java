@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import readis.kit.Task;
 import readis.storage.sortedsets.Railway.Stop;
 
-/// Your `insert` opens a station; the railway must look as if it had been laid out so: task 4.
+/// Task 4: after `insert`, the list must equal one built directly from the same members.
 @Task(4)
 class OpeningTest {
 

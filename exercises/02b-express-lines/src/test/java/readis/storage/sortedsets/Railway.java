@@ -15,22 +15,22 @@ import readis.storage.sortedsets.SkipList.HigherNode;
 import readis.storage.sortedsets.SkipList.LowestNode;
 import readis.storage.sortedsets.SkipList.Node;
 
-/// A skip list that is laid out by hand, whatever `insert` does; and a drawing of one that is there.
+/// Builds skip lists without using `insert`, and draws them as text.
 ///
-/// Coins fall as the test wants. The spans of what is laid out are counted one by one, which is slow and hard to get wrong.
+/// The test chooses the node heights. Spans are computed by counting nodes, which is slow but hard to get wrong.
 final class Railway {
 
-    /// A member, its score, and on how many levels it has a node.
+    /// A member, its score and its height.
     record Stop(String name, double score, int levels) {
     }
 
-    /// The picture of the README.
+    /// The list in the README's diagram.
     static final List<Stop> PICTURE = List.of(stop("a", 1, 2), stop("b", 1, 1), stop("c", 2, 3), stop("d", 2, 1),
             stop("e", 3, 2), stop("f", 9, 1));
 
     private static final int ENDLESS = 60;
 
-    /// Coins that have been agreed upon.
+    /// A random generator with scripted results.
     private static final class Coins implements RandomGenerator {
         private int heads;
 
@@ -49,11 +49,11 @@ final class Railway {
     private final SkipList list = new SkipList(coins);
     private final List<Node> nodes = new ArrayList<>();
 
-    /// A railway without stops.
+    /// An empty list.
     Railway() {
     }
 
-    /// Lays these stops out, which must be in order.
+    /// Builds a list of these members, which must be sorted.
     static Railway of(List<Stop> stops) {
         Railway railway = new Railway();
         railway.lay(stops);
@@ -77,13 +77,13 @@ final class Railway {
         return node.member().toLatin1();
     }
 
-    /// Lets your `insert` take in a stop; the coins give it its levels.
+    /// Calls your `insert`, with the random generator scripted to produce the member's height.
     void open(Stop stop) {
         coins.heads = stop.levels() - 1;
         nodes.add(list.insert(Bytes.of(stop.name()), stop.score()));
     }
 
-    /// Lets your `unlink` take it out.
+    /// Removes the member through your `unlink`.
     void close(String name) {
         list.remove(node(name));
     }
@@ -136,7 +136,7 @@ final class Railway {
         call(method(Node.class, "link", Node.class, int.class), from, to, span);
     }
 
-    /// Each level from the highest on, every link with its span; then the way back, and what the list says of itself.
+    /// Draws the links and spans of each level from the top down, then the backward pointers and the list's counters.
     String drawing() {
         StringBuilder text = new StringBuilder("\n");
         Node head = list.top();
@@ -159,7 +159,7 @@ final class Railway {
                 .append("\nweight   ").append(list.weightWithoutArrays()).append("\n").toString();
     }
 
-    /// What your `wayTo` remembers, from the highest level on: `o 0, a 1, b 2`.
+    /// The search path from your `wayTo`, highest level first: `o 0, a 1, b 2`.
     String wayTo(String name, double score) {
         return shown(call(method(SkipList.class, "wayTo", Bytes.class, double.class, int.class), list, Bytes.of(name), score,
                 0));
@@ -182,7 +182,7 @@ final class Railway {
         return String.join(", ", stations);
     }
 
-    /// These stops in their order, as a sorted list would have them.
+    /// Returns these members in sorted order.
     static List<Stop> sorted(List<Stop> stops) {
         return stops.stream().sorted(Comparator.comparingDouble(Stop::score).thenComparing(Stop::name))
                 .collect(Collectors.toList());

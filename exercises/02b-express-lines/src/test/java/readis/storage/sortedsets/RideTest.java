@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import readis.kit.Task;
 
-/// Rides on the railway of the README's picture, which the test lays out by itself: tasks 1 to 3.
+/// Tasks 1 to 3: searches in the list of the README's diagram, which the test builds directly.
 class RideTest {
 
     private static final double OPEN = Double.POSITIVE_INFINITY;
@@ -73,7 +73,7 @@ class RideTest {
         assertThat(Railway.name(single.list().at(0))).isEqualTo("z");
     }
 
-    /// From the highest level on: the last node before the place, and its place, counting the head as 0.
+    /// For each level from the top down: the last node before the target, and its place (0 for the head).
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
             "a | 1 | o 0, o 0, o 0", "b | 1 | o 0, a 1, a 1", "c | 2 | o 0, a 1, b 2", "d | 2 | c 3, c 3, c 3",

@@ -11,18 +11,18 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.protocol.Bytes;
 
-/// A listpack that is walked from its last entry to its first.
+/// Backward traversal of a listpack.
 class BothEndsProperties {
 
-    /// Walks from the right, with `last` and `previous`, and meets all that was put in, in the other order.
+    /// Traversing with `last` and `previous` visits all entries in reverse order.
     @Property
     void fromTheRightItIsTheSameList(@ForAll("lists") List<Bytes> values) {
-        throw new UnsupportedOperationException("02c task 2: From the right it is the same list");
+        throw new UnsupportedOperationException("02c task 2: Backward traversal gives the reversed list");
     }
 
-    /// The lists to try. On what does the way back depend?
+    /// The lists to try. What does backward traversal depend on?
     @Provide
     Arbitrary<List<Bytes>> lists() {
-        throw new UnsupportedOperationException("02c task 2: From the right it is the same list");
+        throw new UnsupportedOperationException("02c task 2: Backward traversal gives the reversed list");
     }
 }

@@ -8,10 +8,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/// A listpack's bytes go into files that others read: here they are held against the table of the format.
+/// Checks a listpack's size against the format specification, because other programs read its bytes from files.
 class FewestBytesProperties {
 
-    /// A listpack of one number has the size that the format prescribes: the shortest form in which the number fits.
+    /// A listpack of one number uses the shortest encoding that fits the number.
     @Property
     void aNumberTakesTheFewestBytes(@ForAll("numbers") long number) {
         throw new UnsupportedOperationException("02c task 4: Each number takes the fewest bytes");

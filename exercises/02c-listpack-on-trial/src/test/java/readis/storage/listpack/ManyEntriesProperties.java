@@ -11,15 +11,15 @@ import net.jqwik.api.Provide;
 /// A listpack with very many entries. Each try is expensive, so there are few, and they should be well chosen.
 class ManyEntriesProperties {
 
-    /// It has as many entries as were put in, and one fewer when one has been deleted.
+    /// The size equals the number of entries appended, and drops by one after a deletion.
     @Property(tries = 20)
     void manyAreCountedRight(@ForAll("sizes") int size) {
-        throw new UnsupportedOperationException("02c task 5: It can count beyond what its header can");
+        throw new UnsupportedOperationException("02c task 5: The size is correct beyond 65535 entries");
     }
 
-    /// How many entries to put in.
+    /// The number of entries to append.
     @Provide
     Arbitrary<Integer> sizes() {
-        throw new UnsupportedOperationException("02c task 5: It can count beyond what its header can");
+        throw new UnsupportedOperationException("02c task 5: The size is correct beyond 65535 entries");
     }
 }

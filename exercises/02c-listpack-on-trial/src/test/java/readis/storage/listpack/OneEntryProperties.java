@@ -13,15 +13,15 @@ import readis.protocol.Bytes;
 /// A listpack with one entry.
 class OneEntryProperties {
 
-    /// Puts one string into a new listpack, and takes the same out again.
+    /// Appends one string to a new listpack and reads it back unchanged.
     @Property
     void whatGoesInComesOut(@ForAll("values") Bytes value) {
-        throw new UnsupportedOperationException("02c task 1: What goes in comes out");
+        throw new UnsupportedOperationException("02c task 1: A value survives a round trip");
     }
 
-    /// The strings to try. Where would a bug sit?
+    /// The strings to try. Which values are most likely to reveal a bug?
     @Provide
     Arbitrary<Bytes> values() {
-        throw new UnsupportedOperationException("02c task 1: What goes in comes out");
+        throw new UnsupportedOperationException("02c task 1: A value survives a round trip");
     }
 }

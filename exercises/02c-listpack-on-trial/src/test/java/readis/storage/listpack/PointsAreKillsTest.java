@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.kit.Trial;
 
-/// Tests of your properties: each class must hold on the house, and fail on listpacks with a bug.
+/// Each of your classes must pass on the reference and fail on its planted bugs.
 class PointsAreKillsTest {
 
     @Test

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
 
-/// Your tests against bugs of the same family: two more ways in which a watched key can be nothing and become something.
+/// Your tests against related bugs: two more cases in which a key is expired or missing at WATCH.
 class RelativesTest extends TwoWorkers {
 
-    /// Worker `one` finds the lock expired and watches it. Worker `two` takes nothing, but looks at the lock,
-    /// so that the dead key is removed. Nothing has changed for `one`: it must get the lock.
+    /// Worker `one` watches the expired lock. Worker `two` only reads it, which deletes the expired key. That is not a
+    /// change, so `one` must get the lock.
     @Test
     void whoComesFirstGetsTheLock() {
         theLockHasExpired();
@@ -21,7 +21,7 @@ class RelativesTest extends TwoWorkers {
         assertThat(two.call("GET lock")).isEqualTo(Reply.bulk("alice"));
     }
 
-    /// Worker `one` watches a lock that nobody has ever had, and `two` takes it: `one` must hear nil.
+    /// Worker `one` watches a lock that has never existed, and `two` takes it. The EXEC of `one` must return nil.
     @Test
     void aLockThatNobodyEverHadIsWatchedToo() {
         one.call("WATCH never");

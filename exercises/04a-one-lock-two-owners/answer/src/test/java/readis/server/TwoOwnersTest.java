@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
 
-/// Your regression test: the incident of last night, in a few lines, on a whole server.
+/// Your regression test, which reproduces the incident on a whole server.
 class TwoOwnersTest extends TwoWorkers {
 
-    /// Worker `one` finds the lock expired, watches it and wants to take it; worker `two` is faster. So `one` must hear nil,
-    /// and the lock must be what `two` has made of it.
+    /// Worker `one` watches the expired lock, but `two` takes it first. The EXEC of `one` must return nil, and the lock
+    /// must keep the value that `two` set.
     @Test
     void whoComesTooLateHearsNil() {
         theLockHasExpired();

@@ -3,9 +3,9 @@ package readis.pubsub;
 import java.util.Optional;
 import readis.protocol.Bytes;
 
-/// Reads a pattern, from left to right, into the tables of a [ChannelPattern].
+/// Compiles a pattern, from left to right, into the tables of a [ChannelPattern].
 ///
-/// What the signs mean is what they mean to [readis.protocol.Glob], oddities included.
+/// The syntax is that of [readis.protocol.Glob], including its edge cases.
 final class PatternReader {
 
     private static final int BYTES = 256;
@@ -20,7 +20,8 @@ final class PatternReader {
         this.pattern = pattern;
     }
 
-    /// Reads all of it; nothing when there are more than [ChannelPattern#MOST_ELEMENTS] elements. Stars are not counted.
+    /// Returns the compiled pattern, or empty if it has more than [ChannelPattern#MOST_ELEMENTS] elements. Stars do not
+    /// count.
     Optional<ChannelPattern> read() {
         while (position < pattern.length()) {
             if (pattern.at(position) == '*') {
@@ -36,9 +37,9 @@ final class PatternReader {
         return Optional.of(new ChannelPattern(accepting, stars, size));
     }
 
-    /// Reads the element at `position`, which is no star: notes which bytes it accepts, and moves `position` behind it.
+    /// Reads the element at `position`, which is not a star. Records the bytes that it accepts and advances past it.
     ///
-    /// A `\` makes a letter of what follows; at the end of the pattern it stands for itself.
+    /// A `\` escapes the next byte; at the end of the pattern it is a literal.
     private void readElement() {
         switch (pattern.at(position)) {
             case '?' -> {
@@ -54,11 +55,11 @@ final class PatternReader {
         }
     }
 
-    /// Reads the class that begins at `position` with a `[`, and moves `position` behind the `]` that ends it.
+    /// Reads the character class whose `[` is at `position`, and advances past its `]`.
     ///
-    /// `[abc]` accepts any of the three, `[a-c]` and `[c-a]` all from `a` to `c`, `[^abc]` all but the three; `\` makes a
-    /// letter of what follows. There is nothing in `[]`, and a class that is never closed reaches to the end of the pattern.
-    /// A `-` that has nothing behind it is a letter; with anything behind it, even with a `]`, it makes a range.
+    /// `[abc]` accepts any of the three bytes, `[a-c]` and `[c-a]` the range from `a` to `c`, and `[^abc]` all other
+    /// bytes. `\` escapes the next byte. `[]` accepts nothing, and an unterminated class extends to the end of the
+    /// pattern. A `-` at the end of the pattern is a literal; followed by any byte, even `]`, it forms a range.
     private void readClass() {
         position++;
         boolean negated = position < pattern.length() && pattern.at(position) == '^';
@@ -85,19 +86,19 @@ final class PatternReader {
         }
     }
 
-    /// The element that is being read accepts this byte.
+    /// Makes the current element accept this byte.
     private void accept(byte letter) {
         accepting[letter & 0xff] |= 1L << size;
     }
 
-    /// It accepts all bytes, from 0 to 255, between these two, which may be in any order.
+    /// Makes the current element accept an inclusive range. The bounds are from 0 to 255, in either order.
     private void acceptBetween(int one, int other) {
         for (int letter = Math.min(one, other); letter <= Math.max(one, other); letter++) {
             accepting[letter] |= 1L << size;
         }
     }
 
-    /// It accepts what it did not, and no longer what it did.
+    /// Inverts the set of bytes that the current element accepts.
     private void acceptTheOthers() {
         for (int letter = 0; letter < BYTES; letter++) {
             accepting[letter] ^= 1L << size;

@@ -142,22 +142,22 @@ final class FileLoading {
 
     /// Runs `request` again. A command that nobody knows ends everything.
     private void run(Request request) {
-        throw new UnsupportedOperationException("07a task 4: A whole log is run again");
+        throw new UnsupportedOperationException("07a task 4: Replay a complete log");
     }
 
     /// Up to here all is whole, unless a transaction has begun.
     private void noteWhole() {
-        throw new UnsupportedOperationException("07a task 4: A whole log is run again");
+        throw new UnsupportedOperationException("07a task 4: Replay a complete log");
     }
 
     /// No item is torn; but perhaps a transaction is.
     private void end() throws IOException {
-        throw new UnsupportedOperationException("07a task 4: A whole log is run again");
+        throw new UnsupportedOperationException("07a task 4: Replay a complete log");
     }
 
     /// Cuts the file off behind what is whole, if the settings allow it and it is the last one, and is done with it.
     private void cut() throws IOException {
-        throw new UnsupportedOperationException("07a task 5: The tail is cut off behind what is whole");
+        throw new UnsupportedOperationException("07a task 5: Truncate the torn tail");
     }
 
     private void finish() throws IOException {

@@ -51,17 +51,17 @@ final class LogReader {
 
     /// How many words there are, and then each word behind its length.
     private Request command() throws IOException, TornException, CorruptException {
-        throw new UnsupportedOperationException("07a task 1: A command is read, and then the next");
+        throw new UnsupportedOperationException("07a task 1: Parse complete commands");
     }
 
     /// The next word, which has so many bytes, and the line's end behind it.
     private Bytes word(int length) throws IOException, TornException, CorruptException {
-        throw new UnsupportedOperationException("07a task 1: A command is read, and then the next");
+        throw new UnsupportedOperationException("07a task 1: Parse complete commands");
     }
 
     /// The number in a line that begins with `type`.
     private int header(char type) throws IOException, TornException, CorruptException {
-        throw new UnsupportedOperationException("07a task 1: A command is read, and then the next");
+        throw new UnsupportedOperationException("07a task 1: Parse complete commands");
     }
 
     private static String shown(int octet) {

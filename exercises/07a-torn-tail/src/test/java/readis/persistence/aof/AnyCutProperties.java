@@ -6,8 +6,8 @@ import net.jqwik.api.Property;
 import readis.kit.Task;
 import readis.storage.Step;
 
-/// Law PER-23 of the house, on your recovery: whatever was said, and from whatever byte on the end is missing.
-/// Each conversation makes new houses; 40 are enough for a grading.
+/// Law PER-23 on your recovery code, for any commands and any truncation offset. Each try builds new servers, so grading
+/// uses only 40.
 @Task(value = 5, only = "aLogThatIsCutGivesWhatWasThereBefore")
 class AnyCutProperties extends RecoveryProperties {
 

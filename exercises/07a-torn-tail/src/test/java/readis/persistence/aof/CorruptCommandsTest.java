@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import readis.kit.Task;
 import readis.protocol.Request;
 
-/// Files in which something stands that was never written: task 3.
+/// Task 3: files with corrupt bytes.
 @Task(3)
 class CorruptCommandsTest {
 
@@ -21,7 +21,7 @@ class CorruptCommandsTest {
         return new LogReader(new LogInput(new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1)), 0));
     }
 
-    /// Behind a command of 14 bytes; `/` stands for the line's end.
+    /// Each input follows a 14-byte command; `/` stands for CRLF.
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"nonsense/ | 14", "*0/ | 14", "*two/ | 14", "*/ | 14", "*-1/ | 14",
         "*+1/$4/PING/ | 14", "*99999999999/ | 14", "*2/GET/a/ | 18", "*1/$/GET/ | 18",

@@ -41,7 +41,7 @@ class CutTest {
         isCut(Arrays.copyOf(TRANSACTION, TRANSACTION.length - 1));
     }
 
-    /// How a command stands in the file.
+    /// The command as it is encoded in the file.
     private static String asWritten(String command) {
         return new String(LogOnDisk.bytes(command), StandardCharsets.US_ASCII);
     }
@@ -113,7 +113,7 @@ class CutTest {
         assertThat(LogOnDisk.on(disk.crash(unsynced -> unsynced))).isEqualTo(Bytes.owning(BEFORE));
     }
 
-    /// The log goes on in the file, and so has it open.
+    /// The log keeps the file open for further appends.
     @Test
     void theFileIsClosedWhenItIsCut() {
         WatchedDisk disk = new WatchedDisk(LogOnDisk.of(Arrays.copyOf(COMMAND, COMMAND.length - 1)));

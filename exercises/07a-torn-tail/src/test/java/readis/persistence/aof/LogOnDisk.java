@@ -9,7 +9,7 @@ import readis.protocol.Request;
 import readis.protocol.RequestEncoder;
 import readis.protocol.WireBuffer;
 
-/// A log that the test writes by hand: one increment, without a base.
+/// A log whose bytes the test supplies: one incremental file, without a base file.
 final class LogOnDisk {
 
     static final Path FILE = LogHouse.DIRECTORY.resolve("appendonly.aof.1.incr.aof");

@@ -6,8 +6,8 @@ import net.jqwik.api.Property;
 import readis.kit.Task;
 import readis.storage.Step;
 
-/// Law PER-24 of the house, on your recovery: nonsense in the middle is refused with its offset, and no byte is changed.
-/// Each conversation makes new houses; 20 are enough for a grading.
+/// Law PER-24 on your recovery code: corruption is reported with its offset, and the file is not modified. Each try builds
+/// new servers, so grading uses only 20.
 @Task(value = 6, only = "nonsenseIsRefusedWhereItStands")
 class NonsenseProperties extends RecoveryProperties {
 

@@ -6,8 +6,8 @@ import net.jqwik.api.Property;
 import readis.kit.Task;
 import readis.storage.Step;
 
-/// Law PER-22 of the house, on your loading: whatever was said, in whichever of the two formats the base is.
-/// Each conversation makes new houses; 20 are enough for a grading.
+/// Law PER-22 on your loading code, for any commands and both base file formats. Each try builds new servers, so grading
+/// uses only 20.
 @Task(value = 4, only = "readingTheLogGivesTheKeyspace")
 class RecoveredKeyspaceProperties extends RecoveryProperties {
 

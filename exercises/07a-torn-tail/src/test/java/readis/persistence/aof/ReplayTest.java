@@ -12,7 +12,7 @@ import readis.persistence.UnrecoverableException;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 
-/// Logs in which nothing is missing are run again: task 4.
+/// Task 4: replaying complete logs.
 @Task(4)
 class ReplayTest {
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.protocol.Request;
 
-/// Files that end in the middle of a command, wherever that is: task 2, with what the house says of it.
+/// Task 2: files that end at any offset inside a command.
 @Task(value = 2, only = {"theBeginningOfACommandIsTorn", "behindAWholeCommandAsWell", "whereAWordEndsButNotItsLine"})
 class TornCommandsTest extends LogReaderTest {
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import readis.persistence.CarelessDisk;
 import readis.persistence.Disk;
 
-/// A disk that knows how many of the files are open to which somebody appends.
+/// A disk that counts the files that are open for appending.
 final class WatchedDisk extends CarelessDisk {
 
     private int open;

@@ -11,7 +11,7 @@ import readis.kit.Task;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
 
-/// A file of the log in which nothing is missing: task 1.
+/// Task 1: parsing a complete log file.
 @Task(1)
 class WholeCommandsTest {
 

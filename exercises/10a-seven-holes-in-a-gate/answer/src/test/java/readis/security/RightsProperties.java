@@ -12,10 +12,9 @@ import net.jqwik.api.lifecycle.BeforeTry;
 import readis.protocol.Bytes;
 import readis.protocol.Glob;
 
-/// Your properties: what holds for users and their rights, whatever the rules, whatever the command.
+/// Your properties of ACL permissions, for any rules and any command.
 ///
-/// One is here with a name and nothing in it. Add more, as many as you like; and more arbitraries, where you need other
-/// inputs.
+/// Fill in the first property, then add more properties and generators as you need them.
 class RightsProperties {
 
     private static final int TRIES = 400;
@@ -31,7 +30,7 @@ class RightsProperties {
         server = new AclHarness();
     }
 
-    /// What a user is given, in any order; not empty.
+    /// A non-empty sequence of ACL rules, in any order.
     @Provide
     static Arbitrary<String> rules() {
         return Arbitraries.of("+get", "-get", "+set", "+copy", "+@all", "-@all", "+select|0", "-select", "+config|get",
@@ -45,8 +44,7 @@ class RightsProperties {
         return Arbitraries.of(LINES);
     }
 
-    /// A user with rules of its own and others in parentheses may do what one of the two would allow alone, and nothing
-    /// else.
+    /// A user with two selectors may run a command if and only if one of them allows it alone.
     @Property(tries = TRIES)
     void oneSelectorAllowsAll(@ForAll("rules") String own, @ForAll("rules") String more, @ForAll("lines") String line) {
         server.give("ann", own);
@@ -123,7 +121,7 @@ class RightsProperties {
         assertThat(rights("bob")).as("%s is written as %s", rules, server.rules("ann")).isEqualTo(rights("ann"));
     }
 
-    /// For each line whether the user may send it.
+    /// Whether the user may run each of the commands.
     private List<Boolean> rights(String user) {
         return LINES.stream().map(line -> server.may(user, line)).toList();
     }

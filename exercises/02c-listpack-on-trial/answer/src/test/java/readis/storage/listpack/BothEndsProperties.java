@@ -11,10 +11,10 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.protocol.Bytes;
 
-/// A listpack that is walked from its last entry to its first.
+/// Backward traversal of a listpack.
 class BothEndsProperties {
 
-    /// Walks from the right, with `last` and `previous`, and meets all that was put in, in the other order.
+    /// Traversing with `last` and `previous` visits all entries in reverse order.
     @Property
     void fromTheRightItIsTheSameList(@ForAll("lists") List<Bytes> values) {
         Listpack pack = new Listpack();
@@ -26,7 +26,7 @@ class BothEndsProperties {
         assertThat(met).isEqualTo(values.reversed());
     }
 
-    /// The lists to try. On what does the way back depend?
+    /// The lists to try. What does backward traversal depend on?
     @Provide
     Arbitrary<List<Bytes>> lists() {
         return Arbitraries.of(0, 1, 125, 126, 127, 4096, 16_378, 16_379, 16_380, 20_000)

@@ -12,10 +12,10 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import readis.protocol.Bytes;
 
-/// A listpack and an [ArrayList] hear the same, and must hold the same.
+/// A listpack and an [ArrayList] must have the same contents after the same operation.
 class ChangeProperties {
 
-    /// What both begin with.
+    /// Builds the initial listpack.
     private static Listpack packOf(List<Bytes> values) {
         Listpack pack = new Listpack();
         values.forEach(pack::append);
@@ -31,9 +31,9 @@ class ChangeProperties {
         assertThat(pack.size()).isEqualTo(model.size());
     }
 
-    /// Puts one string before any entry, or at the end; the entry that `insert` returns is the new one.
+    /// Inserts a string before any entry or at the end. `insert` must return the new entry.
     ///
-    /// @param place to be taken modulo the number of places there are
+    /// @param place to be taken modulo the number of insertion positions
     @Property
     void insertsAsAListDoes(@ForAll("lists") List<Bytes> values, @ForAll @IntRange(max = 10) int place) {
         Listpack pack = packOf(values);
@@ -45,7 +45,7 @@ class ChangeProperties {
         assertThat(entry).isEqualTo(pack.entry(index));
     }
 
-    /// Deletes some entries; what `delete` returns is the entry that stands there now.
+    /// Deletes some entries. `delete` must return the entry that is now at that position.
     ///
     /// @param place to be taken modulo the number of entries; an empty list has none to delete
     @Property

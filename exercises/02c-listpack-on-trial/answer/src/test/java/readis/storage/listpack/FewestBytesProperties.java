@@ -8,10 +8,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/// A listpack's bytes go into files that others read: here they are held against the table of the format.
+/// Checks a listpack's size against the format specification, because other programs read its bytes from files.
 class FewestBytesProperties {
 
-    /// A listpack of one number has the size that the format prescribes: the shortest form in which the number fits.
+    /// A listpack of one number uses the shortest encoding that fits the number.
     @Property
     void aNumberTakesTheFewestBytes(@ForAll("numbers") long number) {
         Listpack pack = new Listpack();
@@ -19,7 +19,7 @@ class FewestBytesProperties {
         assertThat(pack.byteSize()).as("bytes for %d", number).isEqualTo(4 + 2 + bytesFor(number) + 1 + 1);
     }
 
-    /// From the table in `package-info`, by counting bits, and with nothing of `EntryFormat`.
+    /// Follows the table in `package-info` by counting bits, independently of `EntryFormat`.
     private static int bytesFor(long number) {
         int bits = 65 - Long.numberOfLeadingZeros(number < 0 ? -1 - number : number);
         if (number >= 0 && bits <= 8) {

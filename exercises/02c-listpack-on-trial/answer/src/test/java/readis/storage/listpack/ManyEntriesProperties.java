@@ -11,7 +11,7 @@ import net.jqwik.api.Provide;
 /// A listpack with very many entries. Each try is expensive, so there are few, and they should be well chosen.
 class ManyEntriesProperties {
 
-    /// It has as many entries as were put in, and one fewer when one has been deleted.
+    /// The size equals the number of entries appended, and drops by one after a deletion.
     @Property(tries = 20)
     void manyAreCountedRight(@ForAll("sizes") int size) {
         Listpack pack = new Listpack();
@@ -23,7 +23,7 @@ class ManyEntriesProperties {
         assertThat(pack.size()).as("one fewer").isEqualTo(size - 1);
     }
 
-    /// How many entries to put in.
+    /// The number of entries to append.
     @Provide
     Arbitrary<Integer> sizes() {
         return Arbitraries.integers().between(65_530, 65_540);

@@ -13,7 +13,7 @@ import readis.protocol.Bytes;
 /// A listpack with one entry.
 class OneEntryProperties {
 
-    /// Puts one string into a new listpack, and takes the same out again.
+    /// Appends one string to a new listpack and reads it back unchanged.
     @Property
     void whatGoesInComesOut(@ForAll("values") Bytes value) {
         Listpack pack = new Listpack();
@@ -22,7 +22,7 @@ class OneEntryProperties {
         assertThat(pack.length(pack.first())).isEqualTo(value.length());
     }
 
-    /// The strings to try. Where would a bug sit?
+    /// The strings to try. Which values are most likely to reveal a bug?
     @Provide
     Arbitrary<Bytes> values() {
         Arbitrary<Bytes> numbers = Combinators.combine(Arbitraries.of(0, 7, 12, 15, 23, 31, 63),

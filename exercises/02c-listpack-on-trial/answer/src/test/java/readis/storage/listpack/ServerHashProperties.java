@@ -23,7 +23,7 @@ class ServerHashProperties {
     private static TestServer server;
     private static WireClient client;
 
-    /// What one HSET says.
+    /// The arguments of one HSET.
     record Field(String name, String value) {
     }
 
@@ -39,7 +39,7 @@ class ServerHashProperties {
         server.close();
     }
 
-    /// A hash and a `java.util.Map` hear the same fields. Whatever name one asks for then, they answer alike.
+    /// After the same writes, a hash and a `java.util.Map` return the same value for every field name.
     @Property(tries = 100)
     void aHashIsAMap(@ForAll("fields") List<Field> fields) {
         client.call("DEL h");
