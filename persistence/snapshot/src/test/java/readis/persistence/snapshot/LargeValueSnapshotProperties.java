@@ -44,6 +44,18 @@ class LargeValueSnapshotProperties {
         assertThat(Archive.load(snapshot.take().bytes(), List.of()).contents()).isEqualTo(moment);
     }
 
+    /// Random turns rarely hit a value between two of its pieces, so this tries every step.
+    @Example
+    @Law("PER-40")
+    void aValueMayChangeAfterAnyStep() {
+        Snapshot undisturbed = begin(filled());
+        for (int steps = 0; !undisturbed.isOver(); steps++) {
+            undisturbed.step();
+            showsOneMoment(List.of(new Turn(steps, "SPOP set 40")));
+            showsOneMoment(List.of(new Turn(steps, "SETRANGE raw 150000 !")));
+        }
+    }
+
     @Example
     @Law("PER-41")
     void changesToListsStreamsAndStringsEncodeNothing() {
