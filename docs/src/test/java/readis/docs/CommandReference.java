@@ -38,8 +38,8 @@ final class CommandReference {
 
                 # The commands
 
-                What each command is called with, what it costs and what the house knows about it. All of it stands in
-                the command's row, from which the server answers `COMMAND DOCS` as well.
+                The syntax, complexity, flags and ACL categories of each command. This page and `COMMAND DOCS` are
+                generated from the same command table.
                 """);
         groups.forEach((group, commands) -> {
             page.append("\n## ").append(group).append('\n');
@@ -58,7 +58,7 @@ final class CommandReference {
 
                 `%s`
 
-                %s. Since %s. Cost: %s
+                %s. Since %s. Complexity: %s
 
                 - arity %d, flags: %s, categories: %s
                 """.formatted(name(command), usage(command), sentence(command.summary()), command.since(),

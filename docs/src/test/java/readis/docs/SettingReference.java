@@ -30,28 +30,27 @@ final class SettingReference {
 
                 # The settings
 
-                They stand in a `redis.conf` or a YAML file, follow `./readis server` as `--name value`, and are looked at
-                and changed by CONFIG GET and CONFIG SET. Each is declared once, by the room it belongs to; this page is
-                made from there.
+                Put settings in a `redis.conf` or YAML file, or pass them to `./readis server` as `--name value`.
+                CONFIG GET reads them at run time, and CONFIG SET changes them.
 
-                ## Those that work
+                ## Supported
 
                 | name | default | while the server runs |
                 |---|---|---|
                 %s
-                ## Those that are taken and change nothing
+                ## Accepted without effect
 
-                A `redis.conf` with these can be used as it is, and no client can tell that they have no effect.
+                These are accepted so that an existing `redis.conf` loads unchanged.
 
-                | name | default | while the server runs | why nothing changes |
+                | name | default | while the server runs | why it has no effect |
                 |---|---|---|---|
                 %s
-                ## Those that are still to come
+                ## Not supported
 
-                A line that states Redis's default for one of them is taken. With another value the server does not start,
-                and says which room it belongs to: to take it and do nothing would be found out at the worst moment.
+                Only Redis's default value is accepted. With any other, the server refuses to start and names the
+                missing feature, because ignoring the setting would be unsafe.
 
-                | room | names |
+                | feature | names |
                 |---|---|
                 %s""".formatted(rows(working()), rows(harmless()), coming());
     }
@@ -70,7 +69,7 @@ final class SettingReference {
                 .map(name -> "`" + name + "`").collect(Collectors.joining(", also "));
         String initial = directive.initialText().isEmpty() ? "" : "`" + directive.initialText() + "`";
         String change = directive.isImmutable() ? "fixed" : "can be set";
-        return "| %s | %s | %s |".formatted(names, initial, directive.isSingular() ? "nothing else so far" : change);
+        return "| %s | %s | %s |".formatted(names, initial, directive.isSingular() ? "default only" : change);
     }
 
     private static String rows(Stream<String> rows) {

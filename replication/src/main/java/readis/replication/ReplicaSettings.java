@@ -30,7 +30,7 @@ record ReplicaSettings(Directive<Optional<MasterAddress>> master, Directive<Bool
                 Directive.yesOrNo("replica-announced", true),
                 Directive.yesOrNo("replica-ignore-maxmemory", true).formerly("slave-ignore-maxmemory"),
                 Directive.yesOrNo("replica-lazy-flush", false).formerly("slave-lazy-flush").withoutEffect(
-                        "old data is only let go of, and freed by the garbage collector"));
+                        "the garbage collector frees the old dataset"));
     }
 
     private static Optional<MasterAddress> address(String text) {

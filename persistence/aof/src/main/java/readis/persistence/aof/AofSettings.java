@@ -36,7 +36,7 @@ record AofSettings(Directive<Boolean> enabled, Directive<String> fileName, Direc
                 Directive.yesOrNo("aof-use-rdb-preamble", true),
                 Directive.yesOrNo("aof-timestamp-enabled", false),
                 Directive.yesOrNo("aof-rewrite-incremental-fsync", true).withoutEffect(
-                        "a snapshot is synced every 4 MB, whatever this says: a thread in the background does that"),
+                        "a background thread always syncs a snapshot every 4 MB"),
                 Directive.yesOrNo("aof-disable-auto-gc", false));
     }
 

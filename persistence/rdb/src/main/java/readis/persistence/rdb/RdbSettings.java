@@ -10,7 +10,7 @@ import readis.protocol.command.Directive;
 /// which is taken by itself when there are any, unless 10 is asked for: then they are refused.
 public final class RdbSettings {
 
-    private static final String ALWAYS = "every payload is looked at as a whole, whoever brings it";
+    private static final String ALWAYS = "every payload is fully validated";
 
     private final Directive<Boolean> compression = Directive.yesOrNo("rdbcompression", true);
     private final Directive<Boolean> checksum = Directive.yesOrNo("rdbchecksum", true).immutable();

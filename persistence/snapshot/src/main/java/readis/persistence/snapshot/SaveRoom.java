@@ -106,7 +106,7 @@ public final class SaveRoom implements Subsystem {
     public List<Directive<?>> directives() {
         List<Directive<?>> all = new ArrayList<>(saves.directives());
         all.add(Directive.yesOrNo("rdb-save-incremental-fsync", true).withoutEffect(
-                "a snapshot is synced every 4 MB, whatever this says: a thread in the background does that"));
+                "a background thread always syncs a snapshot every 4 MB"));
         return all;
     }
 
