@@ -45,7 +45,7 @@ class DifferencesOracleTest extends OnBothServers {
                 "hexpire", "hexpireat", "hpexpire", "hpexpireat", "httl", "hpttl", "hexpiretime", "hpexpiretime", "hpersist",
                 "hgetdel", "hgetex", "hsetex", "hotkeys", "hotkeys|count", "hotkeys|reset", "hotkeys|help",
                 "xray", "lmpush", "meminfo", "stralgo");
-        assertThat(told).contains("HEXPIRE and its kin", "HTTL and its kin", "HPERSIST", "HSETEX",
+        assertThat(told).contains("HEXPIRE and HTTL families", "HPERSIST", "HSETEX",
                 "HOTKEYS", "XRAY", "LMPUSH", "MEMINFO", "STRALGO");
         newer.forEach(command -> assertThat(toRedis.call(command.fullName().replace('|', ' ')).toString())
                 .containsPattern("unknown (sub)?command"));

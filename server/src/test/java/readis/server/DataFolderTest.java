@@ -42,6 +42,15 @@ class DataFolderTest {
         }
     }
 
+    /// Redis would resolve the second against the first, and look for `src/target`.
+    @Test
+    void eachRelativeDirIsResolvedAgainstTheStartDirectory() throws IOException {
+        try (TestServer server = TestServer.start("--dir", "src", "--dir", "target", "--save", "");
+                WireClient client = server.connect()) {
+            assertThat(client.call("CONFIG GET dir").toString()).contains(Path.of("target").toRealPath().toString());
+        }
+    }
+
     @Test
     void aNameThatNoFileCanHaveIsRefusedWhenItIsSet() {
         try (TestServer server = start(); WireClient client = server.connect()) {
