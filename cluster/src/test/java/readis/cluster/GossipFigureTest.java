@@ -57,7 +57,7 @@ class GossipFigureTest {
         }
         Map<String, List<Double>> sorted = new LinkedHashMap<>();
         lines.keySet().stream().sorted().forEach(name -> sorted.put(name, lines.get(name)));
-        Plot plot = new Plot("What a node sends a second, with a timeout of 15 seconds", "nodes", "a second and node",
+        Plot plot = new Plot("Bus traffic sent by one node, with a timeout of 15 seconds", "nodes", "per second",
                 SIZES.stream().map(Integer::doubleValue).toList(), sorted, 0, 100);
         Path picture = root().resolve("docs/figures/gossip.svg");
         if (Boolean.getBoolean("regenerate")) {

@@ -73,7 +73,7 @@ class SlotsOrRingTest {
     @Test
     void theTableIsTrue() {
         List<String> rows = List.of(
-                new Way("hash divided by the number of servers", servers -> key -> (int) (hash(key) % servers), 1),
+                new Way("hash mod the number of servers", servers -> key -> (int) (hash(key) % servers), 1),
                 new Way("ring, one point per server", servers -> ring(servers, 1), steps(AFTER)),
                 new Way("ring, 100 points per server", servers -> ring(servers, 100), steps(AFTER * 100)),
                 new Way("slots", SlotsOrRingTest::slots, 1)).stream().map(Way::row).toList();
