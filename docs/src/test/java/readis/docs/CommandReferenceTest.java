@@ -21,7 +21,7 @@ class CommandReferenceTest {
 
                 `CLIENT SETNAME connection-name`
 
-                Sets the connection name. Since 2.6.9. Cost: O(1).
+                Sets the connection name. Since 2.6.9. Complexity: O(1).
 
                 - arity 3, flags: `noscript` `loading` `stale`, categories: `@slow` `@connection`
                 """);
