@@ -128,9 +128,19 @@ public final class SortCommand {
             }
             case SetValue set when options.unsorted() && !isKept -> all(set).subList(
                     Part.of(options, set.size()).from(), Part.of(options, set.size()).to());
-            case SetValue set -> sorted(database, all(set), options.unsorted() ? options.ordered() : options);
+            case SetValue set -> sorted(database, members(set, options), options.unsorted() ? options.ordered() : options);
             default -> throw new CommandException(Errors.WRONG_TYPE);
         };
+    }
+
+    /// With BY and ALPHA, members of equal weight keep their order. A hash table's order differs on a replica and after a
+    /// restart, so STORE must not depend on it.
+    private static List<Bytes> members(SetValue set, SortOptions options) {
+        List<Bytes> members = all(set);
+        if (!set.isFlat() && options.target().isPresent() && options.alphabetical() && options.by().isPresent()) {
+            members.sort(Comparator.naturalOrder());
+        }
+        return members;
     }
 
     private static List<Bytes> all(ListValue list) {

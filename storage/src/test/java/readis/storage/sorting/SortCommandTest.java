@@ -2,6 +2,7 @@ package readis.storage.sorting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,14 @@ class SortCommandTest {
         assertThat(talk.ask("SORT z BY nosort LIMIT 1 2")).isEqualTo(texts("w", "y"));
         assertThat(talk.ask("SORT_RO z BY nosort DESC LIMIT 0 2")).isEqualTo(texts("y", "w"));
         assertThat(talk.ask("OBJECT ENCODING z")).isEqualTo(Reply.bulk("skiplist"));
+    }
+
+    @Test
+    void storedTiesDoNotDependOnTheOrderOfAHashTable() {
+        String[] members = IntStream.range(100, 400).mapToObj(i -> "m" + i).toArray(String[]::new);
+        talk.ask("SADD s " + String.join(" ", members));
+        talk.ask("SORT s BY missing_* ALPHA STORE sorted");
+        assertThat(talk.ask("LRANGE sorted 0 -1")).isEqualTo(texts(members));
     }
 
     @Test
