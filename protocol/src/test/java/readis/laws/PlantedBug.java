@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import readis.build.Await;
 
 /// An edit to the real source that a named test must catch within its normal number of tries.
 ///
@@ -68,14 +70,19 @@ public final class PlantedBug {
     }
 
     /// Passes if `test`, written `Class` or `Class#method`, fails on the edited code. A missed `Statistics.coverage` does
-    /// not count. An exception other than an assertion counts only if the test passes in the same setup without the edit.
+    /// not count. A failed [Await], or an exception other than an assertion, counts only if the test passes in the same
+    /// setup without the edit.
     public void assertCaughtBy(String test) {
         IsolatedRun run = new IsolatedRun(test);
         Throwable failure = run.firstFailure(InMemoryCompiler.compile(sources))
                 .orElseThrow(() -> new AssertionError("the bug in " + current.getFileName() + " survived " + test));
-        if (!(failure instanceof AssertionError)) {
+        if (!(failure instanceof AssertionError) || isFailedWait(failure)) {
             assertThat(failure).as("the edit must keep the class's signatures").isNotInstanceOf(LinkageError.class);
             assertThat(run.firstFailure(Map.of())).as("failure of %s without the bug", test).isEmpty();
         }
+    }
+
+    private static boolean isFailedWait(Throwable failure) {
+        return Stream.of(failure.getStackTrace()).anyMatch(frame -> frame.getClassName().equals(Await.class.getName()));
     }
 }

@@ -3,8 +3,10 @@ package readis.laws;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import readis.build.Await;
 
 @Tag("ci")
 class PlantedBugTest {
@@ -34,6 +36,19 @@ class PlantedBugTest {
     @Test
     void missedCoverageDoesNotCountAsCaught() {
         assertThatThrownBy(() -> returning("0").assertCaughtBy(TEST)).hasMessageContaining("survived");
+    }
+
+    @Test
+    void aTimeoutThatTheBugDidNotCauseDoesNotCountAsCaught() {
+        assertThatThrownBy(() -> returning("number").assertCaughtBy(PlantedBugTest.class, "timesOutOnlyInAnIsolatedRun"))
+                .hasMessageContaining("without the bug");
+    }
+
+    /// The subject of the test above.
+    @Test
+    void timesOutOnlyInAnIsolatedRun() {
+        Await.await(Duration.ZERO, () -> "the class loader is the normal one",
+                () -> getClass().getClassLoader().equals(Await.class.getClassLoader()));
     }
 
     @Test
