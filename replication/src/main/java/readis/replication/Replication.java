@@ -49,6 +49,11 @@ public final class Replication implements Subsystem {
         default void deliverDeferred() {
         }
 
+        /// Whether replies to this client's earlier commands are still unsent.
+        default boolean hasPendingOutput(long client) {
+            return false;
+        }
+
         /// Unblocks blocked clients with an error, because this server is becoming a replica.
         void becomeReplica();
 
@@ -268,6 +273,12 @@ public final class Replication implements Subsystem {
     private void becomeMaster() {
         ownKeys.forgetAll();
         aof.reopen();
+    }
+
+    /// PSYNC or SYNC. A replica's output must start with the reply to this request.
+    Reply sync(Session session, Request request) {
+        return !isReplica(session) && port.hasPendingOutput(session.id()) ? SyncRequests.PENDING_OUTPUT
+                : answer(session, request);
     }
 
     /// PSYNC, SYNC or REPLCONF. Only REPLCONF has a reply, and not always.

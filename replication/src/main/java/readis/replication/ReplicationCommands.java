@@ -49,9 +49,9 @@ final class ReplicationCommands {
                         .runs((_, _) -> replication.report().role()),
                 Command.named("psync").group("server").since("2.8.0").summary("An internal command used in replication.")
                         .complexity("").syntax("replicationid offset:integer").arity(-3)
-                        .flags(NO_ASYNC_LOADING, ADMIN, NO_MULTI, NOSCRIPT).runs(replication::answer),
+                        .flags(NO_ASYNC_LOADING, ADMIN, NO_MULTI, NOSCRIPT).runs(replication::sync),
                 Command.named("sync").group("server").since("1.0.0").summary("An internal command used in replication.")
-                        .complexity("").flags(NO_ASYNC_LOADING, ADMIN, NO_MULTI, NOSCRIPT).runs(replication::answer),
+                        .complexity("").flags(NO_ASYNC_LOADING, ADMIN, NO_MULTI, NOSCRIPT).runs(replication::sync),
                 Command.named("replconf").group("server").since("3.0.0")
                         .summary("An internal command for configuring the replication stream.").complexity("O(1)").arity(-1)
                         .flags(ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY).system().runs(replication::answer));

@@ -24,6 +24,7 @@ final class SyncRequests {
     static final Reply.Error ALREADY_MASTER = Reply.error("ERR PSYNC FAILOVER can't be sent to a master.");
     static final Reply.Error OTHER_HISTORY = Reply.error("ERR PSYNC FAILOVER replid must match my replid.");
     static final Reply.Error FAILING_OVER = Reply.error("NOMASTERLINK Can't SYNC while failing over");
+    static final Reply.Error PENDING_OUTPUT = Reply.error("ERR SYNC and PSYNC are invalid with pending output");
     private static final Reply.Error NO_MASTER_LINK =
             Reply.error("NOMASTERLINK Can't SYNC while not connected with my master");
 

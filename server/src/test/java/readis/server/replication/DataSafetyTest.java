@@ -72,6 +72,13 @@ class DataSafetyTest {
     }
 
     @Test
+    void aSyncPipelinedAfterAnotherCommandIsRefused() {
+        InMemoryServer master = world.start(MASTER);
+        master.call("PING\r\nPSYNC ? -1\r\nSYNC");
+        assertThat(master.text("INFO everything")).contains("connected_slaves:0", "errorstat_ERR:count=2");
+    }
+
+    @Test
     void reloadingTheAofReachesNeitherTheAofNorReplicas() {
         String module = loadNotes();
         InMemoryServer master = world.start(MASTER, module, "appendonly yes");

@@ -168,6 +168,11 @@ public final class ServerReplication implements Replication.Port {
     }
 
     @Override
+    public boolean hasPendingOutput(long client) {
+        return clients.find(client).filter(found -> found.connection().buffers().waiting() > 0).isPresent();
+    }
+
+    @Override
     public void becomeReplica() {
         unblocker.disconnectAll();
     }
