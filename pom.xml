@@ -62,6 +62,7 @@
     <module>server</module>
     <module>client-cli</module>
     <module>testing</module>
+    <module>testing/simulation</module>
     <module>docs</module>
     <module>docs/site</module>
     <module>exercises/kit</module>

@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 import readis.observability.LatencyMonitor;
 import readis.persistence.Background;
 import readis.persistence.LosingDisk;
+import readis.protocol.Bytes;
 import readis.protocol.Decoded;
+import readis.protocol.InlineWords;
 import readis.protocol.Reply;
 import readis.protocol.ReplyDecoder;
 import readis.protocol.command.Subsystem;
@@ -43,7 +45,8 @@ public final class InMemoryServer {
 
     private final InMemoryServers world;
     private final InMemoryNetwork.Host host;
-    private final LosingDisk disk = new LosingDisk();
+    private final LosingDisk disk;
+    private final String ip;
     private final SeededWorker worker;
     private final ServerLoop loop;
     private final Transport clientHost;
@@ -52,15 +55,21 @@ public final class InMemoryServer {
     private long wakeAt;
     private boolean isInRound;
     private boolean isDown;
+    private boolean isPaused;
 
-    InMemoryServer(InMemoryServers world, RandomGenerator random, ServerMode mode, String ip, List<String> settings) {
+    InMemoryServer(InMemoryServers world, RandomGenerator random, ServerMode mode, String ip, LosingDisk disk,
+            List<String> settings) {
+        this.ip = ip;
+        this.disk = disk;
         this.world = world;
         host = world.network().host(ip);
         worker = new SeededWorker(random, new ArrayDeque<>());
         Server server = new Server(new Environment(world, random, host, disk, worker, new FixedMetrics()), mode);
         Stream<String> defaults = Stream.of("dir " + LosingDisk.root(), "bind *", "protected-mode no",
                 "enable-debug-command yes", "repl-diskless-sync-delay 0");
-        server.configuration().load(Stream.concat(defaults, settings.stream()).map(InMemoryServer::line).toList());
+        Stream<String> lines = !disk.exists(CONFIGURATION) ? settings.stream() : disk.contents().get(CONFIGURATION)
+                .toLatin1().lines().filter(line -> !line.isBlank() && !line.startsWith("#"));
+        server.configuration().load(Stream.concat(defaults, lines).map(InMemoryServer::line).toList());
         server.configuration().readFrom(disk, CONFIGURATION);
         server.security().start();
         try {
@@ -75,13 +84,14 @@ public final class InMemoryServer {
     }
 
     private static ConfigurationLine line(String text) {
-        List<String> words = List.of(text.split(" "));
+        List<String> words = InlineWords.split(Bytes.of(text)).orElseThrow().stream().map(Bytes::toLatin1).toList();
         return new ConfigurationLine("the test", text, words.getFirst(), words.subList(1, words.size()));
     }
 
     /// Runs a round if a real server would wake up now. A server that blocks in MIGRATE is skipped while the others run.
     void step() {
-        if (isDown || isInRound || (world.millis() < wakeAt && worker.pending().isEmpty() && host.poll(0).isEmpty())) {
+        if (isDown || isPaused || isInRound
+                || (world.millis() < wakeAt && worker.pending().isEmpty() && host.poll(0).isEmpty())) {
             return;
         }
         isInRound = true;
@@ -140,6 +150,19 @@ public final class InMemoryServer {
     public void kill() {
         isDown = true;
         host.close();
+    }
+
+    /// Like SIGSTOP and SIGCONT.
+    public void pause(boolean paused) {
+        isPaused = paused;
+    }
+
+    public boolean isDown() {
+        return isDown;
+    }
+
+    String ip() {
+        return ip;
     }
 
     public LosingDisk disk() {

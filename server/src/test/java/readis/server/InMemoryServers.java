@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import readis.persistence.LosingDisk;
 import readis.server.network.InMemoryNetwork;
 import readis.server.process.ServerMode;
 import readis.server.process.TimeSource;
@@ -23,6 +24,7 @@ public final class InMemoryServers implements TimeSource {
     private final InMemoryNetwork network = new InMemoryNetwork(this::step);
     private final List<InMemoryServer> servers = new ArrayList<>();
     private long nanos;
+    private String running = "";
 
     public InMemoryServers(long seed) {
         random = new SplittableRandom(seed);
@@ -34,7 +36,14 @@ public final class InMemoryServers implements TimeSource {
     }
 
     public InMemoryServer start(ServerMode mode, String ip, String... settings) {
-        InMemoryServer server = new InMemoryServer(this, random.split(), mode, ip, List.of(settings));
+        return start(mode, ip, new LosingDisk(), List.of(settings));
+    }
+
+    /// Starts a server on a used disk. A configuration file on it takes the place of `settings`.
+    public InMemoryServer start(ServerMode mode, String ip, LosingDisk disk, List<String> settings) {
+        running = ip;
+        servers.removeIf(InMemoryServer::isDown);
+        InMemoryServer server = new InMemoryServer(this, random.split(), mode, ip, disk, settings);
         servers.add(server);
         return server;
     }
@@ -62,7 +71,18 @@ public final class InMemoryServers implements TimeSource {
         nanos += STEP_NANOS;
         List<InMemoryServer> order = new ArrayList<>(servers);
         Collections.shuffle(order, random);
-        order.forEach(InMemoryServer::step);
+        network.tick();
+        String blocked = running;
+        for (InMemoryServer server : order) {
+            running = server.ip();
+            server.step();
+        }
+        running = blocked;
+    }
+
+    /// The address of the server whose code is running.
+    public String running() {
+        return running;
     }
 
     @Override

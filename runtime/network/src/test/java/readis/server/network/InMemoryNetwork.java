@@ -6,6 +6,8 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,14 +19,26 @@ import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// A reliable IPv4 network without delay, for hosts that share one thread. Each host has one address and one [Transport].
+/// An IPv4 network for hosts that share one thread. Each host has one address and one [Transport]. It is reliable and has no
+/// delay until an [InMemoryLink] is given a fault.
 public final class InMemoryNetwork {
 
     private final Runnable passMillisecond;
     private final Map<String, InetAddress> names = new HashMap<>();
     private final Map<InetSocketAddress, Listening> listening = new HashMap<>();
     private final List<String> trace = new ArrayList<>();
-    private int nextPort = 40_000;
+    private final Map<List<InetAddress>, InMemoryLink> links = new HashMap<>();
+    private Consumer<Segment> tap = segment -> trace.add(segment.from() + " > " + segment.to() + " " + segment.text());
+    private int ports;
+    private long now;
+
+    /// The bytes of one write; the times are in milliseconds.
+    public record Segment(InetSocketAddress from, InetSocketAddress to, long sent, long due, ByteBuffer bytes) {
+
+        public String text() {
+            return StandardCharsets.ISO_8859_1.decode(bytes.duplicate().rewind()).toString();
+        }
+    }
 
     /// @param passMillisecond called while a host blocks; it should advance the clock and run the other hosts
     public InMemoryNetwork(Runnable passMillisecond) {
@@ -40,9 +54,45 @@ public final class InMemoryNetwork {
         names.put(name, InetAddress.ofLiteral(ip));
     }
 
-    /// Every write so far, in order, with its sender and receiver.
+    /// Every write that has been read so far, in order, with its sender and receiver.
     public List<String> trace() {
         return trace;
+    }
+
+    /// Passes each segment to `listener` once it has been read, instead of keeping a [trace][#trace].
+    public void tap(Consumer<Segment> listener) {
+        tap = listener;
+    }
+
+    void delivered(Segment segment) {
+        tap.accept(segment);
+    }
+
+    public InMemoryLink link(InetAddress from, InetAddress to) {
+        return links.computeIfAbsent(List.of(from, to), _ -> new InMemoryLink());
+    }
+
+    public void heal() {
+        links.values().forEach(InMemoryLink::heal);
+    }
+
+    /// Advances the network's clock by a millisecond.
+    public void tick() {
+        now++;
+    }
+
+    long now() {
+        return now;
+    }
+
+    /// Completes a handshake if the address has a listener.
+    void dial(InMemorySocket socket) {
+        Listening acceptor = listening.get(socket.remoteAddress());
+        if (acceptor != null) {
+            InMemorySocket accepted = socket.establish();
+            acceptor.host.sockets.add(accepted);
+            acceptor.backlog.add(accepted);
+        }
     }
 
     boolean await(BooleanSupplier condition, long timeoutMillis) {
@@ -93,7 +143,7 @@ public final class InMemoryNetwork {
             if (!address.isAnyLocalAddress() && !address.equals(ip)) {
                 throw new BindException("Cannot assign requested address");
             }
-            return new InetSocketAddress(ip, port == 0 ? nextPort++ : port);
+            return new InetSocketAddress(ip, port == 0 ? 40_000 + ports++ % 25_000 : port);
         }
 
         private static void requireIpv4(InetAddress address) throws UnsupportedFamilyException {
@@ -107,12 +157,7 @@ public final class InMemoryNetwork {
             requireIpv4(address.getAddress());
             InMemorySocket socket = new InMemorySocket(InMemoryNetwork.this, bind(source.orElse(ip), 0), address);
             sockets.add(socket);
-            Listening acceptor = listening.get(address);
-            if (acceptor != null) {
-                InMemorySocket accepted = socket.establish();
-                acceptor.host.sockets.add(accepted);
-                acceptor.backlog.add(accepted);
-            }
+            socket.handshake();
             return socket;
         }
 

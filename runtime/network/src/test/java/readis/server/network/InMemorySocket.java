@@ -4,16 +4,25 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Queue;
+import readis.server.network.InMemoryNetwork.Segment;
 
 /// One end of a connection in an [InMemoryNetwork]. Its receive buffer is small, so that partial writes are common.
 public final class InMemorySocket implements TransportSocket {
 
+    private static final int WINDOW = 16 * 1024;
+
     private final InMemoryNetwork network;
     private final InetSocketAddress local;
     private final InetSocketAddress remote;
-    private final ByteBuffer received = ByteBuffer.allocate(16 * 1024);
+    private final InMemoryLink outbound;
+    private final InMemoryLink inbound;
+    private final Queue<Segment> received = new ArrayDeque<>();
+    private int unread;
+    private boolean isConnecting = true;
+    private boolean isReset;
 
     /// Empty if the connection was refused.
     private Optional<InMemorySocket> peer = Optional.empty();
@@ -27,19 +36,34 @@ public final class InMemorySocket implements TransportSocket {
         this.network = network;
         this.local = local;
         this.remote = remote;
+        outbound = network.link(local.getAddress(), remote.getAddress());
+        inbound = network.link(remote.getAddress(), local.getAddress());
+    }
+
+    /// Whether the connection has been accepted or refused. That takes both directions of the link.
+    boolean handshake() {
+        if (isConnecting && !outbound.isCut() && !inbound.isCut()) {
+            isConnecting = false;
+            network.dial(this);
+        }
+        return !isConnecting;
     }
 
     /// Creates the other end.
     InMemorySocket establish() {
         InMemorySocket other = new InMemorySocket(network, /* local= */ remote, /* remote= */ local);
+        other.isConnecting = false;
         other.peer = Optional.of(this);
         peer = Optional.of(other);
         return other;
     }
 
     Optional<Runnable> event() {
+        if (!isReady(interest)) {
+            return Optional.empty();
+        }
         boolean isReadable = interest.read() && isReady(Interest.READ);
-        return handler.filter(_ -> isReady(interest)).map(serving -> () -> {
+        return handler.map(serving -> () -> {
             if (isOpen) {
                 serving.ready(isReadable);
             }
@@ -47,9 +71,20 @@ public final class InMemorySocket implements TransportSocket {
     }
 
     private boolean isReady(Interest wanted) {
-        boolean isReadable = received.position() > 0 || hasEndOfStream;
-        boolean isWritable = peer.map(other -> !other.isOpen || other.received.hasRemaining()).orElse(true);
-        return (wanted.read() && isReadable) || (wanted.write() && isWritable);
+        return handshake() && ((wanted.read() && (hasArrival() || isAtEnd()))
+                || (wanted.write() && (isBroken() || peer.orElseThrow().unread < WINDOW)));
+    }
+
+    private boolean hasArrival() {
+        return unread > 0 && !inbound.isCut() && received.element().due() <= network.now();
+    }
+
+    private boolean isAtEnd() {
+        return hasEndOfStream && unread == 0 && !inbound.isCut();
+    }
+
+    private boolean isBroken() {
+        return !isOpen || isReset || peer.isEmpty() || (!peer.get().isOpen && !inbound.isCut());
     }
 
     @Override
@@ -70,6 +105,9 @@ public final class InMemorySocket implements TransportSocket {
 
     @Override
     public boolean finishConnect() throws ConnectException {
+        if (!handshake()) {
+            return false;
+        }
         if (peer.isEmpty()) {
             throw new ConnectException("Connection refused");
         }
@@ -78,20 +116,42 @@ public final class InMemorySocket implements TransportSocket {
 
     @Override
     public int read(ByteBuffer target) {
-        if (received.position() == 0) {
-            return hasEndOfStream ? -1 : 0;
+        if (isAtEnd()) {
+            return -1;
         }
-        int count = transfer(received.flip(), target).length;
-        received.compact();
-        return count;
+        int start = target.position();
+        while (target.hasRemaining() && hasArrival()) {
+            ByteBuffer bytes = received.element().bytes();
+            int count = Math.min(bytes.remaining(), target.remaining());
+            target.put(take(bytes, count));
+            unread -= count;
+            if (!bytes.hasRemaining()) {
+                network.delivered(received.remove());
+            }
+        }
+        return target.position() - start;
     }
 
     @Override
     public int write(ByteBuffer bytes) throws IOException {
-        InMemorySocket other = peer.filter(end -> end.isOpen && isOpen).orElseThrow(() -> new IOException("Broken pipe"));
-        byte[] sent = transfer(bytes, other.received);
-        network.trace().add(local + " > " + remote + " " + new String(sent, StandardCharsets.ISO_8859_1));
-        return sent.length;
+        if (isBroken()) {
+            throw new IOException("Broken pipe");
+        }
+        InMemorySocket other = peer.orElseThrow();
+        int fitting = Math.min(bytes.remaining(), WINDOW - other.unread);
+        int count = outbound.admit(fitting);
+        if (count > 0) {
+            long now = network.now();
+            other.received.add(new Segment(local, remote, now, outbound.transmit(count, now), take(bytes, count)));
+            other.unread += count;
+        }
+        if (count < fitting) {
+            isReset = true;
+            other.isReset = true;
+            shutdownOutput();
+            other.shutdownOutput();
+        }
+        return count;
     }
 
     @Override
@@ -103,11 +163,10 @@ public final class InMemorySocket implements TransportSocket {
         return count;
     }
 
-    private static byte[] transfer(ByteBuffer from, ByteBuffer to) {
-        byte[] bytes = new byte[Math.min(from.remaining(), to.remaining())];
+    private static ByteBuffer take(ByteBuffer from, int count) {
+        byte[] bytes = new byte[count];
         from.get(bytes);
-        to.put(bytes);
-        return bytes;
+        return ByteBuffer.wrap(bytes);
     }
 
     @Override

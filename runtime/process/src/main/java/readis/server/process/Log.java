@@ -2,6 +2,8 @@ package readis.server.process;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /// The server's log, with Redis's levels. There is one log per process.
@@ -21,6 +23,7 @@ public final class Log {
     }
 
     private static volatile Level least = Level.NOTICE;
+    private static final ThreadLocal<LogWriter> CAPTURE = new ThreadLocal<>();
 
     private final LogWriter beneath;
 
@@ -30,7 +33,19 @@ public final class Log {
 
     /// Returns the log for the class `writer`.
     public static Log of(Class<?> writer) {
-        return new Log(LogWriter.named(writer));
+        LogWriter output = LogWriter.named(writer);
+        return new Log((level, text, values) -> Objects.requireNonNullElse(CAPTURE.get(), output)
+                .write(level, text, values));
+    }
+
+    /// Runs `work`, passing what this thread logs meanwhile to `sink`: the text with its `{}`, and the values.
+    public static void capture(BiConsumer<String, Object[]> sink, Runnable work) {
+        CAPTURE.set((_, text, values) -> sink.accept(text, values));
+        try {
+            work.run();
+        } finally {
+            CAPTURE.remove();
+        }
     }
 
     /// Sets the minimum level.

@@ -1,0 +1,52 @@
+package readis.server.network;
+
+/// The faults in one direction between two hosts. As in TCP, bytes are held back or the connection ends; none is skipped.
+public final class InMemoryLink {
+
+    private boolean isCut;
+    private long delay;
+    private int bytesPerMilli = Integer.MAX_VALUE;
+    private long busyUntil;
+    private long untilReset = Long.MAX_VALUE;
+
+    public void cut() {
+        isCut = true;
+    }
+
+    public boolean isCut() {
+        return isCut;
+    }
+
+    public void delay(long millis) {
+        delay = millis;
+    }
+
+    public void throttle(int bytesPerMillisecond) {
+        bytesPerMilli = bytesPerMillisecond;
+    }
+
+    /// Resets the connection that sends the next byte after this many.
+    public void resetAfter(long bytes) {
+        untilReset = bytes;
+    }
+
+    public void heal() {
+        isCut = false;
+        delay = 0;
+        bytesPerMilli = Integer.MAX_VALUE;
+        untilReset = Long.MAX_VALUE;
+    }
+
+    /// How many of these bytes pass before a reset.
+    int admit(int bytes) {
+        int admitted = (int) Math.min(bytes, untilReset);
+        untilReset = admitted < bytes ? Long.MAX_VALUE : untilReset - bytes;
+        return admitted;
+    }
+
+    /// Occupies the link and returns the time of arrival.
+    long transmit(int bytes, long now) {
+        busyUntil = Math.max(busyUntil, now) + bytes / bytesPerMilli;
+        return busyUntil + delay;
+    }
+}

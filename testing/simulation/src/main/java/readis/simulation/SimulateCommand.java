@@ -1,0 +1,111 @@
+package readis.simulation;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+
+/// `./readis simulate`. Exits with 1 on a violation and 2 on bad input.
+@CommandLine.Command(name = "readis simulate", description = "Runs servers on a simulated clock, network and disk.")
+public final class SimulateCommand implements Callable<Integer> {
+
+    private static final Set<Run.Kind> NARRATED =
+            Set.of(Run.Kind.STEP, Run.Kind.REPLY, Run.Kind.FAILOVER, Run.Kind.LOST, Run.Kind.ABANDONED);
+
+    @CommandLine.Parameters(paramLabel = "SCENARIO", description = "standalone, replication, sentinel, cluster or a script")
+    String source;
+    @CommandLine.Option(names = "--seed", description = "the first seed (default: the script's, or 1)")
+    Optional<Long> seed = Optional.empty();
+    @CommandLine.Option(names = "--runs", description = "the number of consecutive seeds")
+    int runs = 1;
+    @CommandLine.Option(names = "--trace", description = "write the last run's events as JSON lines")
+    Optional<Path> trace = Optional.empty();
+    @CommandLine.Option(names = "--html", description = "write the last run as a page")
+    Optional<Path> html = Optional.empty();
+    @CommandLine.Option(names = "--no-shrink", description = "print a failing script as it is")
+    boolean keepsScript;
+    @CommandLine.Option(names = {"-h", "--help"}, usageHelp = true, description = "show this help")
+    boolean help;
+
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new SimulateCommand()).execute(arguments));
+    }
+
+    @Override
+    public Integer call() {
+        try {
+            if (runs < 1) {
+                throw new IllegalArgumentException("--runs must be at least 1");
+            }
+            Run run = runSeeds();
+            if (trace.isPresent()) {
+                Files.writeString(trace.get(), run.jsonLines());
+            }
+            if (html.isPresent()) {
+                Files.writeString(html.get(), run.html());
+            }
+            return verdict(run);
+        } catch (IllegalArgumentException bad) {
+            System.err.println(source + ": " + bad.getMessage());
+        } catch (IOException failed) {
+            System.err.println("Cannot read or write a file (scripts must be UTF-8): " + failed);
+        }
+        return 2;
+    }
+
+    private Script script(int index) throws IOException {
+        Optional<Scenario> scenario = Scenario.named(source);
+        if (scenario.isPresent()) {
+            return scenario.get().script(seed.orElse(1L) + index);
+        }
+        if (!Files.isRegularFile(Path.of(source))) {
+            throw new IllegalArgumentException("neither a file nor one of standalone, replication, sentinel, cluster");
+        }
+        Script script = Script.parse(Files.readString(Path.of(source)));
+        return script.withSeed(seed.orElse(script.seed()) + index);
+    }
+
+    private Run runSeeds() throws IOException {
+        long failovers = 0;
+        long losses = 0;
+        long abandoned = 0;
+        long millis = 0;
+        for (int done = 1; ; done++) {
+            Run run = Simulation.run(script(done - 1));
+            failovers += Long.signum(run.count(Run.Kind.FAILOVER));
+            losses += Long.signum(run.count(Run.Kind.LOST));
+            abandoned += run.count(Run.Kind.ABANDONED);
+            millis += run.millis();
+            boolean isLast = done == runs || run.violation().isPresent();
+            if (runs == 1) {
+                run.events().stream().filter(event -> NARRATED.contains(event.kind())).forEach(event -> System.out.printf(
+                        Locale.ROOT, "%7.3f  %-3s %s%n", event.time() / 1000.0, event.node(), event.text()));
+            } else if (isLast || done % 10 == 0) {
+                System.out.printf(
+                        "%d/%d runs, %d s simulated; automatic failover in %d, allowed loss in %d, %d abandoned%n",
+                        done, runs, millis / 1000, failovers, losses, abandoned);
+            }
+            if (isLast) {
+                return run;
+            }
+        }
+    }
+
+    private int verdict(Run run) {
+        if (run.violation().isEmpty()) {
+            System.out.println("No violation.");
+            return 0;
+        }
+        System.out.println("Violation with seed " + run.script().seed() + ", " + run.violation().get());
+        Script script = keepsScript ? run.script() : run.script().shrink(candidate -> {
+            System.err.print("\rShrinking: " + candidate.steps().size() + " steps ");
+            return Simulation.run(candidate).check().equals(run.check());
+        });
+        System.out.print("\nSave this script to replay it:\n\n" + script.text());
+        return 1;
+    }
+}

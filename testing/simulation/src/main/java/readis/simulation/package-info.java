@@ -1,0 +1,2 @@
+/// Deterministic simulation of complete servers. Start with [readis.simulation.Simulation].
+package readis.simulation;
