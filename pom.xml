@@ -216,10 +216,10 @@
       <version>${assertj.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Mocks interfaces and non-final classes, and needs no Java agent, which would slow every test JVM's start. -->
+    <!-- Needs no Java agent: protocol/src/test/resources/mockito-extensions selects subclassing and reflection. -->
     <dependency>
       <groupId>org.mockito</groupId>
-      <artifactId>mockito-subclass</artifactId>
+      <artifactId>mockito-core</artifactId>
       <version>${mockito.version}</version>
       <scope>test</scope>
     </dependency>

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 import readis.cluster.HashSlot;
 import readis.protocol.Bytes;
 
-/// The table in the chapter on the cluster: three ways to share keys among servers, when a fourth one comes.
+/// Checks the cluster chapter's table that compares three sharding schemes when a fourth server is added.
 class SlotsOrRingTest {
 
     private static final int BEFORE = 3;
     private static final int AFTER = 4;
     private static final List<String> KEYS = IntStream.range(0, 100_000).mapToObj(number -> "key:" + number).toList();
 
-    /// @param steps how many entries one looks at to find the server of a key
+    /// @param steps the number of entries examined to find a key's server
     private record Way(String name, IntFunction<ToIntFunction<String>> servers, int steps) {
 
         /// Its row of the table.

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
-/// The folder `dir`, while a server runs that keeps its files there.
+/// Changes to the `dir` folder while the server runs.
 class DataFolderTest {
 
     @TempDir
@@ -27,7 +27,7 @@ class DataFolderTest {
         return TestServer.startOnSystemClock("--dir", folder.toString(), "--save", "", "--enable-protected-configs", "yes");
     }
 
-    /// The server looks for it by its name, and does not make a new one: what was stored is in the old one.
+    /// The server resolves the folder by name and does not recreate it, because the data is in the old one.
     @Test
     void aFolderThatWasRenamedIsMissedUntilItIsBack() throws IOException {
         try (TestServer server = start(); WireClient client = server.connect()) {

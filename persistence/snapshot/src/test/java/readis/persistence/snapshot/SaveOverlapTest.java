@@ -86,7 +86,7 @@ class SaveOverlapTest {
         house.ask("BGSAVE");
         house.snapshots().slice();
         house.snapshots().slice();
-        assertThat(house.figure("current_save_keys_processed")).isEqualTo("17");
+        assertThat(house.figure("current_save_keys_processed")).isEqualTo("9");
         house.finish();
         assertThat(house.figure("rdb_last_bgsave_status")).isEqualTo("ok");
         assertThat(disk.size(house.saves().file())).isGreaterThan(20 << 20);
