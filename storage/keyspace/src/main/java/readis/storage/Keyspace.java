@@ -333,4 +333,11 @@ public final class Keyspace {
             listener.onSwap(one, other);
         }
     }
+
+    /// @deprecated there are no free lists; existing solutions of exercise 03a pass the result to [Contents#overwrite]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    List<byte[]> freeLists() {
+        return List.of();
+    }
 }
