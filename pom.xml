@@ -106,13 +106,12 @@
     <test.profile>quick</test.profile>
     <excluded.tags>long | ci</excluded.tags>
     <excluded.classes>**/*OracleProperties.java</excluded.classes>
-    <!-- A module that runs no test proves nothing: that is a failure, unless somebody names the tests to run (below). -->
+    <!-- A module that runs no tests fails the build, unless tests are selected by name (below). -->
     <failIfNoTests>true</failIfNoTests>
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-    <!-- All that tests draw by chance comes from this seed, so that a build fails always or never. -Dseed=N gives another one,
-         -Plong a new one each time. -->
+    <!-- Seeds all randomness in tests, so builds are reproducible. -Dseed=N overrides it; -Plong picks a fresh one. -->
     <seed>1</seed>
-    <!-- Errors. An exercise forgives them: there somebody is still at work. -->
+    <!-- Warnings are errors, except in exercises, which hold unfinished code. -->
     <warnings.are>-Werror</warnings.are>
     <!-- "java" options that a module's tests need beyond those of every module. -->
     <test.jvm.options/>
@@ -197,7 +196,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- Every module proves itself with the same tools. -->
+  <!-- Every module uses the same test libraries. -->
   <dependencies>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -260,14 +259,14 @@
           <configuration>
             <archive>
               <manifest>
-                <!-- So the version above is the only place of it: the programs read it from their jars. -->
+                <!-- The programs read the version from their jars, so it is defined only above. -->
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
             </archive>
           </configuration>
           <executions>
-            <!-- A module's arbitraries, laws and test doors serve the modules above it. The jar is there, if empty, also
-                 when the launcher builds without tests: the modules above name it. -->
+            <!-- Dependent modules reuse a module's arbitraries, laws and test fixtures. They require this jar, so it is
+                 built, empty, even when the launcher skips tests. -->
             <execution>
               <id>share-the-tests</id>
               <goals>
@@ -284,7 +283,7 @@
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
           <configuration>
-            <!-- Otherwise every library that is copied again is a warning. -->
+            <!-- Otherwise copying a library again prints a warning. -->
             <silent>true</silent>
           </configuration>
         </plugin>
@@ -343,7 +342,7 @@
           </excludes>
           <excludedGroups>${excluded.tags}</excludedGroups>
           <trimStackTrace>true</trimStackTrace>
-          <!-- English: the digits of what the programs write, as their main methods have it. -->
+          <!-- The English locale gives ASCII digits, as in the programs' main methods. -->
           <argLine>
             @{coverage.agent} -Duser.language=en ${test.jit} --enable-native-access=ALL-UNNAMED ${test.jvm.options}
           </argLine>
@@ -513,14 +512,14 @@
     <profile>
       <id>lint</id>
       <build>
-        <!-- What it compiles stays apart from what runs. -->
+        <!-- Keeps its classes separate from the normal build. -->
         <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <!-- Error Prone uses the inside of javac, which a JVM opens only when it starts. -->
+              <!-- Error Prone uses javac internals, which can be opened only at JVM startup. -->
               <fork>true</fork>
               <annotationProcessorPaths>
                 <path>
@@ -549,7 +548,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- A student's classes meet other inputs each time, as in the grader. -->
+    <!-- A student's classes get fresh inputs in each run, as in the grader. -->
     <profile>
       <id>exercise</id>
       <activation>
