@@ -3,11 +3,15 @@ package readis.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static readis.build.Await.await;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.protocol.Reply;
@@ -40,6 +44,38 @@ class GatesOracleTest extends OnBothServers {
     void scriptsAreRefusedInTheSameCasesIfNotWithTheSameError(String setup) {
         assertThat(mismatches(setup)).as(differences.named("script-refusals").readis()).isNotEmpty()
                 .allSatisfy(pair -> assertThat(pair).allMatch(line -> line.contains("EVAL") && line.contains("Error[")));
+    }
+
+    /// A directory in the place of the RDB file makes the save fail.
+    @Test
+    void everyOriginGetsRedisReplyAfterAFailedSave() throws IOException {
+        for (WireClient client : List.of(toReadis, toRedis)) {
+            Reply.Bulk dir = (Reply.Bulk) ((Reply.Array) client.call("CONFIG GET dir")).items().getLast();
+            Path obstacle = Files.createDirectory(Path.of(dir.value().toLatin1(), "dump.rdb"));
+            client.call("BGSAVE");
+            await(() -> client.call("INFO persistence").toString().contains("rdb_last_bgsave_status:err"));
+            Files.delete(obstacle);
+        }
+        assertThat(mismatches("CONFIG SET save \"3600 1\"")).isEmpty();
+        assertThat(toReadis.call("SET k v").toString()).contains("MISCONF");
+    }
+
+    @Test
+    void clientsAndTransactionsGetRedisReplyWhileAScriptIsBusy() {
+        assertThat(whileBusy(toReadis, readis::connect)).containsExactlyElementsOf(whileBusy(toRedis, oracle::connect));
+    }
+
+    private static List<String> whileBusy(WireClient client, Supplier<WireClient> connect) {
+        try (WireClient script = connect.get(); WireClient queued = connect.get()) {
+            List.of("CONFIG SET busy-reply-threshold 1", "MULTI", "SET k v").forEach(queued::call);
+            script.send("EVAL \"while true do end\" 0\r\n");
+            await(() -> client.call("PING") instanceof Reply.Error);
+            List<String> replies = new ArrayList<>(List.of(exchange(queued, "EXEC")));
+            Stream.concat(COMMANDS.stream(), Stream.of("WATCH k", "UNWATCH", "DISCARD", "RESET", "FUNCTION KILL", "INFO"))
+                    .forEach(command -> replies.add(exchange(client, command, "MULTI", command, "EXEC")));
+            replies.add(exchange(client, "SCRIPT KILL"));
+            return replies;
+        }
     }
 
     /// The lines that differ, each as Readis's and Redis's version.
