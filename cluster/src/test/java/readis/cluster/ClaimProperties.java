@@ -2,6 +2,7 @@ package readis.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import net.jqwik.api.Example;
@@ -86,7 +87,10 @@ class ClaimProperties {
     void aMasterDropsTheKeysAndChannelsOfALostSlot() {
         ScriptedNode node = new ScriptedNode("a", OWNERS);
         node.call("MSET #0 kept #1 lost");
+        List<String> events = new ArrayList<>();
+        node.keyspace.listen(event -> events.add(event.name()));
         node.from("b").claiming(7, 1, 2).send(MessageType.PING);
+        assertThat(events).containsExactly("del");
         assertThat(node.call("MGET #0 #1")).isEqualTo("kept");
         assertThat(node.calls).containsExactly("end #1");
     }

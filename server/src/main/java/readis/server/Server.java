@@ -226,6 +226,7 @@ public class Server {
                         new ProtectedAction(settings.guardedSettings(), clients), files, this::subsystems, clock, mode)));
         ForklessSnapshots snapshots = files.replicationFiles().snapshots();
         all.addAll(environment.process().monitors(observability.latency(), memory::usedMemory, List.of(
+                new Expendable(cluster::hasLargeLinkBuffer, cluster::closeLargestLink),
                 new Expendable(replicationModule()::hasLargeBacklog, replicationModule()::releaseMemory),
                 new Expendable(snapshots::isRunning, snapshots::failForLackOfMemory))));
         sentinel.ifPresent(all::add);

@@ -51,6 +51,7 @@ public final class InMemoryServer {
     private final ServerLoop loop;
     private final Transport clientHost;
     private final InetSocketAddress address;
+    private final FixedMetrics metrics = new FixedMetrics();
     private TransportSocket client;
     private long wakeAt;
     private boolean isInRound;
@@ -64,7 +65,7 @@ public final class InMemoryServer {
         this.world = world;
         host = world.network().host(ip);
         worker = new SeededWorker(random, new ArrayDeque<>());
-        Server server = new Server(new Environment(world, random, host, disk, worker, new FixedMetrics()), mode);
+        Server server = new Server(new Environment(world, random, host, disk, worker, metrics), mode);
         Stream<String> defaults = Stream.of("dir " + LosingDisk.root(), "bind *", "protected-mode no",
                 "enable-debug-command yes", "repl-diskless-sync-delay 0");
         Stream<String> lines = !disk.exists(CONFIGURATION) ? settings.stream() : disk.contents().get(CONFIGURATION)
@@ -157,6 +158,11 @@ public final class InMemoryServer {
         isPaused = paused;
     }
 
+    /// What the server would give up now if its heap were full.
+    List<Expendable> heldExpendables() {
+        return metrics.expendables.stream().filter(expendable -> expendable.isHeld().getAsBoolean()).toList();
+    }
+
     public boolean isDown() {
         return isDown;
     }
@@ -203,6 +209,8 @@ public final class InMemoryServer {
 
     private static final class FixedMetrics implements ProcessMetrics {
 
+        private List<Expendable> expendables = List.of();
+
         @Override
         public long pid() {
             return 1;
@@ -235,6 +243,7 @@ public final class InMemoryServer {
 
         @Override
         public List<Subsystem> monitors(LatencyMonitor latency, LongSupplier usedMemory, List<Expendable> expendables) {
+            this.expendables = expendables;
             return List.of();
         }
     }

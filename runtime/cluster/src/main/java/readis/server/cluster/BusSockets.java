@@ -3,6 +3,7 @@ package readis.server.cluster;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ final class BusSockets implements ClusterNetwork {
     }
 
     private static final Log LOG = Log.of(BusSockets.class);
+    private static final long LARGE_BUFFER = 1 << 20;
 
     private final PeerNetwork network;
     private final LoopClock clock;
@@ -106,6 +108,19 @@ final class BusSockets implements ClusterNetwork {
     @Override
     public Optional<String> normalized(String text) {
         return AddressText.literal(text).map(AddressText::host).filter(ip -> ip.contains(":") || ip.equals(text));
+    }
+
+    boolean hasLargeBuffer() {
+        return !connections.isEmpty() && connections.values().stream().anyMatch(link -> link.waiting() > LARGE_BUFFER);
+    }
+
+    void closeLargestLink() {
+        connections.keySet().stream().max(Comparator.comparingLong(this::waiting)).ifPresent(number -> {
+            LOG.warning("The heap is full: closing a cluster link with {} unsent bytes. Set cluster-link-sendbuf-limit "
+                    + "to close such links earlier.", waiting(number));
+            close(number);
+            bus.get().closed(number);
+        });
     }
 
     void close() throws IOException {

@@ -150,6 +150,16 @@ public final class ServerCluster implements Cluster.Surroundings {
         }
     }
 
+    /// Whether [#closeLargestLink()] would free enough memory to matter.
+    public boolean hasLargeLinkBuffer() {
+        return sockets.hasLargeBuffer();
+    }
+
+    /// Closes the bus link with the most unsent bytes and discards them. The nodes then reconnect.
+    public void closeLargestLink() {
+        sockets.closeLargestLink();
+    }
+
     /// Closes the bus and unlocks `nodes.conf`.
     public void close() throws IOException {
         sockets.close();

@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import readis.protocol.command.Subsystem;
 
-/// Gives up a replica or a snapshot when the heap is full, so that the server and its data survive.
+/// Gives up a cluster link, a replica or a snapshot when the heap is full, so that the server and its data survive.
 ///
 /// An `OutOfMemoryError` hits whichever code allocates next, usually a command, and then the server must exit. To get a
 /// warning first, the guard holds a reserve through a *soft reference*, which the JVM must clear before it throws that
