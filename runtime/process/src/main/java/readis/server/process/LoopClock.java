@@ -36,9 +36,11 @@ public final class LoopClock implements TimeSource {
         }
     }
 
-    /// Disables or enables [#refresh], for serving other clients during a slow script.
+    /// Disables or enables [#refresh], for serving other clients during a slow script. As in Redis, TIME advances at
+    /// these interruptions, while the clock for expiry does not.
     public void hold(boolean wanted) {
         held = wanted;
+        heldInstant = heldInstant.map(_ -> now());
     }
 
     /// Records that a command took `nanos` nanoseconds. Reading the wall clock costs as much as a small command, so within a

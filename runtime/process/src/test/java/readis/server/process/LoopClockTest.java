@@ -1,0 +1,25 @@
+package readis.server.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class LoopClockTest {
+
+    private Instant now = Instant.EPOCH;
+
+    @Test
+    void interruptingASlowScriptAdvancesTimeButNotExpiry() {
+        LoopClock clock = new LoopClock(() -> now);
+        clock.holdInstant();
+        now = now.plusSeconds(6);
+        assertThat(clock.told()).isEqualTo(Instant.EPOCH);
+
+        clock.hold(true);
+        clock.refresh();
+        clock.hold(false);
+        assertThat(clock.told()).isEqualTo(now);
+        assertThat(clock.millis()).isZero();
+    }
+}
