@@ -160,6 +160,8 @@ class SettingsOracleProperties {
             case "proto-max-bulk-len" -> LENGTHS;
             case "timeout" -> TIMES;
             case "maxmemory", "maxmemory-clients", "cluster-link-sendbuf-limit" -> SIZES;
+            case "cluster-announce-ip", "cluster-announce-human-nodename" ->
+                    VALUES.stream().filter(value -> !value.contains(" ")).toList();
             default -> VALUES;
         });
     }
