@@ -55,6 +55,7 @@
     <module>runtime/info</module>
     <module>runtime/debug</module>
     <module>runtime/admin</module>
+    <module>tools/report</module>
     <module>tools/files</module>
     <module>tools/nodes</module>
     <module>tools/bench</module>

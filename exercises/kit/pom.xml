@@ -117,6 +117,11 @@
       <type>test-jar</type>
     </dependency>
     <dependency>
+      <groupId>readis</groupId>
+      <artifactId>tools-report</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>

@@ -1,0 +1,120 @@
+package readis.report;
+
+import com.google.gson.FieldNamingPolicy;
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
+import readis.report.Report.Item;
+
+/// Writes a [Report] as `card.txt`, `card.md` (for a CI job's summary), `results.json` (for Gradescope) and `junit.xml`.
+///
+/// A report quotes the output of a student's program, so every format escapes it.
+public final class ReportFiles {
+
+    private static final String TEXT = "card.txt";
+    private static final String MARKDOWN = "card.md";
+    private static final String GRADESCOPE = "results.json";
+    private static final String JUNIT = "junit.xml";
+    private static final Pattern BACKTICKS = Pattern.compile("`{3,}");
+    private static final Gson GSON = new GsonBuilder().setPrettyPrinting().disableHtmlEscaping()
+            .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES).create();
+
+    record GradescopeResults(double score, String output, String outputFormat, List<GradescopeTest> tests) {
+    }
+
+    record GradescopeTest(String number, String name, double score, double maxScore, String status, String output,
+            String outputFormat, List<String> tags, String visibility) {
+    }
+
+    private ReportFiles() {
+    }
+
+    /// Writes the four files, creating `folder` if necessary.
+    public static void write(Report report, Path folder) throws IOException {
+        Files.createDirectories(folder);
+        Files.writeString(folder.resolve(TEXT), report.text());
+        Files.writeString(folder.resolve(MARKDOWN), markdown(report));
+        Files.writeString(folder.resolve(GRADESCOPE), gradescope(report));
+        Files.writeString(folder.resolve(JUNIT), junit(report));
+    }
+
+    /// Deletes the four files. Call it before grading, so that a run that fails does not leave an earlier result behind.
+    public static void delete(Path folder) throws IOException {
+        for (String name : List.of(TEXT, MARKDOWN, GRADESCOPE, JUNIT)) {
+            Files.deleteIfExists(folder.resolve(name));
+        }
+    }
+
+    /// A heading, a table, and the text of the card in a code block.
+    public static String markdown(Report report) {
+        StringBuilder page = new StringBuilder("### %s: %s / %s\n\n".formatted(
+                inline(report.heading()), report.score(), report.maxScore()));
+        page.append("| | %s | points | |\n|---|---|---|---|\n".formatted(report.unit()));
+        for (Item item : report.items()) {
+            page.append("| %s | %s. %s | %s/%s | %s |\n".formatted(item.passed() ? "✓" : "✗", item.number(),
+                    inline(item.title()), item.score(), item.points(), String.join(", ", item.tags())));
+        }
+        String text = report.text();
+        String fence = "`".repeat(BACKTICKS.matcher(text).results().mapToInt(run -> run.group().length()).max()
+                .orElse(2) + 1);
+        return page + "\n" + fence + "\n" + text.stripTrailing() + "\n" + fence + "\n";
+    }
+
+    private static String inline(String text) {
+        return Report.printable(text).replace('\n', ' ').replaceAll("[\\\\|<\\[*_`&]", "\\\\$0");
+    }
+
+    public static String gradescope(Report report) {
+        List<GradescopeTest> tests = report.items().stream().map(ReportFiles::gradescopeTest).toList();
+        return GSON.toJson(new GradescopeResults(report.score(), Report.printable(report.notice()), "text", tests)) + "\n";
+    }
+
+    private static GradescopeTest gradescopeTest(Item item) {
+        return new GradescopeTest(item.number(), Report.printable(item.title()), item.score(), item.points(),
+                item.passed() ? "passed" : "failed", Report.printable(item.output()), "text", item.tags(),
+                item.hidden() ? "after_due_date" : "visible");
+    }
+
+    /// One test suite, with a test case per item.
+    public static String junit(Report report) {
+        StringWriter text = new StringWriter();
+        try {
+            XMLStreamWriter xml = XMLOutputFactory.newFactory().createXMLStreamWriter(text);
+            xml.writeStartDocument("UTF-8", "1.0");
+            xml.writeStartElement("testsuite");
+            xml.writeAttribute("name", Report.printable(report.heading()));
+            xml.writeAttribute("tests", String.valueOf(report.items().size()));
+            xml.writeAttribute("failures", String.valueOf(report.items().stream().filter(item -> !item.passed()).count()));
+            for (Item item : report.items()) {
+                writeTestCase(xml, report, item);
+            }
+            xml.writeEndDocument();
+            xml.close();
+        } catch (XMLStreamException failure) {
+            throw new IllegalStateException(failure);
+        }
+        return text + "\n";
+    }
+
+    private static void writeTestCase(XMLStreamWriter xml, Report report, Item item) throws XMLStreamException {
+        xml.writeStartElement("testcase");
+        xml.writeAttribute("classname", report.suite());
+        xml.writeAttribute("name", "%s %s: %s".formatted(report.unit(), item.number(), Report.printable(item.title())));
+        xml.writeAttribute("time", String.valueOf(item.millis() / 1000.0));
+        if (!item.passed()) {
+            xml.writeStartElement("failure");
+            xml.writeAttribute("message", "0 of " + item.points() + " points");
+            xml.writeCharacters(Report.printable(item.output()));
+            xml.writeEndElement();
+        }
+        xml.writeEndElement();
+    }
+}
