@@ -2,12 +2,9 @@ package readis.simulation;
 
 import com.google.gson.Gson;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The outcome of a script.
 ///
@@ -33,12 +30,8 @@ public record Run(Script script, List<Event> events, Optional<String> violation,
         return events.stream().map(new Gson()::toJson).collect(Collectors.joining("\n", "", "\n"));
     }
 
-    /// A self-contained page. Gson escapes `<`, so no text can end the element that holds the data.
+    /// The run as a self-contained page.
     public String html() throws IOException {
-        List<String> nodes = Stream.concat(script.first().stream(), script.second().stream()).toList();
-        try (InputStream page = Run.class.getResourceAsStream("viewer.html")) {
-            return new String(page.readAllBytes(), StandardCharsets.UTF_8).replace("RUN_DATA",
-                    new Gson().toJson(List.of(nodes, script.text(), violation.orElse("No violation."), events)));
-        }
+        return Viewer.page(this);
     }
 }

@@ -1,0 +1,81 @@
+// Draws one row of the sequence diagram, and the overview of the whole run. Text enters the page only as text nodes.
+
+const ROW_HEIGHT = 24;
+const MIDDLE = ROW_HEIGHT / 2;
+const BAND_HEIGHT = 11;
+
+function filled(node, attributes, children) {
+  Object.entries(attributes).forEach(([name, value]) => node.setAttribute(name, value));
+  node.append(...children);
+  return node;
+}
+
+const element = (tag, attributes, ...children) => filled(document.createElement(tag), attributes, children);
+const shape = (tag, attributes, ...children) =>
+  filled(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
+const percent = fraction => `${100 * fraction}%`;
+const laneX = (nodes, node) => percent((nodes.indexOf(node) + 0.5) / nodes.length);
+
+/** Path data cannot hold percentages, so a nested SVG positions the path. */
+const glyph = (x, y, name, d) => shape('svg', {x, y}, shape('path', {class: name, d}));
+
+function drawRow(nodes, row) {
+  const lanes = nodes.map(node => shape('line',
+    {class: `lane ${roleOf(row.world, node)}`, x1: laneX(nodes, node), x2: laneX(nodes, node), y2: ROW_HEIGHT}));
+  return shape('svg', {'aria-hidden': true}, ...drawPartition(nodes, row.world), ...lanes, ...drawEvent(nodes, row));
+}
+
+function drawPartition(nodes, world) {
+  const left = node => percent(nodes.indexOf(node) / nodes.length);
+  const shading = cutOff(world, nodes).map(node =>
+    shape('rect', {class: 'isolated', x: left(node), width: percent(1 / nodes.length), height: ROW_HEIGHT}));
+  const walls = nodes.filter((node, i) => i > 0 && isSevered(world, nodes[i - 1], node))
+    .map(node => glyph(left(node), 0, 'wall', 'M0 0 l3 3 -6 6 6 6 -6 6 3 3'));
+  return [...shading, ...walls];
+}
+
+function drawEvent(nodes, {kind, node, from, text}) {
+  if (!nodes.includes(node)) return [];
+  const x = laneX(nodes, node);
+  if (nodes.includes(from)) {
+    const back = nodes.indexOf(from) < nodes.indexOf(node) ? -1 : 1;
+    return [shape('line', {class: 'arrow', x1: laneX(nodes, from), x2: x, y1: MIDDLE, y2: MIDDLE}),
+      glyph(x, MIDDLE, 'mark', `M${3 * back} 0 l${8 * back} -3 v6 z`)];
+  }
+  if (kind === 'STATE' && text === 'down') return [glyph(x, MIDDLE, 'cross', 'M-6 -6 L6 6 M6 -6 L-6 6')];
+  if (kind === 'STEP') return [glyph(x, MIDDLE, 'mark', 'M-28 0 H-4 l-8 -3 v6 l8 -3')];
+  if (kind === 'REPLY') return [glyph(x, MIDDLE, 'mark', 'M-4 0 H-28 l8 -3 v6 l-8 -3')];
+  return [shape('circle', {class: 'mark', cx: x, cy: MIDDLE, r: kind === 'LOG' ? 3 : 5})];
+}
+
+/** The intervals of time during which `valueOf(world)` is constant. */
+function intervals(entries, end, valueOf) {
+  const found = [];
+  for (const {time, world} of entries) {
+    const value = valueOf(world);
+    if (value !== found.at(-1)?.value) found.push({value, from: time});
+  }
+  return found.map((interval, i) => ({...interval, to: found[i + 1]?.from ?? end}));
+}
+
+function drawBand(nodes, node, milestones, end) {
+  const y = BAND_HEIGHT * (nodes.indexOf(node) + 1.5);
+  const shading = intervals(milestones, end, world => cutOff(world, nodes).includes(node)).filter(({value}) => value)
+    .map(({from, to}) => shape('rect', {class: 'isolated', x: percent(from / end), width: percent((to - from) / end),
+      y: y - BAND_HEIGHT / 2, height: BAND_HEIGHT}));
+  const roles = intervals(milestones, end, world => roleOf(world, node)).map(({value, from, to}) =>
+    shape('line', {class: `lane ${value}`, x1: percent(from / end), x2: percent(to / end), y1: y, y2: y}));
+  return [shape('text', {x: -10, y: y + 3, 'text-anchor': 'end'}, node), ...shading, ...roles];
+}
+
+function drawOverview(svg, nodes, entries, end) {
+  const milestones = entries.filter(entry => entry.category === 'milestone');
+  const bottom = BAND_HEIGHT * (nodes.length + 1);
+  const markers = milestones.filter(({kind}) => kind !== 'STATE').map(({kind, time, label}) =>
+    shape('g', {class: kind}, shape('title', {}, label), glyph(percent(time / end), 1, 'mark', 'M-4 0 h8 l-4 8 z')));
+  const tick = 1000 * ([1, 2, 5, 10, 30, 60].find(step => end / 1000 / step <= 8) ?? 300);
+  const axis = Array.from({length: Math.floor(end / tick) + 1}, (_, i) =>
+    shape('text', {x: percent(i * tick / end), y: bottom + 11, 'text-anchor': 'middle'}, `${i * tick / 1000} s`));
+  filled(svg, {height: bottom + 13}, [...nodes.flatMap(node => drawBand(nodes, node, milestones, end)), ...markers, ...axis,
+    shape('line', {id: 'cursor', y2: bottom})]);
+}

@@ -1,0 +1,137 @@
+// Turns the events of a run into entries, each with the state of all nodes and links, and folds them into rows.
+'use strict';
+
+const anyOf = (...patterns) => new RegExp(patterns.map(pattern => pattern.source).join('|'));
+const CONTROL_MESSAGE = anyOf(/PSYNC|\+CONTINUE|\+FULLRESYNC|RDB snapshot|SLAVEOF|RESTORE-ASKING/,
+  /\b(FAIL|FAILOVER_AUTH_\w+|UPDATE|MEET|MFSTART)\b/, /is-master-down-by-addr .* \w{40}|^:[01] \w{40}/);
+const DECISION_LOG = anyOf(/^[+-]([so]down master|try-failover|vote-for|elected|switch-master|convert|failover-abort|tilt)/,
+  /^(Marking node|Clear FAIL|Start(ing a failover| of) election|Failover auth|Cluster state changed|configEpoch)/,
+  /^(Partial resynchronization (request|not accepted)|Connection with master lost)/);
+const FOLDED_NOUNS = {heartbeat: 'heartbeat', traffic: 'message', log: 'log line', state: 'state update'};
+const SHORTEST_FOLD_MS = 100;
+
+const link = (from, to) => `${from} → ${to}`;
+const seconds = millis => (millis / 1000).toFixed(3);
+const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+/** The node states, paused nodes and cut links after an event. Worlds are immutable, so that entries can share them. */
+function worldAfter(world, {kind, node, text}) {
+  if (kind === 'STATE') {
+    const paused = world.paused.filter(name => name !== node || text !== 'down');
+    return {...world, paused, states: new Map(world.states).set(node, text)};
+  }
+  const [verb, ...names] = kind === 'STEP' ? text.split(' ') : [];
+  switch (verb) {
+    case 'partition': return {...world, cuts: new Set([...world.cuts, ...linksAcross(names)])};
+    case 'cut': return {...world, cuts: new Set(world.cuts).add(link(...names))};
+    case 'pause': return {...world, paused: [...world.paused, names[0]]};
+    case 'resume': return {...world, paused: world.paused.filter(name => name !== names[0])};
+    case 'heal': return {...world, cuts: new Set(), paused: []};
+    default: return world;
+  }
+}
+
+function linksAcross(names) {
+  const bar = names.indexOf('|');
+  return names.slice(0, bar).flatMap(left => names.slice(bar + 1).filter(right => right !== left)
+    .flatMap(right => [link(left, right), link(right, left)]));
+}
+
+function stateOf(world, node) {
+  const state = world.states.get(node) ?? 'starting';
+  return world.paused.includes(node) && state !== 'down' ? state.replace(/[^,]*/, 'paused') : state;
+}
+
+const roleOf = (world, node) => stateOf(world, node).match(/\w*/)[0];
+const isSevered = (world, one, other) => world.cuts.has(link(one, other)) || world.cuts.has(link(other, one));
+
+/** The nodes that reach fewer peers than the best-connected node: the smaller side of a partition, or the ends of a cut. */
+function cutOff(world, nodes) {
+  const unreachable = nodes.map(node => nodes.filter(other => other !== node && isSevered(world, node, other)).length);
+  const fewest = Math.min(...unreachable);
+  const isEvenSplit = fewest > 0 && fewest === Math.max(...unreachable);
+  return nodes.filter((node, i) => isEvenSplit ? !isSevered(world, nodes[0], node) : unreachable[i] > fewest);
+}
+
+/** Milestones and decisions are always shown; the other categories can be folded. */
+function categoryOf({kind, node, text}, before) {
+  switch (kind) {
+    case 'HEARTBEAT': return 'heartbeat';
+    case 'MESSAGE': return CONTROL_MESSAGE.test(text) ? 'decision' : 'traffic';
+    case 'LOG': return DECISION_LOG.test(text) ? 'decision' : 'log';
+    case 'STATE': return text.split(',')[0] === before.states.get(node)?.split(',')[0] ? 'state' : 'milestone';
+    case 'REPLY': return 'decision';
+    case 'STEP': return /^(wait|until|expect) /.test(text) ? 'decision' : 'milestone';
+    default: return 'milestone';
+  }
+}
+
+/** A function that replaces addresses and node IDs by node names, and abbreviates replication IDs. */
+function abbreviator({nodes, events}) {
+  const names = new Map();
+  for (const {kind, node, text} of events) {
+    const id = kind === 'LOG' && text.match(/(?:, I'm|^Sentinel ID is) (\w{40})/);
+    if (id) names.set(id[1], node);
+  }
+  return text => text.replace(/\b([0-9a-f]{40})\b( \(\))?/g, (_, id) => names.get(id) ?? id.slice(0, 6) + '…')
+    .replace(/\b192\.0\.2\.(\d+)[ :]2?6379\b/g, (address, host) => nodes[host - 1] ?? address);
+}
+
+function timeline(run) {
+  const abbreviate = abbreviator(run);
+  let world = {states: new Map(), paused: [], cuts: new Set()};
+  const entries = run.events.map((event, index) => {
+    const category = categoryOf(event, world);
+    world = worldAfter(world, event);
+    const label = event.kind === 'STATE' ? `${event.node} is ${event.text}`
+      : ['STEP', 'REPLY', 'LOST'].includes(event.kind) ? event.text : abbreviate(event.text);
+    return {...event, index, category, world, label};
+  });
+  markLostWrites(entries);
+  foldRepetitions(entries);
+  return entries;
+}
+
+/** A loss is reported when it is discovered, and quotes the command. This marks the command itself. */
+function markLostWrites(entries) {
+  const commands = entries.filter(entry => entry.kind === 'STEP' && entry.text.startsWith(entry.node + '> '));
+  for (const loss of entries.filter(entry => entry.kind === 'LOST')) {
+    const write = commands.findLast(({index, node, text}) =>
+      index < loss.index && loss.text.includes(text.slice(node.length + 2)));
+    if (write) write.isLost = true;
+  }
+}
+
+/** A sentinel repeats its vote request on every tick. Only the first request and reply are decisions. */
+function foldRepetitions(entries) {
+  const seen = new Set();
+  for (const entry of entries.filter(({kind, text}) => kind === 'MESSAGE' && /^(SENTINEL is-|:[01] \S+ :)/.test(text))) {
+    const message = link(entry.from, entry.node) + entry.text;
+    if (seen.has(message)) entry.category = 'heartbeat';
+    seen.add(message);
+  }
+}
+
+/** The shown entries, with one row for each stretch of hidden ones. A brief stretch gets no row. */
+function fold(entries, isShown) {
+  const rows = [];
+  let hidden = [];
+  for (const entry of entries) {
+    if (!isShown(entry)) {
+      hidden.push(entry);
+      continue;
+    }
+    if (hidden.length > 0 && entry.time - (rows.at(-1)?.time ?? 0) >= SHORTEST_FOLD_MS) rows.push(foldedRow(hidden));
+    hidden = [];
+    rows.push(entry);
+  }
+  return hidden.length > 0 ? [...rows, foldedRow(hidden)] : rows;
+}
+
+function foldedRow(hidden) {
+  const {index, time, world} = hidden.at(-1);
+  const text = Object.entries(FOLDED_NOUNS)
+    .map(([category, noun]) => [hidden.filter(entry => entry.category === category).length, noun])
+    .filter(([count]) => count > 0).map(([count, noun]) => counted(count, noun)).join(', ');
+  return {kind: 'FOLD', category: 'folded', index, time, world, hidden, text, label: '▸ ' + text};
+}
