@@ -31,18 +31,6 @@
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>tagging</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>readis</groupId>
-      <artifactId>namespaces</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>readis</groupId>
       <artifactId>protocol</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

@@ -57,20 +57,15 @@
       <artifactId>tools-files</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Type "pom" builds the bundled modules (below) before the server, without adding them to its class path. -->
     <dependency>
       <groupId>readis</groupId>
       <artifactId>tagging</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>namespaces</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -273,6 +268,7 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
+          <!-- For configurations that load a bundled module by its path. -->
           <execution>
             <id>put-the-modules-where-the-server-finds-them</id>
             <phase>package</phase>

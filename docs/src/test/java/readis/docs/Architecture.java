@@ -49,7 +49,8 @@ final class Architecture {
             new Floor("namespaces", "readis.namespaces", false, "readis.storage", "readis.protocol"),
             new Floor("server", "readis.server", true, "readis.cluster", "readis.sentinel", "readis.replication",
                      "readis.persistence", "readis.observability", "readis.security", "readis.scripting", "readis.pubsub",
-                     "readis.transactions", "readis.expiration", "readis.storage", "readis.protocol"),
+                     "readis.transactions", "readis.expiration", "readis.tagging", "readis.namespaces", "readis.storage",
+                     "readis.protocol"),
             new Floor("client-cli", "readis.client", true, "readis.protocol"));
 
     private static final Set<String> CLOCK_METHODS = Set.of("now", "system", "systemUTC", "systemDefaultZone",

@@ -58,10 +58,11 @@ final class CommandReference {
 
                 `%s`
 
-                %s. Since %s. Complexity: %s
+                %s. %s. Complexity: %s
 
                 - arity %d, flags: %s, categories: %s
-                """.formatted(name(command), usage(command), sentence(command.summary()), command.since(),
+                """.formatted(name(command), usage(command), sentence(command.summary()),
+                command.module().map(module -> "In the module " + module).orElse("Since " + command.since()),
                 sentence(command.complexity()) + ".", command.arity(),
                 words(command.flags().stream().filter(CommandFlag::isTold).map(CommandFlag::wireName)),
                 words(command.categories().stream().map(AclCategory::wireName))) + changes;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,8 +15,8 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.seed.Seed;
-import readis.server.Server;
 import readis.server.Oracle;
+import readis.server.Server;
 import readis.server.TestServer;
 import readis.server.WireClient;
 import readis.storage.HandClock;
@@ -59,7 +58,7 @@ class DescriptionsOracleTest {
     Stream<DynamicTest> everyCommandDescribesItselfAsInRedis() {
         return new Server(new HandClock(), Seed.random()).table().commands().stream()
                 .flatMap(command -> Stream.concat(Stream.of(command), command.subcommands().stream()))
-                .filter(command -> !Differences.isNewerThanOracle(command))
+                .filter(command -> !Differences.isNewerThanOracle(command) && command.module().isEmpty())
                 .map(command -> DynamicTest.dynamicTest(command.fullName(), () -> compare(command)));
     }
 

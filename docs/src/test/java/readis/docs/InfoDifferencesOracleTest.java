@@ -29,7 +29,8 @@ class InfoDifferencesOracleTest extends OnBothServers {
         actual.removeAll(expected);
         assertThat(actual).containsExactlyInAnyOrder("readis_version", "java_version",
                 "java_heap_used", "java_heap_used_human", "java_heap_limit", "java_heap_limit_human",
-                "expired_subkeys", "watching_clients", "total_watched_keys");
+                "expired_subkeys", "watching_clients", "total_watched_keys",
+                "module", "tagging_tags", "tagging_keys", "tagging_memory");
     }
 
     private static void doSomething(WireClient client) {

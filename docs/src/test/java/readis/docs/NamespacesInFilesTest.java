@@ -6,11 +6,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.build.Await;
-import readis.namespaces.Namespaces;
 import readis.protocol.Reply;
 import readis.server.TestServer;
 import readis.server.WireClient;
-import readis.server.modules.ModuleJars;
 
 /// Namespaces are persisted and replicated, and a promoted replica enforces them.
 class NamespacesInFilesTest {
@@ -22,8 +20,7 @@ class NamespacesInFilesTest {
 
     private TestServer start(Path folder) {
         return TestServer.startOnSystemClock("--dir", folder.toString(), "--appendonly", "yes", "--enable-debug-command",
-                "yes", "--repl-diskless-sync-delay", "0", "--loadmodule",
-                ModuleJars.naming(folder.resolve("namespaces.jar"), Namespaces.class).toString());
+                "yes", "--repl-diskless-sync-delay", "0");
     }
 
     @Test

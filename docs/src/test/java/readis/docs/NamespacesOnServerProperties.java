@@ -19,8 +19,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
-import net.jqwik.api.lifecycle.AfterContainer;
-import net.jqwik.api.lifecycle.BeforeContainer;
 import readis.laws.Mutants;
 import readis.namespaces.Namespaces;
 import readis.protocol.Bytes;
@@ -34,7 +32,6 @@ import readis.server.Server;
 import readis.server.config.ConfigurationLine;
 import readis.server.modules.ModuleJars;
 import readis.storage.HandClock;
-import readis.tagging.Tagging;
 
 /// The isolation of namespaces, with the whole server: three users, each with a namespace of its own, use every command that
 /// there is, and each gets the replies that it gets alone on a server with one database.
@@ -46,26 +43,9 @@ class NamespacesOnServerProperties {
     /// Commands whose replies depend on the server, the time or the connection rather than on keys.
     private static final Set<String> ABOUT_THE_SERVER = Set.of("time", "client", "command", "acl", "lolwut");
 
-    private static Path jar;
-    private static Path tags;
-
-    @BeforeContainer
-    static void makeJar() throws IOException {
-        jar = Files.createTempFile("namespaces", ".jar");
-        ModuleJars.naming(jar, Namespaces.class);
-        tags = Files.createTempFile("tagging", ".jar");
-        ModuleJars.naming(tags, Tagging.class);
-    }
-
-    @AfterContainer
-    static void removeJar() throws IOException {
-        Files.delete(jar);
-        Files.delete(tags);
-    }
-
     @Property(tries = 20)
     void usersDoNotNoticeEachOther(@ForAll("stories") List<Line> story) {
-        nobodyNotices(jar, story);
+        nobodyNotices("namespaces", story);
     }
 
     /// Allows one command that its row does not allow.
@@ -92,15 +72,15 @@ class NamespacesOnServerProperties {
         Path mutant = Files.createTempFile("mutant", ".jar");
         try {
             ModuleJars.naming(mutant, AllowsFlushall.class);
-            Mutants.assertRejected(stories(), story -> nobodyNotices(mutant, story));
+            Mutants.assertRejected(stories(), story -> nobodyNotices(mutant.toString(), story));
         } finally {
             Files.delete(mutant);
         }
     }
 
-    private static void nobodyNotices(Path module, List<Line> story) {
+    private static void nobodyNotices(String module, List<Line> story) {
         long secret = Seed.random().nextLong();
-        World together = new World(secret, "--loadmodule", module.toString());
+        World together = new World(secret, "--loadmodule", module);
         List<World> alone = IntStream.range(0, USERS).mapToObj(_ -> new World(secret, "--databases", "1")).toList();
         for (int user = 0; user < USERS; user++) {
             together.administer("NSCREATE space%1$d DB %1$d".formatted(user));
@@ -126,7 +106,7 @@ class NamespacesOnServerProperties {
         World(long secret, String... directives) {
             server = new Server(new HandClock(), new SplittableRandom(secret));
             server.configuration().load(ConfigurationLine.ofArguments(Stream.concat(
-                    Stream.of(directives), Stream.of("--save", "", "--loadmodule", tags.toString())).toList()));
+                    Stream.of(directives), Stream.of("--save", "")).toList()));
             administrator = server.newSession();
             for (int user = 0; user < USERS; user++) {
                 administer("ACL SETUSER user%d on nopass ~* &* +@all".formatted(user));

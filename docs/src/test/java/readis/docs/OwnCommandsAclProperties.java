@@ -2,9 +2,6 @@ package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,18 +13,14 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.lifecycle.AfterProperty;
 import net.jqwik.api.statistics.Statistics;
-import readis.namespaces.Namespaces;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Session;
 import readis.seed.Seed;
 import readis.server.Server;
 import readis.server.config.ConfigurationLine;
-import readis.server.modules.ModuleJars;
 import readis.storage.HandClock;
-import readis.tagging.Tagging;
 
 /// Every command that Readis adds to Redis 7.2 obeys the ACL rules for each key that it reads, changes or lists.
 ///
@@ -59,24 +52,10 @@ class OwnCommandsAclProperties {
 
     private final Server server = new Server(new HandClock(), Seed.random());
     private final Session admin = server.newSession();
-    private final Path jars = Files.createTempDirectory("modules");
 
-    OwnCommandsAclProperties() throws IOException {
-        ModuleJars.naming(jars.resolve("t.jar"), Tagging.class);
-        ModuleJars.naming(jars.resolve("n.jar"), Namespaces.class);
+    OwnCommandsAclProperties() {
         server.configuration().load(ConfigurationLine.ofArguments(List.of("--enable-xray-command", "yes", "--save", "",
-                "--hotkeys-tracking", "yes", "--enable-module-command", "yes")));
-        for (String jar : List.of("t.jar", "n.jar")) {
-            assertThat(server.dispatch(admin, Request.of("MODULE", "LOAD", jars.resolve(jar).toString())))
-                    .isEqualTo(Reply.OK);
-        }
-    }
-
-    @AfterProperty
-    void deleteJars() throws IOException {
-        for (String name : List.of("t.jar", "n.jar", "")) {
-            Files.delete(jars.resolve(name));
-        }
+                "--hotkeys-tracking", "yes")));
     }
 
     @Property(generation = GenerationMode.EXHAUSTIVE, tries = 5000)

@@ -2,12 +2,9 @@ package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import readis.laws.PlantedBug;
@@ -21,9 +18,10 @@ import readis.server.WireClient;
 class OwnCommandsOracleTest {
 
     @Test
-    void everyCommandThatRedisLacksIsChecked(@TempDir Path folder) throws IOException {
+    void everyCommandThatRedisLacksIsChecked() {
         try (Oracle oracle = Oracle.start(); WireClient redis = oracle.connect();
-                TestServer server = ReleasedFiles.startWithModules(folder); WireClient readis = server.connect()) {
+                TestServer server = TestServer.start(); WireClient readis = server.connect()) {
+            Differences.read(Repository.here()).named("bundled-modules");
             List<String> shared = commands(redis);
             assertThat(commands(readis).stream().filter(name -> !shared.contains(name))).hasSameElementsAs(
                     OwnCommandsAclProperties.TEMPLATES.stream().map(line -> line.replaceFirst(" .*", "")).toList());

@@ -75,7 +75,7 @@ class PortsArchitectureTest {
                         // files of the process
                         "LogOutput", "PidFile", "ProcessReport", "SystemRandom", "UnixListener",
                         // code: module jars and a sentinel's scripts
-                        "BundledModules", "ModuleSettings", "Modules", "ModuleClassLoader", "SentinelScripts",
+                        "BundledModules", "ModuleSettings", "ModuleRegistry", "ModuleClassLoader", "SentinelScripts",
                         "ServerSentinel");
     }
 

@@ -2,19 +2,14 @@ package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import readis.namespaces.Namespaces;
 import readis.protocol.Request;
 import readis.protocol.command.CommandTable;
 import readis.server.TestServer;
-import readis.server.modules.ModuleJars;
-import readis.tagging.Tagging;
 
 /// Checks that the commands on the page for users of other servers exist. [BookTest] checks its links.
 class PromisesTest {
@@ -44,16 +39,11 @@ class PromisesTest {
 
     private final String page = Repository.read(Repository.here().docs().resolve("promises.md"));
 
-    @TempDir
-    private Path folder;
-
     @Test
     void everyPromisedCommandIsHere() {
         Set<String> named = COMMAND.matcher(page).results().map(found -> found.group(1)).collect(Collectors.toSet());
         named.removeAll(ERRORS);
-        String tags = ModuleJars.naming(folder.resolve("tagging.jar"), Tagging.class).toString();
-        String namespaces = ModuleJars.naming(folder.resolve("namespaces.jar"), Namespaces.class).toString();
-        try (TestServer server = TestServer.start("--loadmodule", tags, "--loadmodule", namespaces)) {
+        try (TestServer server = TestServer.start()) {
             CommandTable table = server.server().table();
             assertThat(PROMISED).allMatch(name -> isKnown(table, name));
             assertThat(named).isNotEmpty().allMatch(name -> isKnown(table, name));

@@ -10,8 +10,6 @@ import org.junit.jupiter.api.io.TempDir;
 import readis.protocol.Reply;
 import readis.server.TestServer;
 import readis.server.WireClient;
-import readis.server.modules.ModuleJars;
-import readis.tagging.Tagging;
 
 /// Tags are restored with their keys, from an RDB file and from both forms of the AOF.
 class TagsInFilesTest {
@@ -21,9 +19,8 @@ class TagsInFilesTest {
 
     @Test
     void tagsComeBackWithTheirKeys() {
-        String jar = ModuleJars.naming(folder.resolve("tagging.jar"), Tagging.class).toString();
         try (TestServer server = TestServer.start("--dir", folder.toString(), "--appendonly", "yes",
-                "--enable-debug-command", "yes", "--loadmodule", jar); WireClient client = server.connect()) {
+                "--enable-debug-command", "yes"); WireClient client = server.connect()) {
             client.call("SETTAG a v old");
             client.call("SETTAG a v t u");
             client.call("SETTAG b v t");
@@ -43,8 +40,7 @@ class TagsInFilesTest {
     @Test
     void aStoredFileKeepsItsTags() throws IOException {
         Files.copy(ReleasedFiles.path("tags.rdb"), folder.resolve("dump.rdb"));
-        String jar = ModuleJars.naming(folder.resolve("tagging.jar"), Tagging.class).toString();
-        try (TestServer server = TestServer.start("--dir", folder.toString(), "--loadmodule", jar);
+        try (TestServer server = TestServer.start("--dir", folder.toString());
                 WireClient client = server.connect()) {
             assertThat(client.call("TAGCOUNT products")).isEqualTo(Reply.integer(2));
             assertThat(client.call("TAGS cart:7")).isEqualTo(Reply.array(Reply.bulk("start")));

@@ -13,9 +13,7 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.TestServer;
 import readis.server.WireClient;
-import readis.server.modules.ModuleJars;
 import readis.server.replication.ReplicaServer;
-import readis.tagging.Tagging;
 
 /// Tags under eviction and failover.
 class TagsOnServersTest {
@@ -25,15 +23,10 @@ class TagsOnServersTest {
     @TempDir
     private Path two;
 
-    private String jar() {
-        return ModuleJars.naming(one.resolve("tagging.jar"), Tagging.class).toString();
-    }
-
     @Test
     void aReplicaThatTakesOverKnowsTheTags() {
-        String jar = jar();
-        try (ReplicaServer replica = new ReplicaServer(two, "--loadmodule", jar)) {
-            try (ReplicaServer master = new ReplicaServer(one, "--loadmodule", jar)) {
+        try (ReplicaServer replica = new ReplicaServer(two)) {
+            try (ReplicaServer master = new ReplicaServer(one)) {
                 master.call("SETTAG page:1 v tea");
                 replica.follow(master.port());
                 master.call("SETTAG page:2 v tea");
@@ -57,7 +50,7 @@ class TagsOnServersTest {
     /// The index counts against the limit, and evicting a key removes its tags.
     @Test
     void evictionTakesTheTagsAlong() {
-        try (TestServer server = TestServer.start("--loadmodule", jar(), "--maxmemory-policy", "allkeys-random");
+        try (TestServer server = TestServer.start("--maxmemory-policy", "allkeys-random");
                 WireClient client = server.connect()) {
             for (int i = 0; i < 2000; i++) {
                 client.call("SET page:" + i + " v");
@@ -82,9 +75,8 @@ class TagsOnServersTest {
     /// A server without the tagging module accepts the key without its tags.
     @Test
     void aKeyThatMovesToAnotherServerTakesItsTagsAlong() {
-        String jar = jar();
-        try (TestServer here = TestServer.start("--loadmodule", jar); WireClient client = here.connect();
-                TestServer there = TestServer.start("--loadmodule", jar); TestServer plain = TestServer.start()) {
+        try (TestServer here = TestServer.start(); WireClient client = here.connect();
+                TestServer there = TestServer.start(); TestServer plain = TestServer.start("--bundled-modules", "no")) {
             client.call("SETTAG page v tea cups");
             client.call("SETTAG other v tea");
             assertThat(client.call("MIGRATE 127.0.0.1 " + plain.port() + " page 0 5000 COPY")).isEqualTo(Reply.OK);
@@ -101,9 +93,8 @@ class TagsOnServersTest {
 
     @Test
     void aKeyWhoseTagsAreRefusedStaysWhereItIs() {
-        String jar = jar();
-        try (TestServer here = TestServer.start("--loadmodule", jar); WireClient client = here.connect();
-                TestServer there = TestServer.start("--loadmodule", jar); WireClient target = there.connect()) {
+        try (TestServer here = TestServer.start(); WireClient client = here.connect();
+                TestServer there = TestServer.start(); WireClient target = there.connect()) {
             target.call("ACL SETUSER mover on >secret ~* +restore +select");
             client.call("SETTAG page v tea");
             String migrate = "MIGRATE 127.0.0.1 " + there.port() + " page 0 5000 REPLACE AUTH2 mover secret";
@@ -119,7 +110,7 @@ class TagsOnServersTest {
     /// One rule: a tag lives as long as its key. A new value leaves the key where it is; RESTORE REPLACE deletes it first.
     @Test
     void aTagLivesAsLongAsItsKey() {
-        try (TestServer server = TestServer.start("--loadmodule", jar()); WireClient client = server.connect()) {
+        try (TestServer server = TestServer.start(); WireClient client = server.connect()) {
             client.call("SET other w");
             Reply.Bulk dump = (Reply.Bulk) client.call("DUMP other");
             client.call("SETTAG page v tea");

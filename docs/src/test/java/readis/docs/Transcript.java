@@ -66,11 +66,6 @@ record Transcript(String place, List<Step> steps, Optional<String> oldestRedis, 
         return steps.stream().anyMatch(Step.Wait.class::isInstance);
     }
 
-    /// Whether it stands on a page about tags or namespaces, whose commands a server has only with their modules.
-    boolean needsModules() {
-        return place.startsWith("tagging/") || place.startsWith("namespaces/") || place.startsWith("docs/12-");
-    }
-
     private static final class Parser {
         private final String file;
         private final int first;

@@ -3,12 +3,9 @@ package readis.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static readis.build.Await.await;
 
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -16,7 +13,6 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import readis.client.ReplyFormatter;
-import readis.namespaces.Namespaces;
 import readis.protocol.Bytes;
 import readis.protocol.InlineWords;
 import readis.protocol.Reply;
@@ -24,8 +20,6 @@ import readis.protocol.Request;
 import readis.server.Oracle;
 import readis.server.TestServer;
 import readis.server.WireClient;
-import readis.server.modules.ModuleJars;
-import readis.tagging.Tagging;
 
 /// Holds the conversation of a [Transcript] with a server that has just started, and compares each reply.
 final class TranscriptRunner {
@@ -40,14 +34,7 @@ final class TranscriptRunner {
     static void runOnReadis(Transcript transcript) {
         boolean rests = transcript.turnsTheClock()
                 && transcript.steps().stream().noneMatch(Transcript.Step.Hear.class::isInstance);
-        List<String> directives = new ArrayList<>(List.of("--enable-debug-command", rests ? "yes" : "no"));
-        if (transcript.needsModules()) {
-            Path folder = Repository.here().docs().resolve("target");
-            directives.addAll(List.of(
-                    "--loadmodule", ModuleJars.naming(folder.resolve("tagging.jar"), Tagging.class).toString(),
-                    "--loadmodule", ModuleJars.naming(folder.resolve("namespaces.jar"), Namespaces.class).toString()));
-        }
-        try (TestServer server = TestServer.start(directives.toArray(String[]::new))) {
+        try (TestServer server = TestServer.start("--enable-debug-command", rests ? "yes" : "no")) {
             if (rests) {
                 try (WireClient client = server.connect()) {
                     client.call("DEBUG PAUSE-CRON 1");

@@ -24,7 +24,7 @@ final class AclFileText {
 
     /// The text that [#parse] reads as these users.
     static Bytes of(Users users) {
-        return Bytes.ofLatin1(users.all().stream().map(user -> user + "\n").collect(Collectors.joining()));
+        return Bytes.ofLatin1(users.all().stream().map(user -> user.saved() + "\n").collect(Collectors.joining()));
     }
 
     /// The users that `text` describes.

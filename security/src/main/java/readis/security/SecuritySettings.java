@@ -130,7 +130,7 @@ final class SecuritySettings {
     /// CONFIG REWRITE writes all users, unless they have a file of their own.
     private List<Directive.Line> written() {
         return hasFile() ? List.of() : users.get().all().stream()
-                .map(user -> new Directive.Line(SurrogateEscape.decode(Bytes.ofLatin1(user.toString())), true)).toList();
+                .map(user -> new Directive.Line(SurrogateEscape.decode(Bytes.ofLatin1(user.saved())), true)).toList();
     }
 
     /// See [Security#start()].

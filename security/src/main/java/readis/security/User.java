@@ -97,6 +97,11 @@ public final class User implements Permissions {
     }
 
     /// The user's line in an ACL file or a configuration file.
+    String saved() {
+        return "user " + name.toLatin1() + " " + rules.saved(context.get());
+    }
+
+    /// The user's line in ACL LIST.
     @Override
     public String toString() {
         return "user " + name.toLatin1() + " " + rules;

@@ -75,9 +75,18 @@ record UserRules(boolean enabled, Passwords passwords, boolean sanitized, List<S
             throw InvalidRuleException.unknownModuleRule();
         }
         Map<String, String> changed = new TreeMap<>(ofModules);
-        changed.put(name, rule.substring(end + 1));
+        String text = rule.substring(end + 1);
+        changed.put(name, text.isEmpty() ? text : context.moduleRules().get(name).parse(text)
+                .orElseThrow(() -> new InvalidRuleException(InvalidRuleException.SYNTAX)));
         changed.values().removeIf(String::isEmpty);
         return new UserRules(enabled, passwords, sanitized, selectors, changed);
+    }
+
+    /// A copy whose module rules are in the form in which they are saved.
+    UserRules saved(RuleContext context) {
+        Map<String, String> texts = new TreeMap<>(ofModules);
+        texts.replaceAll((name, value) -> context.moduleRules().get(name).saved(value));
+        return new UserRules(enabled, passwords, sanitized, selectors, texts);
     }
 
     /// Recomputes the rules for a changed command table.

@@ -22,6 +22,7 @@ import java.util.random.RandomGenerator;
 import readis.expiration.ClockDeadlines;
 import readis.expiration.Eviction;
 import readis.expiration.Expiration;
+import readis.namespaces.Namespaces;
 import readis.observability.Observability;
 import readis.persistence.Disk;
 import readis.persistence.FileDisk;
@@ -91,6 +92,7 @@ import readis.server.statistics.UnusedMechanismsReport;
 import readis.storage.Keyspace;
 import readis.storage.SipHash;
 import readis.storage.Storage;
+import readis.tagging.Tagging;
 import readis.transactions.Transactions;
 
 /// The composition root: creates the subsystems, connects them, and lists the gates that a command must pass.
@@ -138,7 +140,8 @@ public class Server {
             events::run, eviction::isOutOfMemory, new ServerScriptLog(statistics::refused),
             new LibraryPayloads(this::persistence));
     private final Modules modules = new Modules(clients,
-            new ServerModuleHost(this, clock, fastRandom, runner(MODULE), runner(AOF), sender, statistics));
+            new ServerModuleHost(this, clock, fastRandom, runner(MODULE), runner(AOF), sender, statistics),
+            List.of(Tagging::new, Namespaces::new));
     private final MemoryReport memory = new MemoryReport(keyspace, eviction, clients, scripting, this::replicationModule,
             () -> cluster().module(), () -> files().unwrittenBytes(), environment.process());
     private final Storage storage = new Storage(keyspace, clock, fastRandom, loading.lifting(this::bulkLimit), memory);
@@ -194,6 +197,7 @@ public class Server {
         this.startMode = mode;
         super(); // The field initializers above run here, so they can use these two.
         sentinel.ifPresent(configuration::understand);
+        modules.loadBundled();
     }
 
     /// A server on this machine's network and disk.

@@ -97,6 +97,10 @@ record ServerModuleHost(Server server, InstantSource clock, RandomGenerator rand
     public void changed(List<Command> gone) {
         server.security().commandsChanged();
         statistics.forget(gone);
+    }
+
+    @Override
+    public void gatesChanged() {
         server.executor().chooseGates();
     }
 }

@@ -123,7 +123,7 @@ class ModulesTest {
             for (String request : List.of("LOAD " + hello, "LOADEX " + hello, "UNLOAD hello")) {
                 assertThat(client.call("MODULE " + request).toString()).contains("ERR MODULE command not allowed.");
             }
-            assertThat(client.call("MODULE LIST")).isEqualTo(Reply.EMPTY_ARRAY);
+            assertThat(client.call("MODULE LIST").toString()).doesNotContain("hello");
         }
     }
 

@@ -36,8 +36,8 @@ class StandaloneTest {
     }
 
     @Test
-    void thereAreNoModules() {
-        assertThat(client.call("MODULE LIST")).isEqualTo(Reply.EMPTY_ARRAY);
+    void onlyTheBundledModulesAreLoaded() {
+        assertThat(client.call("MODULE LIST").toString()).contains("tagging", "namespaces");
         assertThat(client.call("MODULE LOAD /a.so").toString()).contains("ERR MODULE command not allowed.");
     }
 

@@ -9,10 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The modules that come with Readis, which are loaded by their names: `loadmodule tagging`.
-///
-/// They are jars in the `modules` folder next to the server's jar, wherever that is installed, so a configuration that
-/// names one survives an upgrade.
+/// The jars in the `modules` folder next to the server's jar. They are loaded by name, so a configuration that names one
+/// survives an upgrade.
 ///
 /// @param folders the folders to search
 record BundledModules(List<Path> folders) {

@@ -7,11 +7,15 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
+import readis.protocol.command.CommandFlag;
+import readis.protocol.command.CommandHandler;
 import readis.protocol.command.Directive;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Permissions;
@@ -36,14 +40,17 @@ final class LoadedModule implements ModuleContext {
     private final Path path;
     private final List<Bytes> arguments;
     private final ModuleFailures failures;
+    private final Runnable onActivation;
     private final List<KeyspaceListener> listeners = new ArrayList<>();
     private List<Directive<?>> directives = List.of();
     private List<Command> commands = List.of();
     private List<UserRule> userRules = List.of();
     private Optional<Gate> gate = Optional.empty();
+    private boolean isActive;
 
     /// @throws IllegalArgumentException if the module is not valid for this server
-    LoadedModule(ModuleHost host, LoadableModule module, Path path, List<Bytes> arguments) {
+    LoadedModule(ModuleHost host, LoadableModule module, Path path, List<Bytes> arguments, Runnable onActivation) {
+        this.onActivation = onActivation;
         this.host = host;
         this.module = module;
         this.path = path;
@@ -63,18 +70,57 @@ final class LoadedModule implements ModuleContext {
     /// Registers everything the module provides.
     ///
     /// @param settings values for its settings
-    void join(Map<String, String> settings) {
+    /// @param reserve is given its [names][#names()] before they are registered
+    void join(Map<String, String> settings, Consumer<List<String>> reserve) {
         List<Directive<?>> offered = List.copyOf(module.directives());
         host.configuration().add(identity.name(), offered, settings);
         directives = offered;
         module.load(this, arguments);
         List<Command> rows = List.copyOf(module.commands());
-        host.table().add(identity.name(), rows, failures::guarded);
+        List<UserRule> rules = module.userRules().stream()
+                .<UserRule>map(rule -> new GuardedRule(rule.name(), rule, failures, this::activate)).toList();
+        reserve.accept(names(rows, rules));
+        host.table().add(identity.name(), rows, handler -> activating(failures.guarded(handler)));
         commands = rows;
-        List<UserRule> rules = module.userRules().stream().map(failures::guarded).toList();
         host.security().add(rules);
         userRules = rules;
         gate = module.gate().map(failures::guarded);
+    }
+
+    /// The names of its commands and ACL rules.
+    List<String> names() {
+        return names(commands, userRules);
+    }
+
+    private static List<String> names(List<Command> rows, List<UserRule> rules) {
+        return Stream.concat(rows.stream().map(Command::name), rules.stream().map(rule -> rule.name() + "=")).toList();
+    }
+
+    private CommandHandler activating(CommandHandler handler) {
+        return (session, request) -> {
+            if (!isActive && host.table().findReplayed(request).orElseThrow().has(CommandFlag.WRITE)) {
+                activate();
+            }
+            return handler.handle(session, request);
+        };
+    }
+
+    /// Connects its gate, listeners and periodic work. For a module loaded by default this waits for its first write
+    /// command, ACL rule or cluster message. Until then it has no state, and other commands do not pay for it.
+    void activate() {
+        if (!isActive) {
+            isActive = true;
+            listeners.forEach(host.keyspace()::listen);
+            onActivation.run();
+        }
+    }
+
+    boolean isActive() {
+        return isActive;
+    }
+
+    boolean hasClassOf(LoadedModule other) {
+        return module.getClass() == other.module.getClass();
     }
 
     /// Unregisters everything the module has registered.
@@ -122,9 +168,11 @@ final class LoadedModule implements ModuleContext {
         return failures;
     }
 
-    /// Whether this attachment's class comes from the module's jar.
+    /// Whether this attachment's class comes from the module's jar or, on the server's class path, from its package.
     boolean owns(Session.Attachment<?> attachment) {
-        return attachment.initial().getClass().getClassLoader() == module.getClass().getClassLoader();
+        Class<?> owner = attachment.initial().getClass();
+        return module.getClass().getClassLoader() instanceof ModuleClassLoader jar ? owner.getClassLoader() == jar
+                : owner.getPackageName().equals(module.getClass().getPackageName());
     }
 
     @Override
@@ -146,7 +194,9 @@ final class LoadedModule implements ModuleContext {
     public void observe(KeyspaceListener listener) {
         KeyspaceListener guarded = new GuardedListener(listener, failures);
         listeners.add(guarded);
-        host.keyspace().listen(guarded);
+        if (isActive) {
+            host.keyspace().listen(guarded);
+        }
     }
 
     @Override

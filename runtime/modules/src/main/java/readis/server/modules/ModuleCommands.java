@@ -27,10 +27,10 @@ final class ModuleCommands {
     private static final Reply.Error NOT_LOADED =
             Reply.error("ERR Error loading the extension. Please check the server logs.");
 
-    private final Modules modules;
+    private final ModuleRegistry modules;
     private final ProtectedAction permission;
 
-    ModuleCommands(Modules modules, ProtectedAction permission) {
+    ModuleCommands(ModuleRegistry modules, ProtectedAction permission) {
         this.modules = modules;
         this.permission = permission;
     }

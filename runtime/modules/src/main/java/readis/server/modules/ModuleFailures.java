@@ -3,12 +3,9 @@ package readis.server.modules;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.protocol.command.CommandException;
 import readis.protocol.command.CommandHandler;
 import readis.protocol.command.Gate;
-import readis.protocol.command.UserRule;
 import readis.server.process.Log;
 
 /// Isolates the server from module failures: they are logged, and the server continues.
@@ -62,24 +59,8 @@ final class ModuleFailures {
 
     /// Wraps a gate to fail closed, because it may be what isolates clients from each other.
     Gate guarded(Gate gate) {
-        return (session, command, request) -> ask(() -> gate.check(session, command, request),
-                new Gate.Verdict.Answer(Reply.error("ERR the module '%s' has failed".formatted(module))));
-    }
-
-    /// Wraps a rule to deny access if the module fails.
-    UserRule guarded(UserRule rule) {
-        String name = rule.name();
-        return new UserRule() {
-            @Override
-            public String name() {
-                return name;
-            }
-
-            @Override
-            public boolean allows(String value, Command command, Request request) {
-                return ask(() -> rule.allows(value, command, request), false);
-            }
-        };
+        Gate.Verdict failed = new Gate.Verdict.Answer(Reply.error("ERR the module '%s' has failed".formatted(module)));
+        return (session, command, request) -> ask(() -> gate.check(session, command, request), failed);
     }
 
     /// Logs at most once per minute, because a failing periodic task fails ten times per second.

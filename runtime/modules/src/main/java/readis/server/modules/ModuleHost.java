@@ -49,6 +49,9 @@ public interface ModuleHost {
 
     boolean isReplaying();
 
-    /// Called when the commands and gates have changed, with the commands that were removed.
+    /// Called when the commands have changed, with the commands that were removed.
     void changed(List<Command> gone);
+
+    /// Called when a module's gate has been added or removed.
+    void gatesChanged();
 }

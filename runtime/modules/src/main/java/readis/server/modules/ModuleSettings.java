@@ -19,11 +19,11 @@ import readis.protocol.command.Spelling;
 /// The settings that load modules. Each takes effect as soon as it is read.
 final class ModuleSettings {
 
-    private final Modules modules;
+    private final ModuleRegistry modules;
     private final Directive<List<String>> lines;
     private final Directive<String> folder;
 
-    ModuleSettings(Modules modules) {
+    ModuleSettings(ModuleRegistry modules) {
         this.modules = modules;
         lines = Directive.words("loadmodule", List.<String>of(), this::load, loaded -> String.join("\n", loaded))
                 .onlyInFiles().immutable().writtenAs(_ -> written());
@@ -31,7 +31,7 @@ final class ModuleSettings {
     }
 
     List<Directive<?>> directives() {
-        return List.of(lines, folder);
+        return List.of(lines, folder, modules.usesDefaults());
     }
 
     /// One more `loadmodule` line: a path or a name, and arguments for the module.
@@ -58,11 +58,20 @@ final class ModuleSettings {
         jars.stream().sorted().forEach(jar -> modules.load(jar.toString(), List.of(), Map.of()));
     }
 
-    /// CONFIG REWRITE lists the loaded modules, except those loaded automatically from the folder.
+    /// CONFIG REWRITE lists the loaded modules, except those loaded by default or from the folder.
     private List<Directive.Line> written() {
-        return modules.all().stream().filter(module -> !isInFolder(module)).map(module -> new Directive.Line(
-                Stream.concat(Stream.of(SurrogateEscape.encode(modules.reference(module))), module.arguments().stream())
+        return modules.all().stream().filter(this::needsLine).map(module -> new Directive.Line(
+                Stream.concat(Stream.of(SurrogateEscape.encode(reference(module))), module.arguments().stream())
                         .map(ModuleSettings::word).collect(Collectors.joining(" ", "loadmodule ", "")), true)).toList();
+    }
+
+    private static String reference(LoadedModule module) {
+        return module.path().isAbsolute() ? BundledModules.ofThisServer().reference(module.path())
+                : module.path().toString();
+    }
+
+    private boolean needsLine(LoadedModule module) {
+        return !modules.isImplicit(module) && !isInFolder(module);
     }
 
     private boolean isInFolder(LoadedModule module) {

@@ -1,16 +1,10 @@
 package readis.server.modules;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceConfigurationError;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import readis.persistence.ModuleState;
 import readis.protocol.Bytes;
@@ -21,8 +15,6 @@ import readis.protocol.command.Gate;
 import readis.protocol.command.InfoPage;
 import readis.protocol.command.Session;
 import readis.protocol.command.Subsystem;
-import readis.server.client.Client;
-import readis.server.client.ClientState;
 import readis.server.client.Clients;
 import readis.server.client.ProtectedAction;
 import readis.server.process.Log;
@@ -30,7 +22,7 @@ import readis.storage.Contents;
 import readis.storage.Database;
 import readis.storage.modules.LoadableModule;
 
-/// The modules from jars that are loaded. To the rest of the server they are one subsystem (Redis: `module.c`).
+/// The loaded modules. To the rest of the server they are one subsystem (Redis: `module.c`).
 ///
 /// Owned by the command thread.
 public final class Modules implements Subsystem, ModuleState {
@@ -39,116 +31,32 @@ public final class Modules implements Subsystem, ModuleState {
 
     private final Clients clients;
     private final Directive<String> permission = ProtectedAction.directive("enable-module-command");
-    private final ModuleSettings settings = new ModuleSettings(this);
-    private final BundledModules bundled = BundledModules.ofThisServer();
-    private final Map<String, LoadedModule> loaded = new LinkedHashMap<>();
-    private List<Gate> gates = List.of();
     private final ModuleHost host;
+    private final ModuleRegistry registry;
+    private final ModuleSettings settings;
     private boolean hasSkipped;
 
-    public Modules(Clients clients, ModuleHost host) {
+    /// @param bundled creates the modules that come with the server
+    public Modules(Clients clients, ModuleHost host, List<Supplier<LoadableModule>> bundled) {
         this.clients = clients;
         this.host = host;
+        registry = new ModuleRegistry(clients, host, bundled);
+        settings = new ModuleSettings(registry);
     }
 
-    Collection<LoadedModule> all() {
-        return Collections.unmodifiableCollection(loaded.values());
-    }
-
-    /// Resolves a path given by a setting or a client.
-    Path resolve(String path) {
-        return host.folder().resolve(path).toAbsolutePath().normalize();
-    }
-
-    /// What to write into a configuration to load `module` again.
-    String reference(LoadedModule module) {
-        return bundled.reference(module.path());
-    }
-
-    /// Loads the module in a jar (law SRV-15).
-    ///
-    /// @param jar its path, or the name of a module that comes with Readis
-    /// @param values for its settings
-    /// @throws IllegalArgumentException with the reason if it is refused; the server is then unchanged
-    void load(String jar, List<Bytes> arguments, Map<String, String> values) {
-        Path path = bundled.find(jar).orElseGet(() -> resolve(jar));
-        Optional<LoadedModule> begun = Optional.empty();
-        try {
-            if (!host.hasData()) {
-                throw new IllegalArgumentException("a sentinel has no modules");
-            }
-            if (!Files.exists(path)) {
-                throw new IllegalArgumentException(
-                        "there is no such file. Modules that come with Readis: " + bundled.names());
-            }
-            begun = Optional.of(new LoadedModule(host, ModuleJar.read(path), path, arguments));
-            String name = begun.get().identity().name();
-            if (loaded.containsKey(name)) {
-                throw new IllegalArgumentException("a module called '%s' is loaded already".formatted(name));
-            }
-            begun.get().join(values);
-            loaded.put(name, begun.get());
-            changed(List.of());
-            LOG.notice("Module '{}' loaded from {}", name, path);
-        } catch (RuntimeException | LinkageError | ServiceConfigurationError | StackOverflowError | AssertionError broken) {
-            begun.ifPresent(LoadedModule::leave);
-            throw new IllegalArgumentException(
-                    "Module %s failed to load: %s".formatted(path, reason(broken)), broken);
-        }
-    }
-
-    private static String reason(Throwable broken) {
-        if (broken instanceof ServiceConfigurationError) {
-            return broken.getCause() == null ? broken.getMessage() : "it cannot be made: " + broken.getCause();
-        }
-        return broken instanceof IllegalArgumentException && broken.getMessage() != null ? broken.getMessage()
-                : "it has failed: " + broken;
-    }
-
-    /// Unloads a module and everything it has registered (law SRV-15).
-    ///
-    /// @throws IllegalArgumentException with the reason if it cannot be unloaded
-    void unload(String name) {
-        LoadedModule module = loaded.get(name);
-        if (module == null) {
-            throw new IllegalArgumentException("no such module with that name");
-        }
-        if (clients.all().stream().map(Client::session).anyMatch(session -> session.isBlocked()
-                && ClientState.of(session).lastCommand().flatMap(Command::module).filter(name::equals).isPresent())) {
-            throw new IllegalArgumentException(
-                    "the module has blocked clients. Please wait for them to be unblocked and try again");
-        }
-        if (!module.boundUsers().isEmpty()) {
-            throw new IllegalArgumentException("users have rules of this module, such as '%s': ACL SETUSER takes them away"
-                    .formatted(module.boundUsers().getFirst().name()));
-        }
-        try {
-            module.module().unload();
-        } catch (IllegalStateException refused) {
-            throw new IllegalArgumentException(refused.getMessage(), refused);
-        } catch (RuntimeException | LinkageError broken) {
-            LOG.warning("Module {} has failed at its end", name, broken);
-        }
-        loaded.remove(name);
-        module.leave();
-        clients.all().forEach(client -> client.session().detach(module::owns));
-        changed(module.commands());
-        LOG.notice("Module {} unloaded", name);
-    }
-
-    private void changed(List<Command> gone) {
-        gates = loaded.values().stream().flatMap(module -> module.gate().stream()).toList();
-        host.changed(gone);
+    /// Loads the bundled modules, once the server's own commands and settings exist. A sentinel has none.
+    public void loadBundled() {
+        registry.useDefaults(true);
     }
 
     /// Whether any module has a gate.
     public boolean hasGates() {
-        return !gates.isEmpty();
+        return !registry.gates().isEmpty();
     }
 
     /// The gates of all modules.
     public Gate.Verdict check(Session session, Command command, Request request) {
-        for (Gate gate : gates) {
+        for (Gate gate : registry.gates()) {
             Gate.Verdict verdict = gate.check(session, command, request);
             if (verdict != Gate.Verdict.PASS) {
                 return verdict;
@@ -159,13 +67,17 @@ public final class Modules implements Subsystem, ModuleState {
 
     /// Another node has sent `message` to the module with this [number][LoadedModule#number].
     public void received(long number, Bytes message) {
-        loaded.values().stream().filter(module -> module.number() == number)
-                .forEach(module -> module.failures().run(() -> module.module().received(message)));
+        for (LoadedModule module : registry.all()) {
+            if (module.number() == number) {
+                module.activate();
+                module.failures().run(() -> module.module().received(message));
+            }
+        }
     }
 
     @Override
     public List<Command> commands() {
-        return List.of(new ModuleCommands(this, new ProtectedAction(permission, clients)).row());
+        return List.of(new ModuleCommands(registry, new ProtectedAction(permission, clients)).row());
     }
 
     @Override
@@ -176,19 +88,19 @@ public final class Modules implements Subsystem, ModuleState {
     }
 
     private void forEach(Consumer<LoadableModule> action) {
-        if (!loaded.isEmpty()) {
-            loaded.values().forEach(module -> module.failures().run(() -> action.accept(module.module())));
+        for (LoadedModule module : registry.active()) {
+            module.failures().run(() -> action.accept(module.module()));
         }
     }
 
     /// Each module has its own sections. Section and field names are prefixed with the module's name.
     @Override
     public void report(InfoPage page) {
-        if (!loaded.isEmpty()) {
-            page.add("Modules", "module", loaded.values().stream().map(Modules::line)
+        if (!registry.all().isEmpty()) {
+            page.add("Modules", "module", registry.all().stream().map(Modules::line)
                     .collect(Collectors.joining("\r\nmodule:")));
         }
-        for (LoadedModule module : loaded.values()) {
+        for (LoadedModule module : registry.all()) {
             String name = module.identity().name();
             InfoPage own = new InfoPage();
             module.failures().run(() -> module.module().report(own));
@@ -205,7 +117,7 @@ public final class Modules implements Subsystem, ModuleState {
     /// The modules' memory use in bytes, excluding keys and values.
     public long memoryUsage() {
         long bytes = 0;
-        for (LoadedModule module : loaded.values()) {
+        for (LoadedModule module : registry.active()) {
             bytes += module.failures().ask(module.module()::memoryUsage, 0L);
         }
         return bytes;
@@ -233,12 +145,12 @@ public final class Modules implements Subsystem, ModuleState {
 
     @Override
     public boolean isEmpty() {
-        return loaded.isEmpty();
+        return registry.active().isEmpty();
     }
 
     @Override
     public List<Request> saved() {
-        return loaded.values().stream()
+        return registry.active().stream()
                 .flatMap(module -> module.failures().ask(module.module()::saved, List.<Request>of()).stream()).toList();
     }
 
@@ -249,7 +161,7 @@ public final class Modules implements Subsystem, ModuleState {
 
     /// The commands that recreate the modules' data for a key.
     public List<Request> saved(Contents contents, Bytes key) {
-        return loaded.values().stream().flatMap(module ->
+        return registry.active().stream().flatMap(module ->
                 module.failures().ask(() -> module.module().saved(contents, key), List.<Request>of()).stream()).toList();
     }
 
