@@ -14,6 +14,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>readis</groupId>
+      <artifactId>simulation</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
       <version>${commonmark.version}</version>
@@ -51,20 +56,6 @@
   <build>
     <finalName>readis-book</finalName>
     <plugins>
-      <!-- java -jar target/readis-book.jar finds its libraries beside it, in target/lib. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifest>
-              <mainClass>readis.site.BookCommand</mainClass>
-              <addClasspath>true</addClasspath>
-              <classpathPrefix>lib/</classpathPrefix>
-            </manifest>
-          </archive>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -77,6 +68,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <prependGroupId>true</prependGroupId>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>

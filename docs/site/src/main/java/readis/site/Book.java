@@ -47,8 +47,13 @@ public final class Book {
         links.requireNoneDead();
         requireOwnFolder();
         writeAssets();
+        Runs runs = new Runs();
         for (BookPage page : contents.sequence()) {
+            runs.embed(page);
             write(page.address(), frame.around(page, Markdown.html(page)));
+        }
+        for (Map.Entry<Path, String> viewer : runs.viewers().entrySet()) {
+            write(viewer.getKey(), viewer.getValue());
         }
         for (Optional<Path> next = links.nextUnwritten(); next.isPresent(); next = links.nextUnwritten()) {
             writeLinked(next.get());

@@ -73,6 +73,16 @@ class BookTest {
     }
 
     @Test
+    void eachScriptIsFollowedByItsRun() {
+        List<Element> scripts = PAGES.values().stream().flatMap(page -> page.select("pre.simulation").stream()).toList();
+        assertThat(scripts).hasSizeGreaterThanOrEqualTo(5).allSatisfy(script -> {
+            Document viewer = PAGES.get(Path.of(script.nextElementSibling().select("iframe").attr("src")));
+            assertThat(viewer.getElementById("run").data().replace("\\u003e", ">"))
+                    .contains(script.text().lines().filter(line -> !line.startsWith("#")).toList());
+        });
+    }
+
+    @Test
     void everyPageIsThere() {
         assertThat(PROJECT.pages()).isNotEmpty()
                 .allSatisfy(page -> assertThat(PAGES).containsKey(Address.ofPage(page)));
@@ -177,6 +187,9 @@ class BookTest {
         Path page = Files.writeString(folder.resolve("index.html"), "my home page");
         assertThatThrownBy(() -> new Book(PROJECT).write(folder)).isInstanceOf(FileAlreadyExistsException.class);
         assertThat(page).hasContent("my home page");
-        assertThat(new Book(PROJECT).write(site)).isPositive();
+        Files.writeString(folder.resolve("pom.xml"), "<module>docs</module>");
+        Files.writeString(Files.createDirectories(folder.resolve("docs")).resolve("README.md"), "# A\n");
+        int files = new Book(new Project(folder)).write(folder.resolve("site"));
+        assertThat(new Book(new Project(folder)).write(folder.resolve("site"))).isEqualTo(files);
     }
 }

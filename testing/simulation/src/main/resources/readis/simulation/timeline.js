@@ -7,6 +7,14 @@ const CONTROL_MESSAGE = anyOf(/PSYNC|\+CONTINUE|\+FULLRESYNC|RDB snapshot|SLAVEO
 const DECISION_LOG = anyOf(/^[+-]([so]down master|try-failover|vote-for|elected|switch-master|convert|failover-abort|tilt)/,
   /^(Marking node|Clear FAIL|Start(ing a failover| of) election|Failover auth|Cluster state changed|configEpoch)/,
   /^(Partial resynchronization (request|not accepted)|Connection with master lost)/);
+/** Sentinels ask for opinions and for votes with one command, which is hard to read. The footer shows the original. */
+const PLAIN_WORDS = [
+  [/SENTINEL is-master-down-by-addr (\S+) \d+ \*/g, 'is $1 down?'],
+  [/SENTINEL is-master-down-by-addr \S+ (\d+) (\w+)/g, 'vote for $2 in epoch $1?'],
+  [/:0 \* :0/g, 'no, it is up'],
+  [/:1 \* :0/g, 'yes, it is down'],
+  [/:[01] (\w+) :(\d+)/g, 'I voted for $1 in epoch $2'],
+];
 const FOLDED_NOUNS = {heartbeat: 'heartbeat', traffic: 'message', log: 'log line', state: 'state update'};
 const SHORTEST_FOLD_MS = 100;
 
@@ -57,7 +65,9 @@ function cutOff(world, nodes) {
 function categoryOf({kind, node, text}, before) {
   switch (kind) {
     case 'HEARTBEAT': return 'heartbeat';
-    case 'MESSAGE': return CONTROL_MESSAGE.test(text) ? 'decision' : 'traffic';
+    case 'MESSAGE':
+      if (text === '+OK' && roleOf(before, node) === 'sentinel') return 'heartbeat';
+      return CONTROL_MESSAGE.test(text) ? 'decision' : 'traffic';
     case 'LOG': return DECISION_LOG.test(text) ? 'decision' : 'log';
     case 'STATE': return text.split(',')[0] === before.states.get(node)?.split(',')[0] ? 'state' : 'milestone';
     case 'REPLY': return 'decision';
@@ -77,15 +87,21 @@ function abbreviator({nodes, events}) {
     .replace(/\b192\.0\.2\.(\d+)[ :]2?6379\b/g, (address, host) => nodes[host - 1] ?? address);
 }
 
+function labelOf({kind, node, text}, abbreviate) {
+  switch (kind) {
+    case 'STATE': return `${node} is ${text}`;
+    case 'MESSAGE': return PLAIN_WORDS.reduce((label, [pattern, words]) => label.replace(pattern, words), abbreviate(text));
+    default: return abbreviate(text);
+  }
+}
+
 function timeline(run) {
   const abbreviate = abbreviator(run);
   let world = {states: new Map(), paused: [], cuts: new Set()};
   const entries = run.events.map((event, index) => {
     const category = categoryOf(event, world);
     world = worldAfter(world, event);
-    const label = event.kind === 'STATE' ? `${event.node} is ${event.text}`
-      : ['STEP', 'REPLY', 'LOST'].includes(event.kind) ? event.text : abbreviate(event.text);
-    return {...event, index, category, world, label};
+    return {...event, index, category, world, label: labelOf(event, abbreviate)};
   });
   markLostWrites(entries);
   foldRepetitions(entries);
@@ -102,11 +118,13 @@ function markLostWrites(entries) {
   }
 }
 
-/** A sentinel repeats its vote request on every tick. Only the first request and reply are decisions. */
+/** A sentinel repeats its questions for as long as a master is down. The repetitions count as heartbeats. */
 function foldRepetitions(entries) {
   const seen = new Set();
-  for (const entry of entries.filter(({kind, text}) => kind === 'MESSAGE' && /^(SENTINEL is-|:[01] \S+ :)/.test(text))) {
-    const message = link(entry.from, entry.node) + entry.text;
+  for (const entry of entries) {
+    if (entry.kind === 'LOG' && entry.text.startsWith('-sdown')) seen.clear();
+    if (entry.kind !== 'MESSAGE' || !/^(SENTINEL is-|:[01] \S+ :)/.test(entry.text)) continue;
+    const message = link(entry.from, entry.node) + entry.label;
     if (seen.has(message)) entry.category = 'heartbeat';
     seen.add(message);
   }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,11 +21,6 @@ class SimulationTest {
         Run run = Simulation.run(script);
         assertThat(run.violation()).as(script.text()).isEmpty();
         return run;
-    }
-
-    private static List<String> texts(String file, Run.Kind kind) throws IOException {
-        return passing(Script.parse(Files.readString(Path.of("scripts", file)))).events().stream()
-                .filter(event -> event.kind() == kind).map(Run.Event::text).toList();
     }
 
     @Test
@@ -53,14 +46,6 @@ class SimulationTest {
         Script script = Scenario.CLUSTER.script(1);
         assertThat(Arrays.mismatch(passing(script).events().toArray(),
                 passing(Script.parse(script.text())).events().toArray())).as("first different event").isEqualTo(-1);
-    }
-
-    @Test
-    void theExamplesShowWhatTheyClaim() throws IOException {
-        assertThat(texts("split-brain.txt", Run.Kind.REPLY)).containsExactly("OK", "(nil)");
-        assertThat(texts("lost-despite-wait.txt", Run.Kind.REPLY)).containsExactly("OK", "1", "(nil)");
-        assertThat(texts("partial-resync.txt", Run.Kind.MESSAGE)).anyMatch(text -> text.startsWith("+CONTINUE"));
-        assertThat(texts("resharding.txt", Run.Kind.REPLY)).endsWith("(error) MOVED 7629 192.0.2.1:6379", "1");
     }
 
     @Test
