@@ -68,7 +68,7 @@ class PortsArchitectureTest {
     void disk() {
         assertThat(usersOf("java.nio.file.Files\\.", "java.nio.channels.File", "java.io.(File|RandomAccessFile)\\w*.<init>",
                 "java.nio.file.Path.(toFile|toRealPath)", ".*FileDisk.<init>"))
-                .containsExactlyInAnyOrder("Server",
+                .containsExactlyInAnyOrder("Server", "EmbeddedServer",
                         // reading and checking the configuration before a server starts
                         "ServeCommand", "Configuration", "ConfigurationFile", "Includes", "FilePattern", "NodeSettings",
                         "ConfigurationLine", "ServerSettings", "LogSettings",
@@ -86,7 +86,8 @@ class PortsArchitectureTest {
                 ".*BackgroundThread.<init>"))
                 .containsExactlyInAnyOrder("BackgroundThread", "Environment",
                         // the process, the admin pages and a sentinel's scripts
-                        "ServeCommand", "EmbeddedServer", "OldGeneration", "AdminServer", "SentinelScripts");
+                        "ServeCommand", "EmbeddedServer", "OldGeneration", "AdminServer", "RequestThreads",
+                        "SentinelScripts");
     }
 
     @Test

@@ -54,6 +54,7 @@ public final class Eviction implements Subsystem {
     private final Selection selection;
     private boolean unfinished;
     private boolean outOfMemory;
+    private boolean isSimulatedFull;
     private long evicted;
     private long exceededSince = NEVER;
     private long nanosExceeded;
@@ -102,11 +103,19 @@ public final class Eviction implements Subsystem {
 
     /// Whether there is a limit at all.
     public boolean hasLimit() {
-        return limit.value() > 0;
+        return limit.value() > 0 || isSimulatedFull;
+    }
+
+    /// For fault injection: behaves as if the limit were exceeded and no key could be evicted.
+    public void simulateFull(boolean wanted) {
+        isSimulatedFull = wanted;
     }
 
     /// The gate: makes room, and refuses a command that `mayNeedMemory` when there is none to be had.
     public Gate.Verdict check(boolean mayNeedMemory) {
+        if (isSimulatedFull) {
+            return mayNeedMemory ? REFUSED : Gate.Verdict.PASS;
+        }
         if (limit.value() == 0) {
             return Gate.Verdict.PASS;
         }
@@ -116,7 +125,7 @@ public final class Eviction implements Subsystem {
 
     /// Whether the last request found no memory left, and nobody who could go.
     public boolean isOutOfMemory() {
-        return limit.value() > 0 && outOfMemory;
+        return limit.value() > 0 && outOfMemory || isSimulatedFull;
     }
 
     /// Whether keys have to go that nobody has had the time for.

@@ -91,6 +91,7 @@ public final class Replication implements Subsystem {
     private final Keyspace keyspace;
     private final AppendOnlyLog aof;
     private boolean isApplying;
+    private LongSupplier pace;
     private long lastSecond;
     private long sent;
 
@@ -101,6 +102,7 @@ public final class Replication implements Subsystem {
         this.keyspace = keyspace;
         this.aof = aof;
         this.clock = clock;
+        pace = clock::millis;
         this.notices = notices;
         this.port = port;
         Dataset dataset = new ServedDataset();
@@ -410,12 +412,17 @@ public final class Replication implements Subsystem {
         port.deliverDeferred();
     }
 
+    /// Schedules reconnects, ACKs and pings by another clock, in ms, for a server whose wall clock can be frozen.
+    public void paceBy(LongSupplier millis) {
+        pace = millis;
+    }
+
     @Override
     public void tick() {
         if (!isMaster()) {
             ownKeys.expire(keyspace.databases());
         }
-        long second = clock.millis() / SECOND_MS;
+        long second = pace.getAsLong() / SECOND_MS;
         if (second != lastSecond) {
             lastSecond = second;
             happen(new ReplicationEvent.SecondPassed());

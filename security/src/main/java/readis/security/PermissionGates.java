@@ -28,6 +28,12 @@ public final class PermissionGates {
         }).orElse(Verdict.PASS);
     }
 
+    /// The error that [#checkRequest] would give, without an entry in ACL LOG.
+    public Optional<Reply> dryRun(Session session, Command command, Request request) {
+        return denial(session, command, request)
+                .map(denial -> Reply.error("NOPERM " + denial.text(user(session).name(), command)));
+    }
+
     /// For a command of a transaction: the rules may have changed since it was queued.
     public Verdict checkQueued(Session session, Command command, Request request) {
         return denial(session, command, request).map(denial -> {

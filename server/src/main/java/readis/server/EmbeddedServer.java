@@ -1,13 +1,15 @@
 package readis.server;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import readis.protocol.Bytes;
+import readis.persistence.FileDisk;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Gate;
@@ -15,7 +17,9 @@ import readis.protocol.command.Session;
 import readis.server.client.ClientState;
 import readis.server.config.ConfigurationLine;
 import readis.server.execution.ClientRequests;
+import readis.server.execution.FaultInjector;
 import readis.server.network.ClientServices;
+import readis.server.process.ServerMode;
 
 /// A server inside another program, such as a test. It has its own thread and real sockets, but leaves signals, logging, the
 /// locale, standard output and process exit to that program.
@@ -25,6 +29,7 @@ public final class EmbeddedServer implements AutoCloseable {
 
     /// The launcher's stack size: scripts can serialize deeply nested tables.
     private static final long STACK = 16L << 20;
+    private static final int MOST_DRAIN_ROUNDS = 1000;
 
     private final Server server;
     private final ClientServices services;
@@ -35,6 +40,7 @@ public final class EmbeddedServer implements AutoCloseable {
     private EmbeddedServer(Server server, Gate entrance) throws IOException {
         this.server = server;
         services = server.clientServices();
+        server.replication().module().paceBy(() -> TimeUnit.NANOSECONDS.toMillis(services.clock().nanoTime()));
         ClientRequests requests = services.requests();
         loop = new ServerLoop(server, services.answeredBy(
                 (client, request) -> answer(entrance, requests, client, request)), 0);
@@ -50,9 +56,23 @@ public final class EmbeddedServer implements AutoCloseable {
     /// @throws RuntimeException when its settings or files are invalid
     public static EmbeddedServer start(InstantSource time, List<ConfigurationLine> settings, Gate entrance)
             throws IOException {
-        Server server = new Server(time, new SecureRandom());
+        return start(new Server(time, new SecureRandom()), settings, entrance);
+    }
+
+    /// Like [#start], for a sentinel.
+    ///
+    /// @param file where it saves its state
+    public static EmbeddedServer startSentinel(InstantSource time, List<ConfigurationLine> settings, Gate entrance,
+            Path file) throws IOException {
+        Server server = new Server(Environment.system(time, new SecureRandom(), new FileDisk()), ServerMode.SENTINEL);
+        server.configuration().readFrom(file);
+        return start(server, settings, entrance);
+    }
+
+    private static EmbeddedServer start(Server server, List<ConfigurationLine> settings, Gate entrance) throws IOException {
         server.configuration().load(settings);
         server.security().start();
+        server.settings().admin().check(server.security());
         EmbeddedServer started = new EmbeddedServer(server, entrance);
         while (started.call(server.files()::isIncomplete)) {
             Thread.onSpinWait();
@@ -89,8 +109,39 @@ public final class EmbeddedServer implements AutoCloseable {
 
     /// Runs a non-blocking command without ACL checks and returns its reply.
     public Reply ask(String... words) {
-        Request request = Request.of(List.of(words).stream().map(Bytes::of).toList());
-        return call(() -> server.dispatch(session, request));
+        return ask(session, Request.of(words));
+    }
+
+    /// Runs a command for an in-process `client`, without blocking and unaffected by injected faults.
+    public Reply ask(Session client, Request request) {
+        return call(() -> {
+            client.allowBlocking(false);
+            Reply reply = server.faults().bypass(() -> server.dispatch(client, request));
+            return ClientState.of(client).takePostponed().isPresent() ? Reply.error("ERR clients are paused") : reply;
+        });
+    }
+
+    /// Replaces the injected faults.
+    public void inject(FaultInjector.Plan faults) {
+        call(() -> {
+            server.faults().inject(faults);
+            server.executor().chooseGates();
+            return true;
+        });
+    }
+
+    /// Returns when the requests that clients have sent so far have run, or are blocked. Clients that keep sending delay it
+    /// by a bounded number of rounds.
+    public void drain() {
+        long before = -1;
+        for (int round = 0; round < MOST_DRAIN_ROUNDS; round++) {
+            awaitRound();
+            long progress = call(() -> services.statistics().bytesRead + services.statistics().commandsProcessed);
+            if (progress == before) {
+                return;
+            }
+            before = progress;
+        }
     }
 
     /// Processes a jump of the clock. On return, expired keys are deleted, overdue blocked clients have timed out, and the

@@ -62,6 +62,7 @@ import readis.server.execution.CommandExecutor;
 import readis.server.execution.CommandGate;
 import readis.server.execution.CommandOrigin;
 import readis.server.execution.EventsWhileBlocked;
+import readis.server.execution.FaultInjector;
 import readis.server.execution.MemoryGate;
 import readis.server.execution.ModuleHooks;
 import readis.server.execution.RequestHandler;
@@ -183,7 +184,9 @@ public class Server {
     private final List<Subsystem> subsystems = listSubsystems();
     private final CommandTable table = new CommandTable(ServerSentinel.commands(sentinel, gathered(Subsystem::commands)));
     private final Configuration configuration = new Configuration(gathered(Subsystem::directives));
-    private final TransactionGates contents = new TransactionGates(transactions, pause, replication.module().gates());
+    private final TransactionGates contents =
+            new TransactionGates(transactions, pause, replication.module().gates(), loading);
+    private final FaultInjector faults = new FaultInjector(eviction, loading);
     private final CommandExecutor executor = new CommandExecutor(table, xray.watching(gates()),
             new ModuleHooks(transactions, pubSub, observability, scripting), keyspace, clock, statistics);
     private final RequestHandler requests =
@@ -264,9 +267,10 @@ public class Server {
                 gate("stale replica", contents::checkStale, CLIENT, UNBLOCKED, SCRIPT),
                 gate("slot", cluster.module().gates()::checkScript, SCRIPT),
                 gate("database", cluster.module().gates()::checkDatabase, TRANSACTION, SCRIPT, MODULE),
-                gate("loading", loading::check, CLIENT, UNBLOCKED),
+                gate("loading", contents::checkLoading, CLIENT, UNBLOCKED),
                 gate("busy script", scripting::checkBusy, CLIENT),
                 gate("replica", replication.module().gates()::checkSender, CLIENT),
+                gate("injected fault", faults, CLIENT, SCRIPT).when(faults::hasGate),
                 gate("pause", contents::checkPause, CLIENT, UNBLOCKED),
                 gate("queue", transactions::queue, CLIENT, AOF, MASTER));
     }
@@ -391,6 +395,10 @@ public class Server {
 
     ServerPersistence files() {
         return files;
+    }
+
+    FaultInjector faults() {
+        return faults;
     }
 
     Housekeeping housekeeping() {

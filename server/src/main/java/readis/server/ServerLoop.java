@@ -91,7 +91,9 @@ public final class ServerLoop implements Runnable {
         try {
             OpenFilesLimit.bound(server.settings().maxClients(), transport.descriptorLimit());
             sockets = ListeningSockets.open(server.settings(), server.files().path(), transport, connections);
-            admin = AdminServer.open(new AdminServices(services, server.security(), adminQueue));
+            admin = AdminServer.open(
+                    new AdminServices(services, server.security(), server.table(), server.keyspace(), adminQueue),
+                    transport.descriptorLimit());
         } catch (IOException impossible) {
             transport.close();
             throw impossible;

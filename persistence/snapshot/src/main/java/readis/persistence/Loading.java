@@ -29,6 +29,7 @@ public final class Loading {
     private final InstantSource clock;
     private boolean on;
     private boolean isAsync;
+    private boolean isSimulated;
     private boolean sparing;
     private long since;
     private long total;
@@ -89,8 +90,22 @@ public final class Loading {
 
     /// The gate: a command that needs the keyspace has to come again later.
     public Gate.Verdict check(Session session, Command command, Request request) {
-        boolean isTooEarly = on && !command.has(LOADING) || isAsync && command.has(NO_ASYNC_LOADING);
-        return isTooEarly ? NOT_NOW : Gate.Verdict.PASS;
+        return check(!command.has(LOADING), command.has(NO_ASYNC_LOADING));
+    }
+
+    /// The same gate for a request with these properties, such as a whole transaction.
+    public Gate.Verdict check(boolean needsData, boolean excludesAsync) {
+        return (on || isSimulated) && needsData || isAsync && excludesAsync ? NOT_NOW : Gate.Verdict.PASS;
+    }
+
+    /// Whether the gate refuses any command.
+    public boolean refusesCommands() {
+        return on || isAsync || isSimulated;
+    }
+
+    /// For fault injection: the gate and INFO behave as during loading, while the data set stays as it is.
+    public void simulate(boolean wanted) {
+        isSimulated = wanted;
     }
 
     /// The same deaths as by `policy`, but none while files are read; nor is anybody evicted then.
@@ -125,7 +140,7 @@ public final class Loading {
 
     /// Whether it goes on.
     public void report(InfoPage page) {
-        page.add("Persistence", "loading", on ? 1 : 0);
+        page.add("Persistence", "loading", on || isSimulated ? 1 : 0);
         page.add("Persistence", "async_loading", isAsync ? 1 : 0);
     }
 

@@ -1,9 +1,12 @@
 package readis.server.execution;
 
+import static readis.protocol.command.CommandFlag.LOADING;
 import static readis.protocol.command.CommandFlag.MAY_REPLICATE;
+import static readis.protocol.command.CommandFlag.NO_ASYNC_LOADING;
 import static readis.protocol.command.CommandFlag.STALE;
 import static readis.protocol.command.CommandFlag.WRITE;
 
+import readis.persistence.Loading;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.Gate.Verdict;
@@ -16,7 +19,8 @@ import readis.transactions.Transactions;
 
 /// The gates that look into a transaction: to them an EXEC is what it holds. They are open nearly always, and then look at
 /// nothing.
-public record TransactionGates(Transactions transactions, ClientPause pause, ReplicationGates replication) {
+public record TransactionGates(Transactions transactions, ClientPause pause, ReplicationGates replication,
+        Loading loading) {
 
     /// See [ClientPause#check]. Replicas are never paused: WAIT and failovers depend on their ACKs.
     public Verdict checkPause(Session session, Command command, Request request) {
@@ -37,5 +41,12 @@ public record TransactionGates(Transactions transactions, ClientPause pause, Rep
     public Verdict checkStale(Session session, Command command, Request request) {
         return !replication.isStale() ? Verdict.PASS
                 : replication.checkStale(session, transactions.lacks(session, command, request, STALE));
+    }
+
+    /// See [Loading#check]. A transaction may have been queued before the loading began.
+    public Verdict checkLoading(Session session, Command command, Request request) {
+        return !loading.refusesCommands() ? Verdict.PASS
+                : loading.check(transactions.lacks(session, command, request, LOADING),
+                        transactions.has(session, command, request, NO_ASYNC_LOADING));
     }
 }

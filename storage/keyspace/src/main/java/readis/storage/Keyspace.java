@@ -25,6 +25,7 @@ public final class Keyspace {
     private ChangeGuard guard = ChangeGuard.NONE;
     private KeyspaceListener[] listeners = new KeyspaceListener[0];
     private List<Database> databases = List.of();
+    private boolean countsLookups = true;
     private long hits;
     private long misses;
     private long deaths;
@@ -156,6 +157,11 @@ public final class Keyspace {
         accessClock.stop(wanted);
     }
 
+    /// Whether the lookups of the running command count as hits and misses, and cause `keymiss` events.
+    public void countLookups(boolean wanted) {
+        countsLookups = wanted;
+    }
+
     /// Those who wait for a key.
     public BlockedClients blockedClients() {
         return blockedClients;
@@ -250,11 +256,14 @@ public final class Keyspace {
     }
 
     void countLookup(boolean found) {
-        hits += found ? 1 : 0;
-        misses += found ? 0 : 1;
+        hits += countsLookups && found ? 1 : 0;
+        misses += countsLookups && !found ? 1 : 0;
     }
 
     void announceMiss(int database, Bytes key) {
+        if (!countsLookups) {
+            return;
+        }
         for (KeyspaceListener listener : listeners) {
             listener.onMiss(database, key);
         }

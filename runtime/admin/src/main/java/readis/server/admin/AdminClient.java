@@ -8,10 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import readis.persistence.UnrecoverableException;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
+import readis.protocol.command.Errors;
+import readis.protocol.command.Session;
 import readis.server.client.Client;
 import readis.server.client.ClientConnection;
 import readis.server.process.Log;
@@ -94,15 +97,26 @@ final class AdminClient implements ClientConnection, AutoCloseable {
 
     /// The ids of the next `count` clients that connected after the one called `id`.
     List<Long> clientsAfter(long id, int count) {
-        CompletableFuture<List<Long>> ids = new CompletableFuture<>();
-        services.queue().add(() -> ids.complete(services.clients().clients().all().stream().map(Client::id)
-                .filter(other -> other > id).limit(count).toList()));
-        return awaited(ids);
+        return onCommandThread(() -> services.clients().clients().all().stream().map(Client::id)
+                .filter(other -> other > id).limit(count).toList());
     }
 
-    /// The database that the client is in after its commands.
+    private <T> T onCommandThread(Supplier<T> query) {
+        return awaited(new CompletableFuture<T>().completeAsync(query, services.queue()::add));
+    }
+
+    /// The number that selects the client's current database. Inside a namespace, that is always 0.
     int database() {
-        return client.map(connected -> connected.session().database()).orElse(0);
+        return isConfined() ? 0 : client.map(connected -> connected.session().database()).orElse(0);
+    }
+
+    /// How many databases the client can select.
+    int databases() {
+        return onCommandThread(() -> isConfined() ? 1 : services.keyspace().databases().size());
+    }
+
+    private boolean isConfined() {
+        return client.filter(connected -> connected.session().isConfined()).isPresent();
     }
 
     private void begin(Batch batch) {
@@ -148,10 +162,19 @@ final class AdminClient implements ClientConnection, AutoCloseable {
     private void run(Request request) {
         Client asking = client.orElseThrow();
         services.clients().lifecycle().received(asking);
-        Reply reply = services.clients().requests().handle(asking.session(), request);
+        Optional<Reply> refusal = isTyped ? Optional.empty() : refusal(asking.session(), request);
+        Reply reply = refusal.orElseGet(() -> services.clients().requests().handle(asking.session(), request));
         if (!waits(asking)) {
+            services.commands().add(isTyped || refusal.isPresent() ? 0 : 1);
             reply(reply);
         }
+    }
+
+    /// A page's own queries are checked in advance, so that polling fills neither ACL LOG nor the error counters.
+    private Optional<Reply> refusal(Session session, Request request) {
+        return services.table().find(request)
+                .map(command -> services.security().permissions().dryRun(session, command, request))
+                .orElseGet(() -> Optional.of(Errors.unknownCommand(request)));
     }
 
     private static boolean waits(Client asking) {
@@ -163,9 +186,6 @@ final class AdminClient implements ClientConnection, AutoCloseable {
         client.ifPresent(asking -> asking.state().runsCommand(false));
         if (running.isEmpty() || client.filter(AdminClient::waits).isPresent()) {
             return;
-        }
-        if (!isTyped) {
-            services.commands().increment();
         }
         Batch batch = running.get();
         batch.replies().add(reply);

@@ -33,17 +33,18 @@ final class AdminRouter {
             "Cross-Origin-Resource-Policy", "same-origin",
             "Cache-Control", "no-store");
 
-    private static final Map<String, BiFunction<AdminClient, Query, Object>> PAGES = Map.of(
-            "/health", ServerPages::health,
-            "/info", ServerPages::info,
-            "/keys", KeyPages::keys,
-            "/key", KeyPages::key,
-            "/tags", KeyPages::tagged,
-            "/memory", ServerPages::memory,
-            "/clients", ServerPages::clients,
-            "/slowlog", ServerPages::slowLog,
-            "/hotkeys", ServerPages::hotKeys,
-            "/cluster", ServerPages::cluster);
+    private static final Map<String, BiFunction<AdminClient, Query, Object>> PAGES = Map.ofEntries(
+            Map.entry("/health", ServerPages::health),
+            Map.entry("/info", ServerPages::info),
+            Map.entry("/databases", ServerPages::databases),
+            Map.entry("/keys", KeyPages::keys),
+            Map.entry("/key", KeyPages::key),
+            Map.entry("/tags", KeyPages::tagged),
+            Map.entry("/memory", ServerPages::memory),
+            Map.entry("/clients", ServerPages::clients),
+            Map.entry("/slowlog", ServerPages::slowLog),
+            Map.entry("/hotkeys", ServerPages::hotKeys),
+            Map.entry("/cluster", ServerPages::cluster));
 
     private final AdminServices services;
     private final AccessGuard guard;
@@ -61,11 +62,13 @@ final class AdminRouter {
         }
     }
 
-    void answer(HttpExchange exchange) {
+    /// @throws IOException if the connection is lost, so that the HTTP server releases it
+    void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             send(exchange, answered(exchange));
         } catch (IOException gone) {
             LOG.verbose("Admin pages: {}", gone.getMessage());
+            throw gone;
         }
     }
 

@@ -1,14 +1,11 @@
 package readis.server.admin;
 
-import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 import readis.server.config.AdminSettings;
 import readis.server.process.Log;
 
@@ -17,42 +14,48 @@ public final class AdminServer implements AutoCloseable {
 
     private static final Log LOG = Log.of(AdminServer.class);
 
-    /// The connection limit, and the request and response timeouts in seconds. The JDK's server accepts them only
-    /// process-wide.
-    private static final Map<String, String> LIMITS = Map.of("jdk.httpserver.maxConnections", "200",
-            "sun.net.httpserver.maxReqTime", "10", "sun.net.httpserver.maxRspTime", "60");
+    private static final int MOST_REQUESTS = 200;
+    private static final int MOST_CONNECTIONS = 50_000;
+    private static final int BACKLOG = 511;
 
     private final HttpServer server;
-    private final ExecutorService threads;
+    private final RequestThreads threads;
 
-    private AdminServer(HttpServer server, ExecutorService threads) {
+    private AdminServer(HttpServer server, RequestThreads threads) {
         this.server = server;
         this.threads = threads;
     }
 
     /// Serves the admin pages if they are enabled.
     ///
+    /// @param descriptors the process's limit on open files
     /// @throws IOException if the address cannot be bound
-    public static Optional<AdminServer> open(AdminServices services) throws IOException {
+    public static Optional<AdminServer> open(AdminServices services, long descriptors) throws IOException {
         AdminSettings settings = services.settings();
         if (!settings.areOn()) {
             return Optional.empty();
         }
-        limit();
+        limit(descriptors);
         InetSocketAddress address = new InetSocketAddress(settings.address(), Math.toIntExact(settings.port().value()));
         HttpServer server = listen(address);
-        ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("admin-", 0).factory());
-        Consumer<HttpExchange> router = new AdminRouter(services)::answer;
-        server.createContext("/", router::accept);
+        RequestThreads threads = new RequestThreads(Thread.ofVirtual().name("admin-", 0).factory(), MOST_REQUESTS);
+        server.createContext("/", new AdminRouter(services)::answer);
         server.setExecutor(threads);
-        server.start();
+        // The dispatcher thread inherits the daemon status of its creator, and must not keep an embedding program alive.
+        CompletableFuture.runAsync(server::start, threads).join();
         LOG.notice("The admin pages are at http://{}:{}/", settings.bind().value().equals("*") ? "localhost"
                 : settings.bind().value(), address.getPort());
         return Optional.of(new AdminServer(server, threads));
     }
 
-    private static void limit() {
-        LIMITS.forEach((name, value) -> {
+    /// Sets the connection limit and the timeouts in seconds, which the JDK's server accepts only process-wide. An idle
+    /// connection costs little but its descriptor, so the limit only keeps most descriptors for clients and files.
+    private static void limit(long descriptors) {
+        Map<String, String> limits = Map.of(
+                "jdk.httpserver.maxConnections", String.valueOf(Math.min(descriptors / 4, MOST_CONNECTIONS)),
+                "sun.net.httpserver.maxReqTime", "10",
+                "sun.net.httpserver.maxRspTime", "60");
+        limits.forEach((name, value) -> {
             if (System.getProperty(name) == null) {
                 System.setProperty(name, value);
             }
@@ -61,7 +64,7 @@ public final class AdminServer implements AutoCloseable {
 
     private static HttpServer listen(InetSocketAddress address) throws IOException {
         try {
-            return HttpServer.create(address, 0);
+            return HttpServer.create(address, BACKLOG);
         } catch (IOException taken) {
             throw new IOException("Failed listening on admin-port %d: %s".formatted(address.getPort(), taken.getMessage()),
                     taken);
@@ -72,6 +75,6 @@ public final class AdminServer implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
-        threads.shutdownNow();
+        threads.abortAll();
     }
 }

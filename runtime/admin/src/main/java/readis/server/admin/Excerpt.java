@@ -1,15 +1,18 @@
 package readis.server.admin;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import readis.protocol.Bytes;
 import readis.protocol.Doubles;
 import readis.protocol.Reply;
 
-/// Bounds the size of a response by truncating long strings and lists.
+/// Bounds the size of a response by truncating long strings and lists. It counts the bytes of the JSON, in which one
+/// byte of a value can take six.
 ///
 /// A complete string is a JSON string. A truncated one is `{"text": ..., "length": ...}`, with its full length in bytes.
 final class Excerpt {
@@ -18,31 +21,43 @@ final class Excerpt {
     static final int USUAL_LENGTH = 512;
     /// The maximum size of a response, in bytes.
     static final int LARGEST_ANSWER = 4 << 20;
-    /// The overhead per item.
-    private static final int ITEM = 32;
+    /// Reserved for a page's fixed fields, and for the punctuation of the item that reaches the limit.
+    static final int MARGIN = 4096;
+    /// The bytes that an item gets for its strings, however many items follow.
+    private static final int SMALLEST_SHARE = 64;
     private static final int DEEPEST = 32;
 
     private final int longest;
-    private int left = LARGEST_ANSWER;
+    private int left;
     private int depth;
 
     /// @param longest the length in bytes at which strings are truncated
     Excerpt(int longest) {
+        this(longest, LARGEST_ANSWER);
+    }
+
+    /// @param size the bytes available in the response
+    Excerpt(int longest, int size) {
         this.longest = longest;
+        left = size - MARGIN;
     }
 
     /// `text`, truncated at a character boundary if necessary.
     Object text(Bytes text) {
-        int end = Math.min(text.length(), Math.min(longest, Math.max(0, left)));
-        left -= end + ITEM;
-        if (end == text.length()) {
-            return text;
-        }
-        return ordered("text", text.slice(0, letterBefore(text, end)), "length", text.length());
+        Bytes start = prefix(text, longest);
+        Object shown = start.length() == text.length() ? text : ordered("text", start, "length", text.length());
+        left -= Json.size(shown);
+        return shown;
+    }
+
+    /// As many whole characters of the first `length` bytes as fit.
+    Bytes prefix(Bytes text, int length) {
+        int end = Math.clamp(left, 0, length);
+        return Json.prefix(end < text.length() ? text.slice(0, letterBefore(text, end)) : text, left);
     }
 
     /// The start of the character at `end`. Each invalid UTF-8 byte counts as one character.
-    static int letterBefore(Bytes text, int end) {
+    private static int letterBefore(Bytes text, int end) {
         int start = end;
         while (start > Math.max(0, end - 3) && (text.at(start) & 0xc0) == 0x80) {
             start--;
@@ -55,20 +70,34 @@ final class Excerpt {
         return list(items, item -> text(bytes(item)));
     }
 
-    /// Keeps every string of a group, truncating them if necessary.
+    /// Keeps every string of a small group. The shorter ones get their space first, so a long member leaves its score whole.
     List<Object> group(List<Reply> items) {
-        return items.stream().map(item -> text(bytes(item))).toList();
+        Object[] shown = new Object[items.size()];
+        IntStream.range(0, shown.length).boxed().sorted(Comparator.comparingInt(i -> bytes(items.get(i)).length()))
+                .forEachOrdered(i -> shown[i] = text(bytes(items.get(i))));
+        return List.of(shown);
     }
 
     /// Applies `show` to as many `items` as fit.
     <T> List<Object> list(List<T> items, Function<T, Object> show) {
+        return list(items, show, 0);
+    }
+
+    /// Like [#list], but truncates earlier items to leave space for the later ones. For the result of a SCAN, whose cursor
+    /// cannot return to an omitted item.
+    <T> List<Object> all(List<T> items, Function<T, Object> show) {
+        return list(items, show, Math.min(MARGIN, left / Math.max(1, items.size())));
+    }
+
+    /// @param share the bytes to keep free for each later item
+    private <T> List<Object> list(List<T> items, Function<T, Object> show, long share) {
         List<Object> shown = new ArrayList<>();
-        for (T item : items) {
-            if (left <= 0) {
-                break;
-            }
-            left -= ITEM;
-            shown.add(show.apply(item));
+        while (shown.size() < items.size() && left > 0) {
+            int before = left;
+            long reserved = share * (items.size() - shown.size() - 1);
+            left = (int) Math.max(Math.min(before, SMALLEST_SHARE), before - reserved);
+            shown.add(show.apply(items.get(shown.size())));
+            left = before - Json.size(shown.getLast()) - ",".length();
         }
         return shown;
     }

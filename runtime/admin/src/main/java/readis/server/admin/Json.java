@@ -1,5 +1,6 @@
 package readis.server.admin;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
@@ -14,6 +15,7 @@ import readis.protocol.SurrogateEscape;
 final class Json {
 
     private static final String ESCAPED = "\"\\<>&\u007f\u2028\u2029";
+    private static final int ESCAPE_LENGTH = 6;
 
     private final StringBuilder text = new StringBuilder();
 
@@ -25,6 +27,34 @@ final class Json {
         Json json = new Json();
         json.write(value);
         return json.text.toString();
+    }
+
+    /// The length of `value` as JSON, in bytes.
+    static int size(Object value) {
+        return of(value).getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /// The longest prefix of whole characters that takes at most `size` bytes inside a JSON string.
+    static Bytes prefix(Bytes text, int size) {
+        String letters = SurrogateEscape.decode(text);
+        int left = size;
+        for (int i = 0; i < letters.length(); i++) {
+            char letter = letters.charAt(i);
+            left -= isEscaped(letter) ? ESCAPE_LENGTH : utf8Length(letter);
+            if (left < 0) {
+                boolean splitsPair = i > 0 && Character.isHighSurrogate(letters.charAt(i - 1));
+                return SurrogateEscape.encode(letters.substring(0, splitsPair ? i - 1 : i));
+            }
+        }
+        return text;
+    }
+
+    private static int utf8Length(char letter) {
+        return letter < 0x80 ? 1 : letter < 0x800 ? 2 : 3;
+    }
+
+    private static boolean isEscaped(char letter) {
+        return letter < ' ' || ESCAPED.indexOf(letter) >= 0 || Character.isSurrogate(letter);
     }
 
     private void write(Object value) {
@@ -67,7 +97,7 @@ final class Json {
         text.append('"');
         for (int i = 0; i < string.length(); i++) {
             char letter = string.charAt(i);
-            if (letter < ' ' || ESCAPED.indexOf(letter) >= 0 || Character.isSurrogate(letter)) {
+            if (isEscaped(letter)) {
                 text.append("\\u").append(HexFormat.of().toHexDigits(letter));
             } else {
                 text.append(letter);

@@ -31,7 +31,8 @@ final class KeyContents {
         this.client = client;
         this.key = key;
         this.query = query;
-        excerpt = new Excerpt((int) query.number("bytes", Excerpt.USUAL_LENGTH, 1, Excerpt.LARGEST_ANSWER));
+        excerpt = new Excerpt((int) query.number("bytes", Excerpt.USUAL_LENGTH, 1, Excerpt.LARGEST_ANSWER),
+                Excerpt.LARGEST_ANSWER - Json.size(key));
         count = query.number("count", USUAL_COUNT, 1, MOST_ITEMS);
     }
 
@@ -67,8 +68,8 @@ final class KeyContents {
         long from = place();
         int most = (int) query.number("bytes", PIECE, 4, Excerpt.LARGEST_ANSWER);
         Bytes part = Excerpt.bytes(answer(client.ask("GETRANGE", key, from, from + most)));
-        int end = part.length() <= most ? part.length() : Excerpt.letterBefore(part, most);
-        return ordered("length", length, "text", part.slice(0, end), "cursor", cursor(from + end, length));
+        Bytes shown = excerpt.prefix(part, most);
+        return ordered("length", length, "text", shown, "cursor", cursor(from + shown.length(), length));
     }
 
     private Map<String, Object> list() {
@@ -82,7 +83,7 @@ final class KeyContents {
         long length = length("ZCARD");
         long from = place();
         Reply found = answer(client.ask("ZRANGE", key, from, from + count - 1, "WITHSCORES"));
-        List<Object> shown = groups(items(found), 2);
+        List<Object> shown = excerpt.list(pairs(items(found)), excerpt::group);
         return ordered("length", length, "items", shown, "cursor", cursor(from + shown.size(), length));
     }
 
@@ -92,7 +93,8 @@ final class KeyContents {
         Bytes cursor = query.text("cursor").orElse(Bytes.of("0"));
         List<Reply> found = items(answer(client.ask(command, key, cursor, "COUNT", count)));
         List<Reply> texts = items(found.get(1));
-        List<Object> shown = group == 1 ? excerpt.texts(texts) : groups(texts, group);
+        List<Object> shown = group == 1 ? excerpt.all(texts, member -> excerpt.text(Excerpt.bytes(member)))
+                : excerpt.all(pairs(texts), excerpt::group);
         return ordered("length", length, "items", shown, "omitted", texts.size() / group - shown.size(),
                 "cursor", Excerpt.bytes(found.get(0)));
     }
@@ -109,8 +111,7 @@ final class KeyContents {
                 "cursor", isAll ? "0" : Excerpt.bytes(items(entries.get(shown.size() - 1)).get(0)));
     }
 
-    private List<Object> groups(List<Reply> texts, int size) {
-        return excerpt.list(IntStream.range(0, texts.size() / size).boxed().toList(),
-                number -> excerpt.group(texts.subList(size * number, size * number + size)));
+    private static List<List<Reply>> pairs(List<Reply> texts) {
+        return IntStream.range(0, texts.size() / 2).mapToObj(pair -> texts.subList(2 * pair, 2 * pair + 2)).toList();
     }
 }

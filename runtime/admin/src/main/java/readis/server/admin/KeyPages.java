@@ -17,7 +17,7 @@ final class KeyPages {
     private static final int USUAL_COUNT = 100;
     private static final int MOST_KEYS = 1000;
     private static final Bytes NONE = Bytes.of("none");
-    private static final Bytes UNKNOWN = Bytes.of("ERR unknown command");
+    private static final String FOREIGN_KEY = "NOPERM No permissions to access a key";
 
     private KeyPages() {
     }
@@ -31,16 +31,16 @@ final class KeyPages {
     }
 
     private static Object page(AdminClient client, Bytes cursor, List<Bytes> keys) {
-        Excerpt excerpt = new Excerpt(Excerpt.USUAL_LENGTH);
-        return ordered("cursor", cursor, "keys", excerpt.list(facts(client, keys), fact -> ordered("key", fact.key(),
-                "type", fact.type(), "ttl", fact.ttl(), "memory", fact.memory())));
+        Excerpt excerpt = new Excerpt(Excerpt.LARGEST_ANSWER);
+        return ordered("cursor", cursor, "keys", excerpt.all(facts(client, keys), fact -> ordered(
+                "key", excerpt.text(fact.key()), "type", fact.type(), "ttl", fact.ttl(), "memory", fact.memory())));
     }
 
     /// A page of the keys with a tag, from the tagging module.
     static Object tagged(AdminClient client, Query query) {
         select(client, query);
         Reply reply = client.ask("TAGKEYS", query.required("tag"), cursor(query), "COUNT", count(query));
-        if (reply instanceof Reply.Error(Bytes text) && text.startsWith(UNKNOWN)) {
+        if (isError(reply, "ERR unknown command")) {
             throw new AdminException(AdminException.NOT_FOUND, "The module for tags is not loaded.");
         }
         List<Reply> found = items(answer(reply));
@@ -80,14 +80,19 @@ final class KeyPages {
         return Excerpt.bytes(found.get(0));
     }
 
-    /// The metadata of those `keys` that still exist.
+    /// The metadata of those `keys` that still exist and that the user may access. SCAN also returns the others.
     static List<Fact> facts(AdminClient client, List<Bytes> keys) {
         List<Request> questions = keys.stream().flatMap(key -> List.of(request("TYPE", key), request("PTTL", key),
                 request("MEMORY", "USAGE", key)).stream()).toList();
         List<Reply> answers = client.ask(questions);
+        if (answers.stream().anyMatch(reply -> isError(reply, "MOVED"))) {
+            // A replica in a cluster serves its keys only after READONLY.
+            client.ask("READONLY");
+            answers = client.ask(questions);
+        }
         List<Fact> facts = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
-            Bytes type = Excerpt.bytes(answer(answers.get(3 * i)));
+            Bytes type = isError(answers.get(3 * i), FOREIGN_KEY) ? NONE : Excerpt.bytes(answer(answers.get(3 * i)));
             if (!type.equals(NONE)) {
                 facts.add(new Fact(keys.get(i), type, number(answers.get(3 * i + 1)),
                         Math.max(0, number(answers.get(3 * i + 2)))));
@@ -103,11 +108,13 @@ final class KeyPages {
         Bytes key = query.required("key");
         List<Fact> facts = facts(client, List.of(key));
         if (facts.isEmpty()) {
+            answer(client.ask("TYPE", key)); // A forbidden key is reported as such.
             throw new AdminException(AdminException.NOT_FOUND, "There is no such key (any more).");
         }
         Fact fact = facts.getFirst();
+        Reply encoding = client.ask("OBJECT", "ENCODING", key);
         Map<String, Object> page = ordered("key", key, "type", fact.type(), "ttl", fact.ttl(), "memory", fact.memory(),
-                "encoding", Excerpt.bytes(client.ask("OBJECT", "ENCODING", key)));
+                "encoding", encoding instanceof Reply.Error ? "unknown" : Excerpt.bytes(encoding));
         page.putAll(KeyContents.of(client, fact, query));
         return page;
     }
@@ -115,10 +122,14 @@ final class KeyPages {
     /// Returns `reply`, or fails the HTTP request if it is an error.
     static Reply answer(Reply reply) {
         if (reply instanceof Reply.Error(Bytes text)) {
-            boolean isDenied = text.startsWith(Bytes.of("NOPERM"));
+            boolean isDenied = isError(reply, "NOPERM");
             throw new AdminException(isDenied ? AdminException.FORBIDDEN : AdminException.BAD_REQUEST, text.toString());
         }
         return reply;
+    }
+
+    static boolean isError(Reply reply, String prefix) {
+        return reply instanceof Reply.Error(Bytes text) && text.startsWith(Bytes.of(prefix));
     }
 
     static List<Reply> items(Reply reply) {

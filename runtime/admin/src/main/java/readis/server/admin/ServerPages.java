@@ -46,6 +46,12 @@ final class ServerPages {
         return sections;
     }
 
+    /// How many databases the user can select. A client is confined to its namespace by its first command.
+    static Object databases(AdminClient client, Query query) {
+        client.ask("SCAN", 0, "COUNT", 1);
+        return ordered("count", client.databases());
+    }
+
     /// Parses an INFO reply into sections.
     static Map<String, Map<String, String>> sections(Reply reply) {
         Map<String, Map<String, String>> sections = new LinkedHashMap<>();
@@ -61,11 +67,11 @@ final class ServerPages {
         return sections;
     }
 
-    /// MEMORY STATS, and memory use by type for a sample of keys taken with SCAN. Pass the cursor to extend the sample.
+    /// MEMORY STATS if permitted, and memory use by type for a sample of keys. Pass the cursor to extend the sample.
     static Object memory(AdminClient client, Query query) {
         Map<String, Object> page = new LinkedHashMap<>();
-        if (query.number("cursor", 0, 0, Long.MAX_VALUE) == 0) {
-            page.put("stats", figures(answer(client.ask("MEMORY", "STATS"))));
+        if (query.number("cursor", 0, 0, Long.MAX_VALUE) == 0 && client.ask("MEMORY", "STATS") instanceof Reply.Map stats) {
+            page.put("stats", figures(stats));
         }
         KeyPages.select(client, query);
         List<Bytes> keys = new ArrayList<>();
@@ -75,9 +81,9 @@ final class ServerPages {
         facts.forEach(fact -> types.merge(fact.type().toString(), ordered("keys", 1L, "bytes", fact.memory()), (sum, one) ->
                 ordered("keys", (long) sum.get("keys") + 1, "bytes", (long) sum.get("bytes") + fact.memory())));
         page.put("types", types);
-        Excerpt excerpt = new Excerpt(Excerpt.USUAL_LENGTH);
-        page.put("largest", excerpt.list(facts.stream().sorted(Comparator.comparingLong(KeyPages.Fact::memory).reversed())
-                .limit(LARGEST_KEYS).toList(), fact -> ordered("key", fact.key(), "type", fact.type(),
+        Excerpt excerpt = new Excerpt(Excerpt.LARGEST_ANSWER, Excerpt.LARGEST_ANSWER - Json.size(page));
+        page.put("largest", excerpt.all(facts.stream().sorted(Comparator.comparingLong(KeyPages.Fact::memory).reversed())
+                .limit(LARGEST_KEYS).toList(), fact -> ordered("key", excerpt.text(fact.key()), "type", fact.type(),
                         "bytes", fact.memory())));
         return page;
     }
@@ -105,15 +111,16 @@ final class ServerPages {
         List<Bytes> words = new ArrayList<>(List.of(Bytes.of("CLIENT"), Bytes.of("LIST"), Bytes.of("ID")));
         ids.forEach(id -> words.add(Bytes.of(id)));
         Bytes lines = Excerpt.bytes(answer(client.ask(List.of(Request.of(words))).getFirst()));
-        return ordered("clients", lines.toLatin1().lines().map(ServerPages::fields).toList(),
+        Excerpt excerpt = new Excerpt(Excerpt.USUAL_LENGTH);
+        return ordered("clients", excerpt.all(lines.toLatin1().lines().toList(), line -> fields(line, excerpt)),
                 "cursor", ids.size() < count ? "0" : ids.getLast().toString());
     }
 
-    private static Map<String, String> fields(String line) {
-        Map<String, String> fields = new LinkedHashMap<>();
+    private static Map<String, Object> fields(String line, Excerpt excerpt) {
+        Map<String, Object> fields = new LinkedHashMap<>();
         for (String field : BETWEEN_FIELDS.split(line, -1)) {
             int sign = field.indexOf('=');
-            fields.put(field.substring(0, sign), field.substring(sign + 1));
+            fields.put(field.substring(0, sign), excerpt.text(Bytes.ofLatin1(field.substring(sign + 1))));
         }
         return fields;
     }
@@ -136,15 +143,15 @@ final class ServerPages {
         List<Reply> entries = items(answer(client.ask("SLOWLOG", "GET", from + count)));
         List<Reply> page = entries.subList(Math.min(from, entries.size()), entries.size());
         Excerpt excerpt = new Excerpt(Excerpt.USUAL_LENGTH);
-        boolean isLast = page.size() < count || from + count > OLDEST;
-        return ordered("entries", excerpt.list(page, entry -> slow(items(entry), excerpt)),
-                "cursor", isLast ? "0" : String.valueOf(from + count));
+        List<Object> shown = excerpt.list(page, entry -> slow(items(entry), excerpt));
+        int next = from + shown.size();
+        boolean isLast = next >= entries.size() && page.size() < count || next > OLDEST;
+        return ordered("entries", shown, "cursor", isLast ? "0" : String.valueOf(next));
     }
 
     private static Object slow(List<Reply> entry, Excerpt excerpt) {
         return ordered("id", number(entry.get(0)), "time", number(entry.get(1)), "micros", number(entry.get(2)),
                 "command", excerpt.texts(items(entry.get(3))), "client", Excerpt.bytes(entry.get(4)),
-                "name", Excerpt.bytes(entry.get(5)));
+                "name", excerpt.text(Excerpt.bytes(entry.get(5))));
     }
-
 }

@@ -37,7 +37,7 @@ public final class ClientState {
         return session.attached(ATTACHMENT);
     }
 
-    Bytes name() {
+    public Bytes name() {
         return name;
     }
 
@@ -105,7 +105,7 @@ public final class ClientState {
         return touchless || observer;
     }
 
-    boolean isObserver() {
+    public boolean isObserver() {
         return observer;
     }
 

@@ -107,6 +107,7 @@ public final class CommandExecutor {
         ClientState client = ClientState.of(session);
         client.runsCommand(true);
         keyspace.leaveUntouched(client.isTouchless() && !command.name().equals("touch"));
+        keyspace.countLookups(!client.isObserver());
         keyspace.effects().begin();
         hooks.before(origin, session, command, request);
         try {

@@ -18,7 +18,7 @@ async function answer(path, options) {
     return answer(path, options);
   }
   if (!response.ok) {
-    throw new Error(body.error);
+    throw Object.assign(new Error(body.error), {status: response.status});
   }
   return body;
 }

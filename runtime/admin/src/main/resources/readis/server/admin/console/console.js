@@ -3,7 +3,7 @@
 import {get} from './api.js';
 import * as clients from './clients.js';
 import * as command from './command.js';
-import {byId, duration, element, show} from './dom.js';
+import {byId, duration, element, nothing, show} from './dom.js';
 import * as keys from './keys.js';
 import * as overview from './overview.js';
 
@@ -14,7 +14,6 @@ const OFTEN = 3;
 const SELDOM = 30;
 
 let round = 0;
-let info = null;
 let started = false;
 
 const page = () => {
@@ -37,7 +36,7 @@ function route() {
     }
   }
   if (page() === 'clients') {
-    report(clients.draw());
+    report(panel(['client-table'], clients.draw()));
   }
   if (page() === 'command') {
     byId('command-line').focus();
@@ -60,32 +59,58 @@ async function report(work) {
   }
 }
 
-function begin() {
+// A refused request, for example one that the user has no permission for, affects only the panels that need it.
+async function panel(ids, work) {
+  try {
+    return await work;
+  } catch (failed) {
+    if (failed.status !== 400 && failed.status !== 403) {
+      throw failed;
+    }
+    ids.forEach(id => show(id, nothing(failed.message)));
+    return null;
+  }
+}
+
+async function begin() {
+  keys.begin((await get('databases')).count);
   started = true;
-  keys.begin(16);
   route();
 }
 
-async function look() {
-  info = await get('info');
-  const {Server: server, Replication: replication} = info;
-  state('up', 'live');
+function drawHeader({Server: server, Replication: replication}) {
   const role = server.redis_mode === 'standalone' ? replication?.role.replace('slave', 'replica') ?? '' : server.redis_mode;
   document.title = `Readis :${server.tcp_port}`;
   show('server', element('b', {}, `:${server.tcp_port}`), ` ${role}, up ${duration(1000 * server.uptime_in_seconds + 1)}`);
-  overview.sample(info);
+}
+
+// `info` is null if the user may not run INFO.
+async function drawOverview(info) {
+  if (info) {
+    overview.drawRates();
+  }
+  if (round % OFTEN === 0) {
+    await Promise.all([panel(['slow'], overview.drawSlow()), panel(['hot'], overview.drawHot()),
+      info && panel(['topology'], overview.drawTopologyOf(info))]);
+  }
+  if (round % SELDOM === 0) {
+    await panel(['memory', 'largest'], overview.drawMemory(info));
+  }
+  round++;
+}
+
+async function look() {
+  const info = await panel(['rate-chart', 'topology'], get('info'));
   if (!started) {
-    begin();
+    await begin();
+  }
+  state('up', 'live');
+  if (info) {
+    drawHeader(info);
+    overview.sample(info);
   }
   if (page() === 'overview') {
-    overview.drawRates();
-    if (round % OFTEN === 0) {
-      await Promise.all([overview.drawSlow(), overview.drawHot(), overview.drawTopologyOf(info)]);
-    }
-    if (round % SELDOM === 0) {
-      await overview.drawMemory(info);
-    }
-    round++;
+    await drawOverview(info);
   }
 }
 

@@ -16,7 +16,9 @@ const database = () => Number(byId('key-database').value);
 
 export function begin(databases) {
   show('key-type', element('option', {value: ''}, 'All types'), TYPES.map(type => element('option', {}, type)));
-  show('key-database', Array.from({length: databases}, (_, index) => element('option', {value: index}, `Database ${index}`)));
+  for (let index = 0; index < databases; index++) {
+    byId('key-database').append(element('option', {value: index}, `Database ${index}`));
+  }
   byId('key-search').addEventListener('submit', event => { event.preventDefault(); find(); });
   byId('key-search').addEventListener('change', find);
   byId('key-more').addEventListener('click', () => more(search));
@@ -31,8 +33,16 @@ export function find() {
   return more(++search);
 }
 
-// A step of SCAN may find nothing although there is more, so several are taken; those of an earlier search are dropped.
 async function more(own) {
+  try {
+    await scan(own);
+  } catch (failed) {
+    byId('key-note').textContent = failed.message;
+  }
+}
+
+// A step of SCAN may find nothing although there is more, so several are taken; those of an earlier search are dropped.
+async function scan(own) {
   let found = 0;
   let steps = 0;
   byId('key-note').textContent = 'Scanning …';

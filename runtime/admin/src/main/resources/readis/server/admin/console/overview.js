@@ -9,6 +9,7 @@ import {drawTopology} from './topology.js';
 const SECONDS = 120;
 const LEAST_SECONDS = 30;
 const SAMPLE = 2000;
+const SAMPLE_STEP = 200;
 
 // What the small gauges show: a title, what is kept of two reports of INFO that lie `seconds` apart, and how it is written.
 const GAUGES = [
@@ -68,22 +69,23 @@ export function drawRates() {
   }));
 }
 
-// Weighs some keys of the fullest database, and shows which types take the memory.
+// Weighs some keys of the fullest database, and shows which types take the memory. Without INFO, it uses database 0.
 export async function drawMemory(info) {
-  const databases = Object.entries(info.Keyspace ?? {})
+  const databases = Object.entries(info?.Keyspace ?? {})
     .map(([name, text]) => [Number(name.slice(2)), Number(text.match(/keys=(\d+)/)[1])]).sort((a, b) => b[1] - a[1]);
-  if (databases.length === 0) {
+  if (info && databases.length === 0) {
     show('memory', nothing('There are no keys yet. Try SET greeting hello on the command line.'));
     show('largest', nothing('The largest keys of a sample appear here.'));
     return;
   }
-  const [database, all] = databases[0];
+  const [database, all] = databases[0] ?? [0, null];
   const types = {};
   let largest = [];
   let seen = 0;
+  let steps = 0;
   let cursor = '0';
   do {
-    const page = await get(`memory?db=${database}&count=200&cursor=${cursor}`);
+    const page = await get(`memory?db=${database}&count=${SAMPLE_STEP}&cursor=${cursor}`);
     for (const [type, {keys, bytes}] of Object.entries(page.types)) {
       const sum = types[type] ??= {keys: 0, bytes: 0};
       sum.keys += keys;
@@ -92,7 +94,7 @@ export async function drawMemory(info) {
     }
     largest = [...largest, ...page.largest].sort((a, b) => b.bytes - a.bytes).slice(0, 8);
     cursor = page.cursor;
-  } while (cursor !== '0' && seen < SAMPLE);
+  } while (cursor !== '0' && ++steps < SAMPLE / SAMPLE_STEP);
   showTypes(types, seen, cursor === '0' ? seen : all, database);
   showLargest(largest, database);
 }
@@ -100,15 +102,17 @@ export async function drawMemory(info) {
 function showTypes(types, seen, all, database) {
   const order = Object.entries(types).sort((a, b) => b[1].bytes - a[1].bytes);
   const sum = order.reduce((total, [, {bytes}]) => total + bytes, 0);
-  const of = seen < all ? `A sample of ${count(seen)} of ${count(all)} keys` : amount(all, 'key');
+  const of = seen === all ? amount(all, 'key') : `A sample of ${count(seen)}${all ? ` of ${count(all)}` : ''} keys`;
   show('memory', bar(order.map(([type, size]) => [type, size.bytes, `${type}: ${bytes(size.bytes)}`])),
     table(['Type', 'Share', 'Keys', 'Per key'], order.map(([type, size]) => element('tr', {},
-      element('td', {}, typeMark(type)), element('td', {class: 'number'}, `${(100 * size.bytes / sum).toFixed(1)} %`),
+      element('td', {}, typeMark(type)), element('td', {class: 'number'}, `${(100 * size.bytes / (sum || 1)).toFixed(1)} %`),
       element('td', {class: 'number'}, `${(100 * size.keys / seen).toFixed(1)} %`),
       element('td', {class: 'number'}, bytes(size.bytes / size.keys)))), 'Memory by type'),
-    element('p', {class: 'note'}, `${of} in database ${database}, of ${bytes(Number(before.used_memory))} used`
-      + (Number(before.maxmemory) ? `; the limit is ${bytes(Number(before.maxmemory))}.` : '; there is no limit.')));
+    element('p', {class: 'note'}, `${of} in database ${database}${before ? memoryUse(before) : ''}.`));
 }
+
+const memoryUse = now => `, of ${bytes(Number(now.used_memory))} used; `
+  + (Number(now.maxmemory) ? `the limit is ${bytes(Number(now.maxmemory))}` : 'there is no limit');
 
 const keyLink = (key, database) => element('a', {href: `#keys/${database}/${encodeURIComponent(JSON.stringify(key.text ?? key))}`},
   visible(key));
@@ -145,10 +149,14 @@ function ago(seconds) {
 // Counting costs each command a little, so a person decides.
 export async function drawHot() {
   const {reply} = await get('hotkeys');
+  if (reply.type === 'error' && !plain(reply).includes('hotkeys-tracking')) {
+    show('hot', nothing(plain(reply)));
+    return;
+  }
   if (reply.type === 'error') {
     const begin = element('button', {type: 'button', click: async () => {
-      await run('CONFIG SET hotkeys-tracking yes');
-      await drawHot();
+      const {reply: result} = await run('CONFIG SET hotkeys-tracking yes');
+      await (result.type === 'error' ? show('hot', nothing(plain(result))) : drawHot());
     }}, 'Enable tracking');
     show('hot', nothing('Hot key tracking is off.'), element('p', {class: 'actions'}, begin));
     return;
@@ -162,5 +170,6 @@ export async function drawTopologyOf(info) {
   const isCluster = info.Cluster?.cluster_enabled === '1';
   byId('topology-title').textContent = isCluster ? 'Slots and shards' : 'Replicas';
   const shards = isCluster ? plain((await get('cluster')).reply) : [];
-  show('topology', drawTopology(info, shards));
+  const error = typeof shards === 'string' && shards;
+  show('topology', error ? nothing(error) : drawTopology(info, shards));
 }

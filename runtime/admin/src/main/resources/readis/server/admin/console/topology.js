@@ -13,6 +13,9 @@ function server(title, detail, state) {
 }
 
 function drawReplication(replication, own) {
+  if (!replication) {
+    return nothing('A sentinel has no replicas. SENTINEL MASTERS lists the servers that it monitors.');
+  }
   if (replication.role === 'slave') {
     const isUp = replication.master_link_status === 'up';
     return element('div', {class: 'tree'},
@@ -49,7 +52,7 @@ function drawShards(shards, info) {
   element('div', {class: 'shards'}, ordered.map(({ranges, nodes}, index) => element('section', {'data-shard': index % 6},
     element('h3', {}, ranges.map(([from, to]) => `${from}–${to}`).join(', ') || 'no slots'),
     [...nodes].sort((a, b) => (b.role === 'master') - (a.role === 'master')).map(node =>
-      server(`${node.ip}:${node.port}`, node.role, node.health === 'online' ? 'up' : 'down')))))];
+      server(`${node.ip}:${node.port ?? node['tls-port']}`, node.role, node.health === 'online' ? 'up' : 'down')))))];
 }
 
 const pairs = slots => Array.from({length: slots.length / 2}, (_, index) => [slots[2 * index], slots[2 * index + 1]]);
