@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import readis.persistence.rdb.RdbSettings;
+import readis.persistence.rdb.UnsupportedRdbException;
 import readis.persistence.rdb.ValuePayload;
 import readis.protocol.Bytes;
 import readis.protocol.Integers;
@@ -96,7 +97,7 @@ final class DumpCommands {
             throw new CommandException(BUSY);
         }
         long lifetime = lifetime(request.word(2));
-        Value value = keyspace.accessClock().own(value(request.word(3)));
+        Value value = keyspace.accessClock().own(value(database, key, request.word(3)));
         boolean replaced = options.replace() && database.erase(key);
         long deadline = lifetime == 0 || options.absolute() ? lifetime : clock.millis() + lifetime;
         if (deadline != 0 && keyspace.diesAtOnce(deadline, clock.millis())) {
@@ -119,10 +120,12 @@ final class DumpCommands {
         checked = 0;
     }
 
-    private Value value(Bytes payload) {
+    private Value value(Database database, Bytes key, Bytes payload) {
         checked += settings.countsChecks() ? 1 : 0;
         try {
             return payloads.read(payload).orElseThrow(() -> new CommandException(BAD_SEAL));
+        } catch (UnsupportedRdbException unsupported) {
+            throw new CommandException(Reply.error("ERR " + unsupported.forKey(key, database.index()).getMessage()));
         } catch (IOException broken) {
             throw new CommandException(BAD_FORMAT);
         }

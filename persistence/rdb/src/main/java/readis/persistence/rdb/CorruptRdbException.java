@@ -3,7 +3,7 @@ package readis.persistence.rdb;
 import java.io.IOException;
 
 /// These bytes are no RDB, or one that this server cannot read; the message says why.
-public final class CorruptRdbException extends IOException {
+public sealed class CorruptRdbException extends IOException permits UnsupportedRdbException {
 
     private static final long serialVersionUID = 1;
 

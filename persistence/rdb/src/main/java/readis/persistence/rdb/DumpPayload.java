@@ -24,6 +24,11 @@ public final class DumpPayload {
         return sink.bytes();
     }
 
+    /// The version of a payload that is long enough to have one.
+    static RdbVersion version(Bytes payload) {
+        return new RdbVersion((int) new Block(payload).littleEndian(payload.length() - FOOTER, Short.BYTES));
+    }
+
     /// The content of `payload`; empty when it is of a version that nobody knows yet, or its checksum is wrong.
     static Optional<RdbInput> open(Bytes payload) {
         int content = payload.length() - FOOTER;
@@ -32,7 +37,8 @@ public final class DumpPayload {
         }
         Block block = new Block(payload);
         int summed = content + Short.BYTES;
-        boolean right = block.littleEndian(content, Short.BYTES) <= ValueWriter.NEWEST
+        RdbVersion version = version(payload);
+        boolean right = (!version.isNewer() || version.isSupported())
                 && block.littleEndian(summed, Long.BYTES) == Crc64.update(0, payload.lend(), 0, summed);
         return right ? Optional.of(new RdbInput(payload, content)) : Optional.empty();
     }

@@ -7,6 +7,7 @@ import readis.protocol.Bytes;
 import readis.storage.Keyspace;
 import readis.storage.SipHash;
 import readis.storage.Value;
+import readis.storage.hashes.FieldMoment;
 import readis.storage.hashes.HashEncodings;
 import readis.storage.hashes.HashValue;
 import readis.storage.hashes.MortalHash;
@@ -17,6 +18,8 @@ import readis.storage.listpack.Listpack;
 /// Redis 7.4 and later keep deadlines of fields, beside the name and the value of each. What is dead by now is read all the
 /// same, and buried when somebody meets it.
 final class HashReader {
+
+    static final long VALKEY_NO_TTL = -1;
 
     private static final int PAIR = 2;
     private static final int TRIPLE = 3;
@@ -40,6 +43,7 @@ final class HashReader {
             case HASH_LISTPACK -> packed(ValueReader.listpack(input), input);
             case MORTAL_HASH_1 -> mortal(Optional.empty(), input);
             case MORTAL_HASH -> mortal(Optional.of(input.readLong()), input);
+            case VALKEY_HASH_WITH_TTLS -> valkeyFields(input);
             case MORTAL_HASH_LISTPACK_1 -> triples(input);
             case MORTAL_HASH_LISTPACK -> {
                 input.readLong();
@@ -97,6 +101,24 @@ final class HashReader {
             hash = with(hash, name, input.readString(), input);
             if (told != 0) {
                 long deadline = earliest.isPresent() ? earliest.get() + told - 1 : told;
+                ((MortalHash) hash).setDeadline(name, checked(deadline, input));
+            }
+        }
+        return unlessEmpty(hash);
+    }
+
+    /// Valkey allows later deadlines than Redis. Readis could not replay those from its own AOF.
+    private Optional<Value> valkeyFields(RdbInput input) throws IOException {
+        long count = input.readLength();
+        HashValue hash = encodings.hashFor(count < 0 ? Long.MAX_VALUE : count).mortal(death, hashing);
+        for (long left = count; left != 0; left--) {
+            Bytes name = input.readString();
+            hash = with(hash, name, input.readString(), input);
+            long deadline = input.readLong();
+            if (deadline > FieldMoment.LATEST) {
+                throw UnsupportedRdbException.feature("field TTLs beyond the year 4199", "remove them with HPERSIST");
+            }
+            if (deadline != VALKEY_NO_TTL) {
                 ((MortalHash) hash).setDeadline(name, checked(deadline, input));
             }
         }

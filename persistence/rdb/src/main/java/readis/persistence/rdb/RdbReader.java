@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import readis.persistence.FunctionLibraries;
@@ -32,9 +34,6 @@ public final class RdbReader {
     public record Options(boolean keepsDead, boolean overwrites, boolean checks) {
     }
 
-    private static final int MAGIC_LENGTH = 5;
-    private static final int DIGITS = 4;
-    private static final int FIRST_WITH_SUM = 5;
     private static final long MS_A_SECOND = 1000;
 
     private final RdbInput input;
@@ -45,8 +44,9 @@ public final class RdbReader {
     private final ValueReader values;
     private final Map<Bytes, Bytes> auxiliaries = new LinkedHashMap<>();
     private final List<Request> ofNextKey = new ArrayList<>();
+    private final Set<String> skippedModules = new TreeSet<>();
     private boolean isInDatabase;
-    private int version;
+    private Optional<RdbVersion> version = Optional.empty();
     private Database database;
     private long deadline = Value.NEVER;
     private long idleSeconds;
@@ -117,6 +117,11 @@ public final class RdbReader {
         return auxiliaries;
     }
 
+    /// A log message for each C module whose auxiliary data, such as the definitions of search indexes, was skipped.
+    public List<String> warnings() {
+        return skippedModules.stream().map("Skipped auxiliary data of module %s, which Readis lacks"::formatted).toList();
+    }
+
     /// What comes behind the file in the same stream, once it is [over][#step()].
     public InputStream rest() {
         return input.rest();
@@ -153,12 +158,12 @@ public final class RdbReader {
     }
 
     private void readNext() throws IOException {
-        if (version == 0) {
-            version = readVersion();
+        if (version.isEmpty()) {
+            version = Optional.of(readVersion());
             return;
         }
         int code = input.readByte();
-        Optional<RdbType> type = RdbType.of(code);
+        Optional<RdbType> type = version.get().type(code);
         if (type.isPresent()) {
             entry(type.get());
         } else {
@@ -166,17 +171,9 @@ public final class RdbReader {
         }
     }
 
-    private int readVersion() throws IOException {
-        Bytes magic = input.readBytes(MAGIC_LENGTH + DIGITS);
-        String digits = magic.slice(MAGIC_LENGTH, MAGIC_LENGTH + DIGITS).toLatin1();
-        if (!magic.startsWith(Bytes.of("REDIS")) || !digits.matches("[0-9]+")) {
-            throw new CorruptRdbException("Wrong signature trying to load DB from file");
-        }
-        int told = Integer.parseInt(digits);
-        if (told < 1 || told > ValueWriter.NEWEST) {
-            throw new CorruptRdbException("Can't handle RDB format version " + told);
-        }
-        if (told < FIRST_WITH_SUM || !options.checks()) {
+    private RdbVersion readVersion() throws IOException {
+        RdbVersion told = RdbVersion.read(input);
+        if (!told.hasChecksum() || !options.checks()) {
             input.sumNoMore();
         }
         return told;
@@ -193,12 +190,12 @@ public final class RdbReader {
             case Opcode.SLOT_INFO -> skipLengths(3);
             case Opcode.AUXILIARY -> tell(input.readString(), input.readString());
             case Opcode.MODULE_AUXILIARY -> {
-                input.readLength();
+                skippedModules.add(ModuleData.name(input.readLength()));
                 ModuleData.skip(input);
             }
             case Opcode.FUNCTION -> load(input.readString());
             case Opcode.END -> end();
-            default -> throw input.corrupt("unknown type or opcode " + code);
+            default -> throw version.orElseThrow().unknown(code, input);
         }
     }
 
@@ -241,7 +238,7 @@ public final class RdbReader {
     }
 
     private void end() throws IOException {
-        if (version < FIRST_WITH_SUM) {
+        if (!version.orElseThrow().hasChecksum()) {
             over = true;
             return;
         }
@@ -256,7 +253,7 @@ public final class RdbReader {
 
     private void entry(RdbType type) throws IOException {
         Bytes key = input.readString();
-        Optional<? extends Value> value = values.read(type, input);
+        Optional<? extends Value> value = value(key, type);
         if (value.isEmpty()) {
             empty++;
         } else if (!options.keepsDead() && deadline != Value.NEVER && keyspace.isDead(deadline)) {
@@ -269,6 +266,14 @@ public final class RdbReader {
         deadline = Value.NEVER;
         idleSeconds = 0;
         frequency = FrequencyCounter.INITIAL;
+    }
+
+    private Optional<? extends Value> value(Bytes key, RdbType type) throws IOException {
+        try {
+            return values.read(type, input);
+        } catch (UnsupportedRdbException unsupported) {
+            throw unsupported.forKey(key, database.index());
+        }
     }
 
     private void store(Bytes key, Value value) throws IOException {

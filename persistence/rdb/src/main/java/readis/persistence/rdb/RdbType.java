@@ -2,8 +2,8 @@ package readis.persistence.rdb;
 
 import java.util.Optional;
 
-/// What kind of value follows, and in which form: one byte before each entry. No number was ever used again, so that the
-/// oldest file can still be read.
+/// What kind of value follows, and in which form: one byte before each entry. Redis never reuses a number, but Valkey
+/// has its own from 22 on: see [RdbVersion].
 ///
 /// Redis's names: `RDB_TYPE_STRING` and so on, in `rdb.h`.
 public enum RdbType {
@@ -31,13 +31,19 @@ public enum RdbType {
     MORTAL_HASH_1(22, "hash with field TTLs (Redis 7.4 pre-release)"),
     MORTAL_HASH_LISTPACK_1(23, "hash with field TTLs in a listpack (Redis 7.4 pre-release)"),
     MORTAL_HASH(24, "hash with field TTLs"),
-    MORTAL_HASH_LISTPACK(25, "hash with field TTLs in a listpack");
+    MORTAL_HASH_LISTPACK(25, "hash with field TTLs in a listpack"),
+    STREAM_4(26, "stream (Redis 8.6)"),
+    STREAM_5(27, "stream (Redis 8.8)"),
+    ARRAY(28, "array"),
+    VALKEY_HASH_WITH_TTLS(22, "hash with field TTLs (Valkey)");
 
-    private static final RdbType[] BY_CODE = new RdbType[26];
+    private static final RdbType[] BY_CODE = new RdbType[ARRAY.code + 1];
 
     static {
         for (RdbType type : values()) {
-            BY_CODE[type.code] = type;
+            if (type != VALKEY_HASH_WITH_TTLS) {
+                BY_CODE[type.code] = type;
+            }
         }
     }
 
@@ -49,7 +55,7 @@ public enum RdbType {
         this.meaning = meaning;
     }
 
-    /// The type of this number, if there is one.
+    /// The type of this number in Redis, if there is one.
     public static Optional<RdbType> of(int code) {
         return code < BY_CODE.length ? Optional.ofNullable(BY_CODE[code]) : Optional.empty();
     }
@@ -57,6 +63,11 @@ public enum RdbType {
     /// The byte in the file.
     public int code() {
         return code;
+    }
+
+    /// Whether this form of a stream has everything that `earlier` has.
+    boolean includes(RdbType earlier) {
+        return code >= earlier.code;
     }
 
     /// What it says, for people.

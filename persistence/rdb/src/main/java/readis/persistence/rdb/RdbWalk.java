@@ -20,9 +20,6 @@ public final class RdbWalk {
     public record Part(long from, long to, int depth, String meaning) {
     }
 
-    private static final int MAGIC_LENGTH = 5;
-    private static final int DIGITS = 4;
-    private static final int FIRST_WITH_SUM = 5;
     private static final int ABOUT_FILE = 0;
     private static final int ABOUT_ENTRY = 1;
 
@@ -30,6 +27,7 @@ public final class RdbWalk {
     private final Consumer<Part> reader;
     private final ValueWalk values;
     private long from;
+    private long database;
     private boolean over;
 
     /// @param reader is shown the parts in their order
@@ -43,26 +41,18 @@ public final class RdbWalk {
     ///
     /// @throws CorruptRdbException when the file is broken; what came before has been shown
     public void walk() throws IOException {
-        input.readBytes(MAGIC_LENGTH);
-        part(ABOUT_FILE, "magic");
-        int version = Integer.parseInt(version());
+        RdbVersion version = RdbVersion.read(input);
+        from = version.magic().length();
+        reader.accept(new Part(0, from, ABOUT_FILE, "magic"));
+        part(ABOUT_FILE, "version " + version.number());
         while (!over) {
             int code = input.readByte();
-            if (RdbType.of(code).isPresent()) {
-                entry(RdbType.of(code).get());
+            if (version.type(code).isPresent()) {
+                entry(version.type(code).get());
             } else {
                 mark(code, version);
             }
         }
-    }
-
-    private String version() throws IOException {
-        String digits = input.readBytes(DIGITS).toLatin1();
-        if (!digits.matches("[0-9]+")) {
-            throw input.corrupt("invalid version");
-        }
-        part(ABOUT_FILE, "version " + Integer.parseInt(digits));
-        return digits;
     }
 
     private void part(int depth, String meaning) {
@@ -72,17 +62,25 @@ public final class RdbWalk {
 
     private void entry(RdbType type) throws IOException {
         part(ABOUT_ENTRY, type.meaning());
-        values.string(ABOUT_ENTRY, "key");
-        values.walk(type);
+        Bytes key = input.readString();
+        part(ABOUT_ENTRY, "key " + ValueWalk.shown(key));
+        try {
+            values.walk(type);
+        } catch (UnsupportedRdbException unsupported) {
+            throw unsupported.forKey(key, database);
+        }
     }
 
-    private void mark(int code, int version) throws IOException {
+    private void mark(int code, RdbVersion version) throws IOException {
         switch (code) {
             case Opcode.EXPIRES_S -> part(ABOUT_ENTRY, "expires at " + moment(input.readLittleEndian(Integer.BYTES) * 1000));
             case Opcode.EXPIRES_MS -> part(ABOUT_ENTRY, "expires at " + moment(input.readLong()));
             case Opcode.FREQUENCY -> part(ABOUT_ENTRY, "LFU counter: " + input.readByte());
             case Opcode.IDLE -> part(ABOUT_ENTRY, "idle for " + number() + " s");
-            case Opcode.SELECT -> part(ABOUT_FILE, "database " + number());
+            case Opcode.SELECT -> {
+                database = input.readLength();
+                part(ABOUT_FILE, "database " + Long.toUnsignedString(database));
+            }
             case Opcode.RESIZE -> part(ABOUT_FILE, "keys: " + number() + ", with a TTL: " + number());
             case Opcode.SLOT_INFO -> part(ABOUT_FILE, "slot " + number() + ", keys: " + number() + ", with a TTL: "
                     + number());
@@ -95,7 +93,7 @@ public final class RdbWalk {
             }
             case Opcode.FUNCTION -> part(ABOUT_FILE, "function library " + ValueWalk.shown(input.readString()));
             case Opcode.END -> end(version);
-            default -> throw input.corrupt("unknown type or opcode " + code);
+            default -> throw version.unknown(code, input);
         }
     }
 
@@ -107,10 +105,10 @@ public final class RdbWalk {
         return Math.abs(milliseconds) > 1L << 53 ? milliseconds + " ms" : Instant.ofEpochMilli(milliseconds).toString();
     }
 
-    private void end(int version) throws IOException {
+    private void end(RdbVersion version) throws IOException {
         over = true;
         part(ABOUT_FILE, "end of file");
-        if (version >= FIRST_WITH_SUM) {
+        if (version.hasChecksum()) {
             long sum = input.sum();
             long told = input.readLong();
             part(ABOUT_FILE, told == 0 ? "no checksum" : told == sum ? "checksum, valid"

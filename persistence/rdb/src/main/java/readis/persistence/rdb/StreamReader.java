@@ -8,7 +8,8 @@ import readis.storage.streams.StreamBuilder;
 import readis.storage.streams.StreamId;
 
 /// How bytes become streams: see [ValueReader]. Version 2 of the form, of Redis 7.0, brought the marks but for the last id,
-/// and how much a group has read; version 3, of Redis 7.2, when a consumer last got something.
+/// and how much a group has read; version 3, of Redis 7.2, when a consumer last got something. Versions 4 and 5
+/// add only [UnsupportedFeatures].
 final class StreamReader {
 
     private static final int ID_BYTES = 2 * Long.BYTES;
@@ -33,6 +34,9 @@ final class StreamReader {
         marks(type, stream, input);
         for (long left = input.readLength(); left != 0; left--) {
             group(type, stream, input);
+        }
+        if (type.includes(RdbType.STREAM_4)) {
+            UnsupportedFeatures.requireNoIdempotencyState(input);
         }
         return stream.build();
     }
@@ -71,12 +75,15 @@ final class StreamReader {
         for (long left = input.readLength(); left != 0; left--) {
             consumer(type, stream, input);
         }
+        if (type.includes(RdbType.STREAM_5)) {
+            UnsupportedFeatures.requireNoReleasedEntries(input);
+        }
     }
 
     private static void consumer(RdbType type, StreamBuilder stream, RdbInput input) throws IOException {
         Bytes name = input.readString();
         long seen = input.readLong();
-        stream.consumer(name, seen, type == RdbType.STREAM_3 ? input.readLong() : seen);
+        stream.consumer(name, seen, type.includes(RdbType.STREAM_3) ? input.readLong() : seen);
         for (long left = input.readLength(); left != 0; left--) {
             stream.owned(rawId(input));
         }

@@ -52,12 +52,16 @@ public final class ValuePayload {
     /// @throws CorruptRdbException when all that is right, and the content is broken
     public Optional<Value> read(Bytes payload) throws IOException {
         Optional<RdbInput> content = DumpPayload.open(payload);
-        return content.isPresent() ? Optional.of(read(content.get())) : Optional.empty();
+        return content.isPresent() ? Optional.of(read(content.get(), DumpPayload.version(payload))) : Optional.empty();
     }
 
-    private Value read(RdbInput content) throws IOException {
+    private Value read(RdbInput content, RdbVersion version) throws IOException {
         int code = content.readByte();
-        RdbType type = RdbType.of(code).orElseThrow(() -> content.corrupt("unknown type " + code));
+        RdbType type = version.type(code).orElseThrow(() -> version.unknown(code, content));
+        if (!version.isNewer() && (type == RdbType.MODULE || type == RdbType.MODULE_1)) {
+            // Redis 7.2 calls the value of a missing module a bad format.
+            throw content.corrupt("a value of the module " + ModuleData.name(content.readLength()));
+        }
         return values.read(type, content).orElseThrow(() -> content.corrupt("a value without elements"));
     }
 }

@@ -51,8 +51,9 @@ final class ValueReader {
                 case SORTED_SET, SORTED_SET_2 -> sortedSet(type, input);
                 case SORTED_SET_ZIPLIST -> sortedSet(ziplist(input), input);
                 case SORTED_SET_LISTPACK -> sortedSet(listpack(input), input);
-                case STREAM, STREAM_2, STREAM_3 -> Optional.of(streams.read(type, input));
-                case MODULE, MODULE_1 -> throw input.corrupt("a value of the module " + ModuleData.name(input.readLength()));
+                case STREAM, STREAM_2, STREAM_3, STREAM_4, STREAM_5 -> Optional.of(streams.read(type, input));
+                case MODULE, MODULE_1 -> throw UnsupportedFeatures.moduleValue(input);
+                case ARRAY -> throw UnsupportedFeatures.array();
                 default -> hashes.read(type, input);
             };
         } catch (IllegalArgumentException wrong) {

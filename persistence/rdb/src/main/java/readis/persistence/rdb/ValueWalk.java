@@ -31,8 +31,12 @@ final class ValueWalk {
 
     /// `string` in quotes, or its beginning.
     static String shown(Bytes string) {
+        return shown(string, SHOWN);
+    }
+
+    static String shown(Bytes string, int most) {
         StringBuilder shown = new StringBuilder("\"");
-        for (int i = 0; i < Math.min(SHOWN, string.length()); i++) {
+        for (int i = 0; i < Math.min(most, string.length()); i++) {
             int letter = string.at(i) & 0xFF;
             if (letter == '"' || letter == '\\') {
                 shown.append('\\').append((char) letter);
@@ -42,10 +46,10 @@ final class ValueWalk {
                 shown.append("\\x%02x".formatted(letter));
             }
         }
-        return shown.append(string.length() > SHOWN ? "\"... (" + string.length() + " bytes)" : "\"").toString();
+        return shown.append(string.length() > most ? "\"... (" + string.length() + " bytes)" : "\"").toString();
     }
 
-    void string(int depth, String what) throws IOException {
+    private void string(int depth, String what) throws IOException {
         listener.part(depth, what + " " + shown(input.readString()));
     }
 
@@ -64,12 +68,14 @@ final class ValueWalk {
             case SORTED_SET, SORTED_SET_2 -> scores(type);
             case LIST_QUICKLIST, LIST_QUICKLIST_2 -> nodes(type);
             case MORTAL_HASH, MORTAL_HASH_1 -> mortalFields(type);
+            case VALKEY_HASH_WITH_TTLS -> valkeyFields();
             case MORTAL_HASH_LISTPACK -> {
                 earliest();
                 array(type);
             }
-            case STREAM, STREAM_2, STREAM_3 -> stream(type);
-            case MODULE, MODULE_1 -> throw input.corrupt("a value of the module " + ModuleData.name(input.readLength()));
+            case STREAM, STREAM_2, STREAM_3, STREAM_4, STREAM_5 -> stream(type);
+            case MODULE, MODULE_1 -> throw UnsupportedFeatures.moduleValue(input);
+            case ARRAY -> throw UnsupportedFeatures.array();
             default -> array(type);
         }
     }
@@ -117,6 +123,15 @@ final class ValueWalk {
             long told = input.readLength();
             listener.part(DEEP, shown(input.readString()) + " is " + shown(input.readString())
                     + (told == 0 ? "" : ", expires at " + RdbWalk.moment(base + told)));
+        }
+    }
+
+    private void valkeyFields() throws IOException {
+        for (long left = count("fields"); left != 0; left--) {
+            String field = shown(input.readString()) + " is " + shown(input.readString());
+            long deadline = input.readLong();
+            String expiry = deadline == HashReader.VALKEY_NO_TTL ? "" : ", expires at " + RdbWalk.moment(deadline);
+            listener.part(DEEP, field + expiry);
         }
     }
 
@@ -169,6 +184,10 @@ final class ValueWalk {
         for (long left = count("groups"); left != 0; left--) {
             group(type);
         }
+        if (type.includes(RdbType.STREAM_4)) {
+            UnsupportedFeatures.requireNoIdempotencyState(input);
+            listener.part(1, "no idempotency records");
+        }
     }
 
     private String id() throws IOException {
@@ -193,12 +212,16 @@ final class ValueWalk {
         for (long left = count("consumers"); left != 0; left--) {
             string(1, "consumer");
             listener.part(1, "seen at " + RdbWalk.moment(input.readLong()));
-            if (type == RdbType.STREAM_3) {
+            if (type.includes(RdbType.STREAM_3)) {
                 listener.part(1, "last active at " + RdbWalk.moment(input.readLong()));
             }
             for (long ids = count("its pending entries"); ids != 0; ids--) {
                 listener.part(DEEP, rawId());
             }
+        }
+        if (type.includes(RdbType.STREAM_5)) {
+            UnsupportedFeatures.requireNoReleasedEntries(input);
+            listener.part(1, "no entries released by XNACK");
         }
     }
 }

@@ -12,7 +12,7 @@
 ///
 /// **A file.**
 ///
-///     "REDIS" "0011"                                   magic, version as four digits
+///     "REDIS" "0011"                                   magic, version as four digits; Valkey 9: "VALKEY" "080"
 ///     fa  name  value                                  about the file: redis-ver, ctime, ... (from version 7)
 ///     f7  number  when  words ... 0                    a module's own data; stepped over
 ///     f5  source                                       a library of functions (from version 10)
@@ -62,7 +62,9 @@
 /// | 24 | hash with deadlines | earliest:8 length (ttl string string)*; ttl is 0 for none, else 1 + deadline - earliest |
 /// | 25 | hash with deadlines | earliest:8 string: a listpack; name, value, deadline or 0, ... in order of deadline |
 /// | 22, 23 | hash with deadlines | the same without `earliest`, deadlines as they are |
-/// | 15, 19, 21 | stream | see below |
+/// | 22 of Valkey | hash with deadlines | length (string string deadline:8)*; -1 for no deadline |
+/// | 28 | array | refused |
+/// | 15, 19, 21, 26, 27 | stream | see below |
 /// | 6, 7 | a module's | cannot be read: no module is here |
 ///
 /// **A stream**; `id` is two lengths, `id:16` sixteen bytes, the highest first:
@@ -74,8 +76,12 @@
 ///       name  last:id  read                              read not in type 15
 ///       length (id:16 milliseconds:8 times)*             pending entries
 ///       length                                           of consumers, each:
-///         name  seen:8  [active:8]                          active only in type 21
+///         name  seen:8  [active:8]                          active from type 21
 ///         length (id:16)*                                   which of the pending ones it has
+///       length (id:16)*                                  type 27: pending entries released by XNACK; must be none
+///     seconds  size                                    from type 26: limits of idempotency records; must be 100 and 100
+///     length (name length (string id)*)*                 the records by producer; must be none
+///     added  duplicates                                  their statistics
 ///
 /// What the listpacks hold: [readis.storage.listpack] and the description of the stream's nodes.
 ///

@@ -119,6 +119,7 @@ public final class SnapshotLoading {
     private void finish() throws IOException {
         source.close();
         house.loading().end();
+        reader.warnings().forEach(house.notices()::warning);
         house.notices().notice("Done loading RDB, keys loaded: %d, keys expired: %d."
                 .formatted(reader.loaded(), reader.dead()));
         house.notices().notice("DB loaded from disk: %.3f seconds".formatted((house.clock().millis() - start) / 1000.0));

@@ -20,7 +20,9 @@ public enum FieldMoment {
     /// At this Unix time in milliseconds.
     PXAT(1, true);
 
-    private static final long LATEST = (1L << 46) - 1;
+    /// The latest deadline of a field, as Unix time in ms.
+    public static final long LATEST = (1L << 46) - 1;
+
     private static final Reply.Error NEGATIVE = Reply.error("ERR invalid expire time, must be >= 0");
 
     private final long unit;

@@ -13,6 +13,7 @@ import picocli.CommandLine;
 import readis.persistence.FileFailure;
 import readis.persistence.aof.LogWalk;
 import readis.persistence.aof.ManifestWalk;
+import readis.persistence.rdb.RdbVersion;
 import readis.protocol.Bytes;
 import readis.server.rdb.HexDump;
 
@@ -22,8 +23,6 @@ import readis.server.rdb.HexDump;
         footer = {"", "Prints an annotated hex dump. If the file is torn or corrupt, the last line says so.", "",
             "Stop the server before you fix a file."})
 public final class AofCommand implements Callable<Integer> {
-
-    private static final int MAGIC_LENGTH = 5;
 
     @CommandLine.Parameters(paramLabel = "FILE", description = "The file, such as appendonlydir/appendonly.aof.1.incr.aof.")
     private Path file;
@@ -78,10 +77,11 @@ public final class AofCommand implements Callable<Integer> {
             if (isManifest()) {
                 return new ManifestWalk(bytes, dump::line).walk();
             }
-            if (isCompact(bytes)) {
+            if (RdbVersion.isAtStartOf(bytes)) {
                 dump.print(bytes);
                 return true;
             }
+            requireKnownFormat(file, bytes);
             return new LogWalk(bytes, dump::line).walk();
         }
     }
@@ -90,12 +90,15 @@ public final class AofCommand implements Callable<Integer> {
         return file.toString().endsWith(".manifest");
     }
 
-    /// Whether the file begins as an RDB.
-    private static boolean isCompact(InputStream bytes) throws IOException {
-        bytes.mark(MAGIC_LENGTH);
-        String magic = new String(bytes.readNBytes(MAGIC_LENGTH), StandardCharsets.ISO_8859_1);
+    /// An AOF starts with a command or an annotation, or with the zeros that a crash can leave. Anything else may be intact.
+    private static void requireKnownFormat(Path path, InputStream bytes) throws IOException {
+        bytes.mark(1);
+        int first = bytes.read();
         bytes.reset();
-        return magic.equals("REDIS");
+        if (first > 0 && first != '*' && first != '#') {
+            throw new IOException(path + " has an unknown format: it starts with neither a command nor an RDB header. "
+                    + "Check it with the tools of the server that wrote it.");
+        }
     }
 
     private boolean fix() throws IOException {
@@ -106,9 +109,11 @@ public final class AofCommand implements Callable<Integer> {
             damaged = file.resolveSibling(last);
         }
         try (InputStream bytes = new BufferedInputStream(Files.newInputStream(damaged))) {
-            if (isCompact(bytes)) {
-                throw new IOException(damaged + " is an RDB file, which truncation cannot repair. Restore a backup.");
+            if (RdbVersion.isAtStartOf(bytes)) {
+                throw new IOException(damaged + " is an RDB file, which truncation cannot repair. Check it with "
+                        + "'readis rdb', and restore a backup if it is corrupt.");
             }
+            requireKnownFormat(damaged, bytes);
         }
         return new AofRepair(damaged, out, answers).run();
     }
