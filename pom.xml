@@ -97,6 +97,7 @@
     <mockito.version>5.24.0</mockito.version>
     <picocli.version>4.7.7</picocli.version>
     <pit.version>1.22.0</pit.version>
+    <hash4j.version>0.25.0</hash4j.version>
     <pit-junit.version>1.2.3</pit-junit.version>
     <playwright.version>1.55.0</playwright.version>
     <prometheus.version>1.7.0</prometheus.version>
@@ -140,6 +141,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.dynatrace.hash4j</groupId>
+        <artifactId>hash4j</artifactId>
+        <version>${hash4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>

@@ -17,12 +17,16 @@
   </properties>
 
   <dependencies>
-    <!-- The needed classes are copied into this jar, so its only transitive dependency is Lua. -->
+    <!-- The needed classes are copied into this jar, so its only transitive dependencies are Lua and hash4j. -->
     <dependency>
       <groupId>readis</groupId>
       <artifactId>server</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.dynatrace.hash4j</groupId>
+      <artifactId>hash4j</artifactId>
     </dependency>
     <dependency>
       <groupId>party.iroiro.luajava</groupId>

@@ -13,7 +13,8 @@ import readis.protocol.InlineWords;
 final class Secrets {
 
     private static final Set<String> OPTIONS_WITH_PASSWORDS =
-            Set.of("requirepass", "masterauth", "masteruser", "tls-key-file-pass", "tls-client-key-file-pass");
+            Set.of("requirepass", "masterauth", "masteruser", "primaryauth", "primaryuser",
+                    "tls-key-file-pass", "tls-client-key-file-pass");
 
     private Secrets() {
     }

@@ -154,7 +154,8 @@ final class ConversationArbitraries {
         List<String> names = new ArrayList<>();
         for (Command command : table.commands()) {
             if (command.isContainer()) {
-                knownSubcommands(command).forEach(subcommand -> names.add(subcommand.fullName()));
+                knownSubcommands(command).stream().filter(subcommand -> !Differences.hasGrown(subcommand))
+                        .forEach(subcommand -> names.add(subcommand.fullName()));
             } else if (!Differences.hasGrown(command) && !Differences.isNewerThanOracle(command)) {
                 names.add(command.fullName());
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,9 +70,12 @@ class DescriptionsOracleTest {
     /// Those options that the oracle does not know are few, and are listed.
     @Test
     void onlyFewOptionsAreNewerThanTheOracle() {
-        assertThat(differences().named("newer-options").what()).isEqualTo("HSCAN NOVALUES");
-        assertThat(readis.server().table().commands()).filteredOn(Differences::hasGrown)
-                .extracting(Command::name).containsExactly("hscan");
+        List<String> grown = readis.server().table().all().filter(command -> !Differences.isNewerThanOracle(command))
+                .filter(Differences::hasGrown).map(command -> command.fullName().replace('|', ' ').toUpperCase(Locale.ROOT))
+                .toList();
+        assertThat(grown).containsExactlyInAnyOrder("HSCAN", "SET", "BITOP", "XADD", "XTRIM", "CLIENT KILL", "ZUNION",
+                "ZINTER", "ZUNIONSTORE", "ZINTERSTORE");
+        assertThat(differences().named("newer-options").what()).contains(grown);
     }
 
     private static void compare(Command command) {
@@ -101,7 +105,13 @@ class DescriptionsOracleTest {
     private static Reply.Entry withoutNewerArguments(Reply.Entry field) {
         boolean arguments = field.key().equals(Reply.bulk("arguments"));
         return arguments && field.value() instanceof Reply.Array(List<Reply> all) ? new Reply.Entry(field.key(),
-                new Reply.Array(all.stream().filter(argument -> !isNewer((Reply.Map) argument)).toList())) : field;
+                new Reply.Array(all.stream().filter(argument -> !isNewer((Reply.Map) argument))
+                        .map(DescriptionsOracleTest::withoutNewerParts).toList())) : field;
+    }
+
+    private static Reply withoutNewerParts(Reply argument) {
+        return new Reply.Map(
+                ((Reply.Map) argument).entries().stream().map(DescriptionsOracleTest::withoutNewerArguments).toList());
     }
 
     private static boolean isNewer(Reply.Map argument) {

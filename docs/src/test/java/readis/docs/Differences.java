@@ -7,12 +7,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import readis.protocol.Request;
+import readis.protocol.command.Argument;
 import readis.protocol.command.Command;
 
 /// The list `docs/differences.md`: where redis-server 7.2 and Readis may, and must, answer differently.
 record Differences(List<Difference> all) {
 
-    private static final Set<String> NOT_IN_REDIS = Set.of("lmpush", "meminfo", "stralgo", "xray");
+    private static final Set<String> NOT_IN_REDIS = Set.of("hotkeys", "lmpush", "meminfo", "stralgo", "xray");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
     /// One row.
@@ -49,19 +50,23 @@ record Differences(List<Difference> all) {
 
     /// Whether the redis-server that is asked knows nothing of `command`: it came later, had gone by then, or is only here.
     static boolean isNewerThanOracle(Command command) {
-        return isNewerThanOracle(command.since()) || NOT_IN_REDIS.contains(command.name());
+        return isNewerThanOracle(command.since()) || NOT_IN_REDIS.contains(command.fullName().replaceFirst("\\|.*", ""));
     }
 
     /// Whether `command` has an option that came after the redis-server that is asked.
     static boolean hasGrown(Command command) {
         return command.history().stream().map(Map.Entry::getKey).anyMatch(Differences::isNewerThanOracle)
-                || command.arguments().stream()
-                        .anyMatch(argument -> argument.since().filter(Differences::isNewerThanOracle).isPresent());
+                || command.arguments().stream().anyMatch(Differences::hasGrown);
+    }
+
+    private static boolean hasGrown(Argument argument) {
+        return argument.since().filter(Differences::isNewerThanOracle).isPresent()
+                || argument.parts().stream().anyMatch(Differences::hasGrown);
     }
 
     /// Whether what came with `version` is unknown to the redis-server that is asked.
     static boolean isNewerThanOracle(String version) {
-        return version.startsWith("7.4") || version.startsWith("8.");
+        return version.startsWith("7.4") || version.startsWith("8.") || version.startsWith("9.");
     }
 
     /// The difference of this id.

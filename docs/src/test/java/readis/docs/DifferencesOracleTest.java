@@ -44,9 +44,10 @@ class DifferencesOracleTest extends OnBothServers {
         assertThat(newer).extracting(Command::fullName).containsExactlyInAnyOrder(
                 "hexpire", "hexpireat", "hpexpire", "hpexpireat", "httl", "hpttl", "hexpiretime", "hpexpiretime", "hpersist",
                 "hgetdel", "hgetex", "hsetex", "hotkeys", "hotkeys|count", "hotkeys|reset", "hotkeys|help",
-                "xray", "lmpush", "meminfo", "stralgo");
+                "xray", "lmpush", "meminfo", "stralgo", "delex", "digest", "delifeq", "msetex", "xdelex", "xackdel");
         assertThat(told).contains("HEXPIRE and HTTL families", "HPERSIST", "HSETEX",
-                "HOTKEYS", "XRAY", "LMPUSH", "MEMINFO", "STRALGO");
+                "HOTKEYS", "XRAY", "LMPUSH", "MEMINFO", "STRALGO", "DELEX", "DIGEST", "DELIFEQ", "MSETEX", "XDELEX",
+                "XACKDEL");
         newer.forEach(command -> assertThat(toRedis.call(command.fullName().replace('|', ' ')).toString())
                 .containsPattern("unknown (sub)?command"));
     }

@@ -88,7 +88,7 @@ final class FieldExpirationCommands {
         return Command.named(name).group("hash").since("7.4.0").summary(summary).complexity(LINEAR)
                 .syntax("key " + time + CONDITION + FIELDS).keys(KeySpec.at(1, "RW update"))
                 .flags(WRITE, DENYOOM, FAST).categories(HASH)
-                .runs((session, request) -> expire(session, request, moment));
+                .runs((session, request) -> expire(session, FieldsClause.movedToEnd(request, 1), moment));
     }
 
     private Command reading(String name, String summary, LongUnaryOperator unit) {
@@ -108,7 +108,7 @@ final class FieldExpirationCommands {
         long deadline = moment.deadline(
                 request.word(2), clock.millis(), request.name().toLatin1().toLowerCase(Locale.ROOT));
         Optional<ExpireCondition> condition = ExpireCondition.of(request.word(3));
-        FieldsClause fields = FieldsClause.parse(request, condition.isPresent() ? 4 : 3, NO_NUMBER);
+        FieldsClause fields = FieldsClause.parse(request, endOfCondition(request), NO_NUMBER);
         Optional<HashValue> hash = burial.touch(database, key, found, request, fields.first(), 1);
         return hash.isEmpty() ? new Reply.Array(fields.names().stream().map(_ -> NO_FIELD).toList())
                 : expire(database, request, hash.get(), condition, fields, deadline);
@@ -137,6 +137,16 @@ final class FieldExpirationCommands {
             keyspace.effects().insteadOf(database.index(), Request.of(replay));
         }
         return new Reply.Array(codes);
+    }
+
+    /// A condition may be repeated.
+    private static int endOfCondition(Request request) {
+        Optional<ExpireCondition> first = ExpireCondition.of(request.word(3));
+        int end = 3;
+        while (first.isPresent() && end < request.size() && ExpireCondition.of(request.word(end)).equals(first)) {
+            end++;
+        }
+        return end;
     }
 
     private static boolean allows(Optional<ExpireCondition> condition, long present, long wanted) {

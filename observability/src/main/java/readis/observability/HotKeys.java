@@ -137,8 +137,8 @@ final class HotKeys {
     }
 
     Command row() {
-        return Command.named("hotkeys").group("server").since("8.6.0")
-                .summary("Returns the keys that are asked for most, with their rates.")
+        return Command.named("hotkeys").group("server").since("7.2.0")
+                .summary("Returns the keys that are asked for most, with their rates. A Readis extension.")
                 .complexity("O(1)").flags(ADMIN, NOSCRIPT, LOADING, STALE)
                 .tips("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")
                 .runsAndHolds((session, request) -> hottest(session, request, USUAL_COUNT),
@@ -149,7 +149,7 @@ final class HotKeys {
                             restart();
                             return Reply.OK;
                         }),
-                        HelpText.row("hotkeys", "server", "8.6.0", List.of(),
+                        HelpText.row("hotkeys", "server", "7.2.0", List.of(),
                                 "(no subcommand)",
                                 "    Return the 10 keys that are asked for most: key, database, requests a second,",
                                 "    and their part of all requests with a key, in percent.",
@@ -160,7 +160,7 @@ final class HotKeys {
     }
 
     private static Command.Row row(String name, String summary) {
-        return Command.named(name).group("server").since("8.6.0").summary(summary).flags(ADMIN, NOSCRIPT, LOADING, STALE)
+        return Command.named(name).group("server").since("7.2.0").summary(summary).flags(ADMIN, NOSCRIPT, LOADING, STALE)
                 .tips("nondeterministic_output", "request_policy:all_nodes", "response_policy:special");
     }
 

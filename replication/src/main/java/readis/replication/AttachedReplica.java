@@ -44,8 +44,10 @@ final class AttachedReplica {
     boolean supportsEof;
     /// `capa psync2`: it accepts a new replication ID in `+CONTINUE`.
     boolean supportsPsync2;
-    /// `capa readis`: it supports hash field TTLs, which Redis 7.2 lacks.
-    boolean isReadis;
+    /// `capa readis`, or `capa rdb-channel-repl`, which only Redis 8 sends. Both servers have hash field TTLs.
+    boolean hasFieldTtls;
+    /// It sent `version`, as Valkey does.
+    boolean sentVersion;
     /// It sent SYNC instead of PSYNC, and will never acknowledge.
     boolean usesSync;
     /// `rdb-only`: it wants no stream, like `redis-cli --rdb`.
@@ -102,6 +104,11 @@ final class AttachedReplica {
 
     boolean isAttached() {
         return state != State.NONE;
+    }
+
+    /// Valkey has field TTLs too, but cannot load them in Redis's format, so the setting does not apply to it.
+    boolean supportsFieldTtls(ReplicationSettings settings) {
+        return hasFieldTtls || (settings.assumesFieldTtls().value() && !sentVersion);
     }
 
     /// Whether it has loaded its snapshot and acknowledged the whole stream, which ends at `offset`.

@@ -56,6 +56,9 @@ final class Handshake {
         }
     }
 
+    /// Valkey sends a snapshot with hash field TTLs only to replicas that announce at least this version.
+    private static final String VALKEY_VERSION = "9.0.0";
+
     private final ReplicationSettings settings;
     private final long port;
     private final Request psync;
@@ -111,8 +114,9 @@ final class Handshake {
         if (!settings.announcedHost().value().isEmpty()) {
             ask(tolerating("ip-address"), "REPLCONF", "ip-address", settings.announcedHost().value());
         }
+        // Redis applies the options in order, so it has recorded the capabilities when it rejects the version.
         ask(tolerating("capa").andThen(_ -> sendPsync()), "REPLCONF", "capa", "eof", "capa", "psync2",
-                "capa", "readis");
+                "capa", "readis", "version", VALKEY_VERSION);
     }
 
     private void authenticate(String user, String password) {
@@ -131,7 +135,7 @@ final class Handshake {
     /// REPLCONF options are optional: an older master may reject them.
     private Consumer<String> tolerating(String option) {
         return reply -> {
-            if (reply.startsWith("-")) {
+            if (reply.startsWith("-") && !reply.endsWith("option: version")) {
                 notices.notice("(Non critical) Master does not understand REPLCONF " + option + ": " + reply);
             }
         };

@@ -84,13 +84,13 @@ final class MasterRole {
         return replica != null && replica.isAttached();
     }
 
-    /// Whether a replica other than Readis is attached. Called for every request.
+    /// Whether a replica without hash field TTLs is attached. Called for every request.
     boolean hasForeignReplicas() {
         if (clients.isEmpty()) {
             return false;
         }
         for (AttachedReplica client : clients.values()) {
-            if (client.isAttached() && !client.isReadis) {
+            if (client.isAttached() && !client.supportsFieldTtls(settings)) {
                 return true;
             }
         }
@@ -233,8 +233,9 @@ final class MasterRole {
     /// Sends new bytes of the stream to every replica that is ready for them.
     void feedAll(long now) {
         if (hasForeignReplicas() && dataset.isOnlyForReadis()) {
-            notices.warning("Disconnecting replicas that are no Readis: " + SyncRequests.ONLY_FOR_READIS);
-            replicas().stream().filter(replica -> !replica.isReadis).forEach(replica -> drop(replica, now));
+            notices.warning("Disconnecting replicas: " + SyncRequests.HAS_FIELD_TTLS);
+            replicas().stream().filter(replica -> !replica.supportsFieldTtls(settings))
+                    .forEach(replica -> drop(replica, now));
         }
         replicas().forEach(replica -> feed(replica, now));
     }

@@ -32,9 +32,10 @@ final class ReplconfOptions {
             case "ip-address" -> replica.host = host(value);
             case "capa" -> {
                 replica.supportsEof |= value.equalsIgnoreCase("eof");
-                replica.isReadis |= value.equalsIgnoreCase("readis");
+                replica.hasFieldTtls |= value.equalsIgnoreCase("readis") || value.equalsIgnoreCase("rdb-channel-repl");
                 replica.supportsPsync2 |= value.equalsIgnoreCase("psync2");
             }
+            case "version" -> replica.sentVersion = true;
             case "rdb-only" -> replica.wantsOnlySnapshot = isOne(value);
             case "rdb-filter-only" -> replica.filter = filter(value.toLatin1());
             default -> throw refusal("Unrecognized REPLCONF option: " + Errors.shown(option));

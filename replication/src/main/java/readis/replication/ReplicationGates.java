@@ -13,6 +13,7 @@ import readis.protocol.command.Command;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
 import readis.storage.Effects;
+import readis.storage.hashes.FieldsClause;
 
 /// The gates of replication: READONLY, NOREPLICAS and MASTERDOWN.
 ///
@@ -30,7 +31,7 @@ public final class ReplicationGates {
     private static final Gate.Verdict NOT_FOR_REPLICAS = new Gate.Verdict.Answer(
             Reply.error("ERR Replica can't interact with the keyspace"));
     private static final Gate.Verdict FOREIGN_REPLICA = new Gate.Verdict.Answer(Reply.error("ERR a replica is attached that "
-            + "is no Readis, and does not know deadlines of hash fields"));
+            + "may not support hash field TTLs. " + SyncRequests.FIELD_TTL_ADVICE));
     private static final Set<String> GIVING_DEADLINES =
             Set.of("hexpire", "hpexpire", "hexpireat", "hpexpireat", "hsetex", "hgetex");
     private static final Set<String> TIMES = Set.of("ex", "px", "exat", "pxat");
@@ -81,17 +82,18 @@ public final class ReplicationGates {
     /// Rejects hash field TTLs while a replica that lacks them is attached.
     public Gate.Verdict checkOldReplicas(Session session, Command command, Request request) {
         return node.masterRole().hasForeignReplicas() && node.isMaster() && GIVING_DEADLINES.contains(command.name())
-                && givesDeadline(request) ? FOREIGN_REPLICA : Gate.Verdict.PASS;
+                && givesDeadline(command, request) ? FOREIGN_REPLICA : Gate.Verdict.PASS;
     }
 
-    /// HSETEX and HGETEX set a TTL only with a time option, which precedes FIELDS.
-    private static boolean givesDeadline(Request request) {
+    /// HSETEX and HGETEX set a TTL only with a time option.
+    private static boolean givesDeadline(Command command, Request sent) {
+        Request request = FieldsClause.movedToEnd(sent, command.name().equals("hsetex") ? 2 : 1);
         for (int i = 2; i < request.size() && !request.word(i).equalsIgnoreCase("fields"); i++) {
             if (TIMES.contains(request.word(i).toLowerCase().toLatin1())) {
                 return true;
             }
         }
-        return !request.name().toLowerCase().toLatin1().endsWith("etex");
+        return !command.name().endsWith("etex");
     }
 
     /// Whether the link is down and `replica-serve-stale-data` is `no`.

@@ -19,10 +19,12 @@ import readis.protocol.command.Directive;
 /// @param disklessMaxReplicas the number of waiting replicas that ends this delay; 0 for no limit
 /// @param minReplicas the number of good replicas that writes require; 0 disables the check
 /// @param maxLag the largest lag of a good replica, in seconds; 0 disables the check
+/// @param assumesFieldTtls whether replicas of unknown version may receive hash field TTLs
 record ReplicationSettings(Directive<String> user, Directive<String> password, Directive<String> announcedHost,
         Directive<Long> announcedPort, Directive<Long> timeout, Directive<Long> backlogSize, Directive<Long> backlogSeconds,
         Directive<Long> pingSeconds, Directive<Boolean> isDiskless, Directive<Long> disklessDelay,
-        Directive<Long> disklessMaxReplicas, Directive<Long> minReplicas, Directive<Long> maxLag) {
+        Directive<Long> disklessMaxReplicas, Directive<Long> minReplicas, Directive<Long> maxLag,
+        Directive<Boolean> assumesFieldTtls) {
 
     private static final long MEGABYTE = 1 << 20;
 
@@ -40,7 +42,8 @@ record ReplicationSettings(Directive<String> user, Directive<String> password, D
                 Directive.integer("repl-diskless-sync-delay", 5, 0, Integer.MAX_VALUE),
                 Directive.integer("repl-diskless-sync-max-replicas", 0, 0, Integer.MAX_VALUE),
                 Directive.integer("min-replicas-to-write", 0, 0, Integer.MAX_VALUE).formerly("min-slaves-to-write"),
-                Directive.integer("min-replicas-max-lag", 10, 0, Integer.MAX_VALUE).formerly("min-slaves-max-lag"));
+                Directive.integer("min-replicas-max-lag", 10, 0, Integer.MAX_VALUE).formerly("min-slaves-max-lag"),
+                Directive.yesOrNo("repl-assume-field-ttls", false));
     }
 
     long timeoutMillis() {
@@ -59,6 +62,7 @@ record ReplicationSettings(Directive<String> user, Directive<String> password, D
 
     List<Directive<?>> directives() {
         return Stream.<Directive<?>>of(user, password, announcedHost, announcedPort, timeout, backlogSize, backlogSeconds,
-                pingSeconds, isDiskless, disklessDelay, disklessMaxReplicas, minReplicas, maxLag).toList();
+                pingSeconds, isDiskless, disklessDelay, disklessMaxReplicas, minReplicas, maxLag, assumesFieldTtls)
+                .toList();
     }
 }

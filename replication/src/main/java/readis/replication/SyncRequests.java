@@ -19,8 +19,9 @@ import readis.replication.ReplicationAction.Send;
 /// Owned by the command thread.
 final class SyncRequests {
 
-    static final String ONLY_FOR_READIS =
-            "the data set has hash fields with deadlines, which only a replica of Readis knows";
+    static final String FIELD_TTL_ADVICE = "If it is Redis 7.4 or later, set repl-assume-field-ttls to yes";
+    static final String HAS_FIELD_TTLS =
+            "the data set has hash fields with deadlines, which the replica may not support. " + FIELD_TTL_ADVICE;
     static final Reply.Error ALREADY_MASTER = Reply.error("ERR PSYNC FAILOVER can't be sent to a master.");
     static final Reply.Error OTHER_HISTORY = Reply.error("ERR PSYNC FAILOVER replid must match my replid.");
     static final Reply.Error FAILING_OVER = Reply.error("NOMASTERLINK Can't SYNC while failing over");
@@ -83,9 +84,9 @@ final class SyncRequests {
         if (!replica.filter.equals(SnapshotFilter.ALL) && !replica.supportsEof) {
             throw new CommandException(Reply.error("ERR Filtered replica requires EOF capability"));
         }
-        if (!replica.isReadis && dataset.isOnlyForReadis()) {
-            notices.warning("Replica " + replica.name() + " is refused: " + ONLY_FOR_READIS);
-            throw new CommandException(Reply.error("ERR " + ONLY_FOR_READIS));
+        if (!replica.supportsFieldTtls(settings) && dataset.isOnlyForReadis()) {
+            notices.warning("Replica " + replica.name() + " is refused: " + HAS_FIELD_TTLS);
+            throw new CommandException(Reply.error("ERR " + HAS_FIELD_TTLS));
         }
         replica.usesSync = request.name().equalsIgnoreCase("sync");
         if (replica.usesSync || !tryPartialResync(replica, request, now)) {

@@ -169,7 +169,7 @@ class ReplicaRoleTest {
         replica.happen(new MasterLost("reset"), new MasterConnected());
         replica.masterSends("-NOAUTH\r\n");
         assertThat(replica.takeSentToMaster()).containsExactly("PING", auth, "REPLCONF listening-port 7",
-                "REPLCONF ip-address nat", "REPLCONF capa eof capa psync2 capa readis");
+                "REPLCONF ip-address nat", "REPLCONF capa eof capa psync2 capa readis version 9.0.0");
         replica.masterSends(reply + "\r\n-ERR unknown option\r\n+OK\r\n+OK\r\n");
         assertThat(replica.takeSentToMaster()).hasSize(reply.equals("+OK") ? 1 : 0);
         assertThat(replica.log).noneMatch(line -> line.contains("secret"));

@@ -359,6 +359,7 @@ describe("cjson", {new = new_json})
 describe("cmsgpack", {_NAME = "cmsgpack", _VERSION = "lua-cmsgpack 0.4.0",
   _COPYRIGHT = "Copyright (C) 2012, Salvatore Sanfilippo", _DESCRIPTION = "MessagePack C implementation for Lua"})
 for name, library in next, libraries do globals[name] = protect(library) end
+globals.server = globals.redis -- Valkey's name for it
 
 getmetatable("").__index = libraries.string
 shown_metatable[""] = protect({__index = globals.string})
@@ -377,6 +378,7 @@ globals._G = environment
 -- later, in the same environment, which shows the world of scripts again.
 redis_of_libraries.register_function, redis_of_libraries.log = native.register, redis.log
 local globals_of_libraries = setmetatable({redis = protect(setmetatable(redis_of_libraries, guard))}, guard)
+globals_of_libraries.server = globals_of_libraries.redis
 local surface = getmetatable(environment)
 local function open_library_world(open)
   surface.__index = open and globals_of_libraries or globals

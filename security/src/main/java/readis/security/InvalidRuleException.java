@@ -28,6 +28,12 @@ final class InvalidRuleException extends RuntimeException {
         return new InvalidRuleException(SYNTAX, false, true);
     }
 
+    /// The rule is Valkey's `db=` or `resetdbs`. Ignoring it would give the user more access.
+    static InvalidRuleException databaseRestriction() {
+        return new InvalidRuleException("Readis cannot enforce Valkey's database restrictions (db=, resetdbs). "
+                + "Confine the user with key patterns or a namespace instead");
+    }
+
     /// Whether a module that is loaded later could make the rule valid.
     boolean mayBeOfModule() {
         return mayBeOfModule;

@@ -44,6 +44,8 @@ record Selector(CommandRules commands, KeyRules keys, ChannelRules channels) {
             case "resetchannels" -> new Selector(commands, keys, ChannelRules.NONE);
             case "allcommands", "+@all" -> new Selector(CommandRules.ALL, keys, channels);
             case "nocommands", "-@all" -> new Selector(CommandRules.NONE, keys, channels);
+            // Valkey writes this for every user. Here it always holds.
+            case "alldbs" -> this;
             default -> withPattern(rule, context);
         };
     }
@@ -53,6 +55,9 @@ record Selector(CommandRules commands, KeyRules keys, ChannelRules channels) {
     }
 
     private Selector withPattern(String rule, RuleContext context) {
+        if (rule.equalsIgnoreCase("resetdbs") || rule.toLowerCase(Locale.ROOT).startsWith("db=")) {
+            throw InvalidRuleException.databaseRestriction();
+        }
         return switch (rule.isEmpty() ? ' ' : rule.charAt(0)) {
             case '~', '%' -> new Selector(commands, keys.with(rule), channels);
             case '&' -> new Selector(commands, keys, channels.with(rule));

@@ -72,7 +72,7 @@ record UserRules(boolean enabled, Passwords passwords, boolean sanitized, List<S
         int end = rule.indexOf('=');
         String name = rule.substring(0, end).toLowerCase(Locale.ROOT);
         if (!context.moduleRules().containsKey(name) || RuleText.hasSpaces(rule)) {
-            throw InvalidRuleException.unknownModuleRule();
+            throw name.equals("db") ? InvalidRuleException.databaseRestriction() : InvalidRuleException.unknownModuleRule();
         }
         Map<String, String> changed = new TreeMap<>(ofModules);
         String text = rule.substring(end + 1);

@@ -11,7 +11,7 @@ import readis.persistence.UnrecoverableException;
 import readis.persistence.aof.AppendOnlyLog.Surroundings;
 import readis.persistence.rdb.CorruptRdbException;
 import readis.persistence.rdb.RdbReader;
-import readis.protocol.Bytes;
+import readis.persistence.rdb.RdbVersion;
 import readis.protocol.Request;
 import readis.protocol.command.Session;
 
@@ -28,7 +28,6 @@ import readis.protocol.command.Session;
 final class FileLoading {
 
     private static final int COMMANDS_A_STEP = 128;
-    private static final Bytes MAGIC = Bytes.of("REDIS");
     private static final String ADVICE = "You can: 1) See what is torn, and cut it off: %s. 2) "
             + "Alternatively you can set the 'aof-load-truncated' configuration option to yes and restart the server.";
 
@@ -56,7 +55,7 @@ final class FileLoading {
         this.last = last;
         try {
             source = new BufferedInputStream(directory.disk().read(path()));
-            if (isCompact(source)) {
+            if (RdbVersion.isAtStartOf(source)) {
                 notices.notice("Reading RDB base file on AOF loading...");
                 compact = Optional.of(house.compactReader().apply(source));
             }
@@ -67,14 +66,6 @@ final class FileLoading {
         reader = new LogReader(new LogInput(source, 0));
     }
 
-    /// Whether the file begins as an RDB.
-    private static boolean isCompact(InputStream source) throws IOException {
-        source.mark(MAGIC.length());
-        boolean compact = Bytes.owning(source.readNBytes(MAGIC.length())).equals(MAGIC);
-        source.reset();
-        return compact;
-    }
-
     private Path path() {
         return directory.file(file.name());
     }
@@ -82,6 +73,12 @@ final class FileLoading {
     /// What a person types to look at the damage, and to mend it.
     private String repair() {
         return "./readis aof '%s' --fix".formatted(path().toString().replace("'", "'\\''"));
+    }
+
+    /// Truncating at offset 0 would discard a whole file that may only have an unknown format.
+    private String remedy(long offset) {
+        return offset == 0 ? "The file may have a format that Readis does not know"
+                : "To see what stands there, and to cut it off: " + repair();
     }
 
     private UnrecoverableException hopeless(String reason) {
@@ -122,6 +119,7 @@ final class FileLoading {
     /// Behind an RDB commands may stand, as in the one file of an older Redis.
     private void readEntry(RdbReader base) throws IOException {
         if (!base.step()) {
+            base.warnings().forEach(notices::warning);
             reader = new LogReader(new LogInput(base.rest(), base.position()));
             compact = Optional.empty();
             noteWhole();
@@ -135,8 +133,7 @@ final class FileLoading {
             case LogItem.End() -> end();
             case LogItem.Torn() -> cut();
             case LogItem.Corrupt(long offset, String reason) -> throw hopeless(("Bad file format reading the append only "
-                    + "file %s at offset %d: %s. To see what stands there, and to cut it off: %s")
-                    .formatted(file.name(), offset, reason, repair()));
+                    + "file %s at offset %d: %s. %s").formatted(file.name(), offset, reason, remedy(offset)));
         }
     }
 

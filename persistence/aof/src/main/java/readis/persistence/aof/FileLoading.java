@@ -140,7 +140,9 @@ final class FileLoading {
     /// Runs `request` again. A command that nobody knows ends everything.
     private void run(Request request) {
         if (!door.replay(session, request)) {
-            throw hopeless("Unknown command '%s' reading the append only file %s".formatted(request.name(), file.name()));
+            String key = request.size() > 1 ? ". Its first argument is " + LogWalk.typed(request.word(1)) : "";
+            throw hopeless("Unknown command '%s' reading the append only file %s%s"
+                    .formatted(request.name(), file.name(), key));
         }
         if (request.name().equalsIgnoreCase("multi")) {
             inTransaction = true;

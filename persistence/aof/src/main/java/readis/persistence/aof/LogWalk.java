@@ -84,7 +84,7 @@ public final class LogWalk {
     }
 
     /// The word as one would type it, or its beginning.
-    private static String typed(Bytes word) {
+    static String typed(Bytes word) {
         Bytes shown = word.slice(0, Math.min(word.length(), SHOWN));
         String quoted = Spelling.escaped(shown);
         boolean plain = !shown.isEmpty() && quoted.length() == shown.length() + 2 && quoted.indexOf(' ') < 0;

@@ -143,7 +143,7 @@ class RdbReaderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "\"REDIS0013\" ff | Can't handle RDB format version 13",
+        "\"REDIS0015\" ff | Can't handle RDB format version 15",
         "\"REDIS000x\" ff | Wrong signature",
         "\"RADIS0009\" ff | Wrong signature",
         "\"REDIS0009\" 00 'k' | unexpected end, at offset 12",

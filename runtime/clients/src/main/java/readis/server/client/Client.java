@@ -102,6 +102,10 @@ public final class Client {
         return bufferBytes;
     }
 
+    long ageSeconds(long now) {
+        return (now - since) / 1000;
+    }
+
     /// The time since it last sent or received data, in ms.
     public long idle(long now) {
         return Math.max(0, now - lastActive);
@@ -112,7 +116,7 @@ public final class Client {
     /// @param buffers [ClientConnection#buffers()], plus the running request
     public String describe(long now, ClientBuffers buffers) {
         return "id=" + id() + " addr=" + connection.address() + " laddr=" + connection.localAddress() + " fd=-1"
-                + " name=" + state.name().toLatin1() + " age=" + (now - since) / 1000 + " idle=" + idle(now) / 1000
+                + " name=" + state.name().toLatin1() + " age=" + ageSeconds(now) + " idle=" + idle(now) / 1000
                 + " flags=" + flags(state) + " db=" + session.database() + " " + messages.describe(session)
                 + " multi=" + transactions.queued(session) + " " + buffers
                 + " events=" + connection.awaited() + " cmd=" + state.lastCommand().map(Command::fullName).orElse("NULL")

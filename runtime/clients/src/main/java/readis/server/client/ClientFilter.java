@@ -26,25 +26,27 @@ record ClientFilter(Predicate<Client> chosen, boolean sparesCaller) {
     /// The new form: option-value pairs, starting at the third word.
     ///
     /// @param users finds a user by name
+    /// @param now the time at which ages are measured, in ms
     /// @throws CommandException with Redis's message if an option is unknown or its value is invalid
-    static ClientFilter parse(Request request, Function<Bytes, Optional<User>> users) {
+    static ClientFilter parse(Request request, Function<Bytes, Optional<User>> users, long now) {
         ClientFilter filter = new ClientFilter(_ -> true, true);
         for (int i = 2; i < request.size(); i += 2) {
             if (i + 1 == request.size()) {
                 throw new CommandException(Errors.SYNTAX);
             }
-            filter = filter.and(request.word(i), request.word(i + 1), users);
+            filter = filter.and(request.word(i), request.word(i + 1), users, now);
         }
         return filter;
     }
 
-    private ClientFilter and(Bytes option, Bytes value, Function<Bytes, Optional<User>> users) {
+    private ClientFilter and(Bytes option, Bytes value, Function<Bytes, Optional<User>> users, long now) {
         return switch (option.toLowerCase().toLatin1()) {
             case "id" -> and(withId(value));
             case "type" -> and(ClientType.named(value)::includes);
             case "addr" -> and(client -> isAt(client.connection().address(), value));
             case "laddr" -> and(client -> isAt(client.connection().localAddress(), value));
             case "user" -> and(ofUser(value, users));
+            case "maxage" -> and(olderThan(value, now));
             case "skipme" -> new ClientFilter(chosen, isYes(value));
             default -> throw new CommandException(Errors.SYNTAX);
         };
@@ -60,6 +62,15 @@ record ClientFilter(Predicate<Client> chosen, boolean sparesCaller) {
             throw new CommandException(Reply.error("ERR client-id should be greater than 0"));
         }
         return client -> client.id() == id;
+    }
+
+    private static Predicate<Client> olderThan(Bytes value, long now) {
+        long seconds = Integers.parse(value).orElseThrow(
+                () -> new CommandException(Reply.error("ERR maxage is not an integer or out of range")));
+        if (seconds <= 0) {
+            throw new CommandException(Reply.error("ERR maxage should be greater than 0"));
+        }
+        return client -> client.ageSeconds(now) >= seconds;
     }
 
     private static Predicate<Client> ofUser(Bytes name, Function<Bytes, Optional<User>> users) {

@@ -64,7 +64,8 @@ public final class ClientList {
                         .syntax("<filter=old-format{ip:port}!2.8.12 | <new-format=[ID client-id:integer]@2.8.12"
                                 + " | [TYPE <client-type=NORMAL | MASTER@3.2.0 | SLAVE | REPLICA@5.0.0"
                                 + " | PUBSUB>]@2.8.12 | [USER username] | [ADDR addr{ip:port}]"
-                                + " | [LADDR laddr{ip:port}]@6.2.0 | [SKIPME <skipme=YES | NO>]>...>").arity(-3)
+                                + " | [LADDR laddr{ip:port}]@6.2.0 | [SKIPME <skipme=YES | NO>]"
+                                + " | [MAXAGE maxage:integer]@7.4.0>...>").arity(-3)
                         .changed("2.8.12", "Added new filter format.")
                         .changed("2.8.12", "`ID` option.")
                         .changed("3.2.0", "Added `master` type in for `TYPE` option.")
@@ -106,7 +107,8 @@ public final class ClientList {
 
     private Reply kill(Session session, Request request) {
         boolean byAddressAlone = request.size() == 3;
-        ClientFilter filter = byAddressAlone ? ClientFilter.ofAddress(request.word(2)) : ClientFilter.parse(request, users);
+        ClientFilter filter = byAddressAlone ? ClientFilter.ofAddress(request.word(2))
+                : ClientFilter.parse(request, users, clock.millis());
         List<Client> chosen = clients.all().stream().filter(client -> filter.includes(client, session)).toList();
         chosen.forEach(client -> client.disconnect(session));
         if (byAddressAlone) {

@@ -127,7 +127,7 @@ public final class Configuration {
 
     /// Looks up a directive, ignoring case.
     Optional<Directive<?>> named(String name) {
-        return Optional.ofNullable(names.get(name.toLowerCase(Locale.ROOT)));
+        return Optional.ofNullable(names.get(NewerSettings.canonical(name)));
     }
 
     /// Registers the handler for statements.
@@ -203,8 +203,7 @@ public final class Configuration {
             return Optional.empty();
         } catch (IllegalArgumentException refused) {
             return Optional.of(refused.getMessage()
-                    + (directive.isSingular() ? ". Remove the line, or use the supported value: " + directive.initialText()
-                            : ""));
+                    + (directive.isSingular() ? ". The only supported value is " + directive.initialText() : ""));
         }
     }
 

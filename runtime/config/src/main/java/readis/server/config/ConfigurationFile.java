@@ -52,6 +52,7 @@ final class ConfigurationFile {
             byName.put(directive.name(), directive);
             directive.alias().ifPresent(alias -> byName.put(alias, directive));
         }
+        NewerSettings.ALIASES.forEach((alias, name) -> byName.computeIfAbsent(alias, _ -> byName.get(name)));
         try {
             ConfigurationText text = disk.exists(path) ? ConfigurationText.read(disk, path) : ConfigurationText.NONE;
             FileReplacement.write(disk, path, text.with(ConfigurationLine.isYaml(path)

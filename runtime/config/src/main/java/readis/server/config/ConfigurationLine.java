@@ -31,7 +31,7 @@ public record ConfigurationLine(String place, String text, String name, List<Str
 
     /// Whether this line sets `directive`. Names are case-insensitive.
     public boolean sets(String directive) {
-        return name.equalsIgnoreCase(directive);
+        return NewerSettings.canonical(name).equalsIgnoreCase(directive);
     }
 
     /// This line in the syntax of `redis.conf`.

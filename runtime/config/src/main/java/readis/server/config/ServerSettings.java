@@ -61,6 +61,7 @@ public record ServerSettings(Directive<String> bind, Directive<Long> port, Direc
                 Directive.form("logfile", "", ServerSettings::inFolder,
                         Function.identity()).quoted().immutable(),
                 Directive.form("supervised", "no", ServerSettings::supervision, Function.identity()).immutable(),
+                NewerSettings.clusterDatabases(),
                 Directive.only("syslog-enabled", "no", "the log goes to standard output or to `logfile`").immutable(),
                 Directive.only("oom-score-adj", "no", "the server leaves its standing with the system alone"),
                 Directive.only("socket-mark-id", "0", "Java cannot mark sockets").immutable(),

@@ -14,6 +14,9 @@ final class UnknownDirective {
     private static final Set<String> WITHOUT_EFFECT = Set.of("list-max-ziplist-entries", "list-max-ziplist-value",
             "lua-replicate-commands");
     private static final String BAD_DIRECTIVE = "Bad directive or wrong number of arguments";
+    /// Never advises removing the line: nothing is known about what it protects.
+    private static final String CAUTION =
+            "If it holds a credential or a restriction, replace it with an equivalent from docs/settings.md.";
     private static final int MOST_MISTAKES = 2;
 
     private UnknownDirective() {
@@ -26,6 +29,11 @@ final class UnknownDirective {
         String name = line.name().toLowerCase(Locale.ROOT);
         if (WITHOUT_EFFECT.contains(name) && line.values().size() == 1) {
             return Optional.empty();
+        }
+        Optional<String> accepted = NewerSettings.acceptedValue(name);
+        if (accepted.isPresent()) {
+            return accepted.filter(value -> !value.equalsIgnoreCase(line.value())).map(value ->
+                    "Readis lacks this setting of Redis 8 or Valkey, and accepts only \"%s\". %s".formatted(value, CAUTION));
         }
         return UnsupportedSettings.has(name) ? UnsupportedSettings.refusal(line)
                 : Optional.of("%s. %s".formatted(BAD_DIRECTIVE, remedy(name, known)));
@@ -44,12 +52,12 @@ final class UnknownDirective {
             return "The name contains the character %s: retype it.".formatted(invisible.get());
         }
         if (name.contains(".")) {
-            return "No loaded module defines it: load one with loadmodule, or remove the line.";
+            return "No loaded module defines it: load one with loadmodule.";
         }
         return known.stream().filter(other -> distance(name, other) <= MOST_MISTAKES)
                 .min(Comparator.comparingInt(other -> distance(name, other)))
                 .map(other -> "Did you mean '%s'?".formatted(other))
-                .orElse("Redis 7.2 does not have it either: remove the line.");
+                .orElse("Redis 7.2 does not have it either. " + CAUTION);
     }
 
     /// The Levenshtein distance.

@@ -27,8 +27,8 @@ class ConfigurationTest {
                 .hasMessageContainingAll("argument couldn't be parsed into an integer", "Did you mean 'port'?",
                         "put a value with blanks into quotes", "it belongs to TLS. Remove the line, or state Redis's "
                         + "default: tls-session-cache-timeout 300",
-                        "No loaded module defines it", "Redis 7.2 does not have it either: remove the line.",
-                        "Remove the line, or use the supported value: 0");
+                        "No loaded module defines it", "Redis 7.2 does not have it either. If it holds a credential",
+                        "The only supported value is 0");
     }
 
     @Test

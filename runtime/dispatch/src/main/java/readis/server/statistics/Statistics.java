@@ -54,6 +54,8 @@ public final class Statistics implements CommandLatencies {
     public long writes;
     /// Errors from commands replayed from the AOF, which should never occur.
     public long unexpectedErrors;
+    /// The command that caused the latest of them.
+    public Optional<String> lastUnexpectedError = Optional.empty();
     private long commandNanos;
     private long errors;
     private Figures[] commands = new Figures[0];
@@ -168,6 +170,7 @@ public final class Statistics implements CommandLatencies {
         page.add("Stats", "instantaneous_output_repl_kbps", kilobytes(replicationOutputRate));
         page.add("Stats", "rejected_connections", connectionsRejected);
         page.add("Stats", "unexpected_error_replies", unexpectedErrors);
+        lastUnexpectedError.ifPresent(command -> page.add("Stats", "last_unexpected_error_command", command));
         page.add("Stats", "total_error_replies", errors);
         page.add("Stats", "total_reads_processed", reads);
         page.add("Stats", "total_writes_processed", writes);
@@ -220,6 +223,7 @@ public final class Statistics implements CommandLatencies {
         reads = 0;
         writes = 0;
         unexpectedErrors = 0;
+        lastUnexpectedError = Optional.empty();
         commandNanos = 0;
         errors = 0;
         commands = new Figures[0];

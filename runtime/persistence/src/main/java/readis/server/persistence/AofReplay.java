@@ -3,7 +3,6 @@ package readis.server.persistence;
 import java.util.Optional;
 import java.util.function.Supplier;
 import readis.persistence.aof.ReplayDoor;
-import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandTable;
@@ -29,9 +28,8 @@ public final class AofReplay implements ReplayDoor {
     @Override
     public boolean replay(Session session, Request request) {
         Optional<Command> found = table.get().findReplayed(request).filter(command -> command.accepts(request.size()));
-        if (found.isPresent() && runner.run(session, found.get(), request) instanceof Reply.Error error) {
-            errors.note(PropagationErrors.Source.AOF, error, found.get().fullName(), false);
-        }
+        found.ifPresent(command ->
+                errors.check(PropagationErrors.Source.AOF, found, request, runner.run(session, command, request), false));
         return found.isPresent();
     }
 }

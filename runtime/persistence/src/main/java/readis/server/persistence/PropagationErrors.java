@@ -1,8 +1,15 @@
 package readis.server.persistence;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import readis.persistence.UnrecoverableException;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
+import readis.protocol.Request;
+import readis.protocol.command.Command;
 import readis.protocol.command.Directive;
+import readis.protocol.command.Spelling;
 import readis.server.process.Log;
 import readis.server.statistics.Statistics;
 
@@ -24,10 +31,32 @@ public final class PropagationErrors {
         }
     }
 
+    /// @param command empty if this server does not know it
+    private record Replayed(Optional<Command> command, Request request) {
+
+        String name() {
+            return command.map(Command::fullName).orElseGet(() -> printable(request.name().toLowerCase()));
+        }
+
+        /// The first key, for the log. The error for an unknown command already quotes its arguments.
+        String keyNote() {
+            return command.flatMap(known -> known.keyPositions(request)).flatMap(keys -> keys.stream().findFirst())
+                    .map(position -> " on key '" + printable(request.word(position)) + "'").orElse("");
+        }
+
+        private static String printable(Bytes word) {
+            String quoted = Spelling.escaped(word.slice(0, Math.min(word.length(), LONGEST_SHOWN)));
+            return quoted.substring(1, quoted.length() - 1);
+        }
+    }
+
+    private static final int LONGEST_SHOWN = 512;
+    private static final Reply QUEUED = Reply.simple("QUEUED");
     private static final Log LOG = Log.of(PropagationErrors.class);
 
     private final Directive<String> behavior;
     private final Statistics statistics;
+    private final List<Replayed> transaction = new ArrayList<>();
 
     /// @param behavior whether the server exits (`propagation-error-behavior`)
     public PropagationErrors(Directive<String> behavior, Statistics statistics) {
@@ -35,14 +64,41 @@ public final class PropagationErrors {
         this.statistics = statistics;
     }
 
+    /// Examines the reply to a replayed request. A transaction's failures are elements of EXEC's reply, so queued requests
+    /// are remembered until then. Parameters and exception are those of [#note].
+    public void check(Source source, Optional<Command> command, Request request, Reply reply, boolean isExpected) {
+        if (reply instanceof Reply.Error error) {
+            report(source, error, new Replayed(command, request), isExpected);
+        } else if (reply.equals(QUEUED)) {
+            transaction.add(new Replayed(command, request));
+        } else if (!transaction.isEmpty()) {
+            List<Reply> replies = reply instanceof Reply.Array array ? array.items() : List.of();
+            for (int i = 0; i < Math.min(replies.size(), transaction.size()); i++) {
+                if (replies.get(i) instanceof Reply.Error error) {
+                    report(source, error, transaction.get(i), isExpected);
+                }
+            }
+            transaction.clear();
+        }
+    }
+
     /// Logs that `command` of `source` has failed.
     ///
     /// @param isExpected whether the data sets may differ, as on a replica that takes writes
     /// @throws UnrecoverableException if the server must exit
     public void note(Source source, Reply.Error error, String command, boolean isExpected) {
+        report(source, error, command, "", isExpected);
+    }
+
+    private void report(Source source, Reply.Error error, Replayed failed, boolean isExpected) {
+        report(source, error, failed.name(), failed.keyNote(), isExpected);
+    }
+
+    private void report(Source source, Reply.Error error, String command, String keyNote, boolean isExpected) {
         statistics.unexpectedErrors++;
-        LOG.warning("== CRITICAL == This {} is sending an error to its {}: '{}' after processing the command '{}'",
-                source.receiver, source.sender, error.text(), command);
+        statistics.lastUnexpectedError = Optional.of(command);
+        LOG.warning("== CRITICAL == This {} is sending an error to its {}: '{}' after processing the command '{}'{}",
+                source.receiver, source.sender, error.text(), command, keyNote);
         if (isFatal(source) && !isExpected) {
             String reason = "This %s panicked sending an error to its %s after processing the command '%s'"
                     .formatted(source.receiver, source.sender, command);

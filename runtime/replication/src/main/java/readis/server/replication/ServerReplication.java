@@ -265,11 +265,8 @@ public final class ServerReplication implements Replication.Port {
     private void run(Request request) {
         Optional<Command> found = table.get().findReplayed(request).filter(command -> command.accepts(request.size()));
         found.ifPresent(this::checkDisk);
-        String name = found.map(Command::fullName).orElse("<unknown>");
         Reply reply = found.isEmpty() ? Errors.unknownCommand(request) : runner.run(session, found.get(), request);
-        if (reply instanceof Reply.Error error) {
-            errors.note(PropagationErrors.Source.MASTER, error, name, !module.isReadOnly());
-        }
+        errors.check(PropagationErrors.Source.MASTER, found, request, reply, !module.isReadOnly());
     }
 
     private void receive(boolean isSameHistory) {

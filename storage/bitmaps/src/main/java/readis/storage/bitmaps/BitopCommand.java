@@ -9,6 +9,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -26,10 +27,14 @@ import readis.storage.strings.StringValue;
 /// BITOP: combines whole strings bit by bit, eight bytes at a time.
 ///
 /// The result is as long as the longest string; the shorter ones, and keys that are not there, go on with zeros.
+///
+/// Redis 8.2 added four operators. With X the first key and Y the union of the others, DIFF is `X & ~Y`, DIFF1 is `~X & Y`
+/// and ANDOR is `X & Y`. ONE keeps the bits that exactly one source has. Their effect is a SET, which Redis 7.2 can replay.
 final class BitopCommand {
 
-    private enum Operator { AND, OR, XOR, NOT }
+    private enum Operator { AND, OR, XOR, NOT, DIFF, DIFF1, ANDOR, ONE }
 
+    private static final Set<Operator> FIRST_AGAINST_OTHERS = Set.of(Operator.DIFF, Operator.DIFF1, Operator.ANDOR);
     private static final Reply.Error ONE_SOURCE =
             Reply.error("ERR BITOP NOT must be called with a single source key.");
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -43,7 +48,8 @@ final class BitopCommand {
     Command row() {
         return Command.named("bitop").group("bitmap").since("2.6.0").complexity("O(N)")
                 .summary("Performs bitwise operations on multiple strings, and stores the result.")
-                .syntax("<operation=AND | OR | XOR | NOT> destkey:key key...")
+                .syntax("<operation=AND | OR | XOR | NOT | DIFF@8.2.0 | DIFF1@8.2.0 | ANDOR@8.2.0 | ONE@8.2.0>"
+                        + " destkey:key key...")
                 .keys(KeySpec.at(2, "OW update"), KeySpec.range(3, -1, 1, "RO access"))
                 .flags(WRITE, DENYOOM).categories(BITMAP).runs(this::run);
     }
@@ -52,6 +58,10 @@ final class BitopCommand {
         Operator operator = operatorNamed(request.word(1));
         if (operator == Operator.NOT && request.size() != 4) {
             throw new CommandException(ONE_SOURCE);
+        }
+        if (FIRST_AGAINST_OTHERS.contains(operator) && request.size() == 4) {
+            throw new CommandException(
+                    Reply.error("ERR BITOP %s must be called with at least two source keys.".formatted(operator)));
         }
         Database database = keyspace.of(session);
         List<Bits> sources = new ArrayList<>();
@@ -72,16 +82,52 @@ final class BitopCommand {
         throw new CommandException(Errors.SYNTAX);
     }
 
-    private static void store(Database database, Bytes key, int length, Operator operator, List<Bits> sources) {
+    private void store(Database database, Bytes key, int length, Operator operator, List<Bits> sources) {
+        boolean isNewer = operator == Operator.ONE || FIRST_AGAINST_OTHERS.contains(operator);
         if (length > 0) {
-            database.set(key, RawString.owning(combine(length, operator, sources)));
+            byte[] result = combine(length, operator, sources);
+            database.set(key, RawString.owning(result));
             database.changed(Kind.STRING, "set", key);
+            if (isNewer) {
+                keyspace.effects().insteadOf(database.index(),
+                        () -> Request.of(List.of(Bytes.of("SET"), key, Bytes.copyOf(result, 0, length))));
+            }
         } else if (database.erase(key)) {
             database.changed(Kind.GENERIC, "del", key);
+            if (isNewer) {
+                keyspace.effects().insteadOf(database.index(), Request.of(List.of(Bytes.of("DEL"), key)));
+            }
         }
     }
 
     private static byte[] combine(int length, Operator operator, List<Bits> sources) {
+        return switch (operator) {
+            case AND, OR, XOR, NOT -> fold(length, operator, sources);
+            case DIFF, DIFF1, ANDOR -> fold(length, operator,
+                    List.of(sources.getFirst(), bits(fold(length, Operator.OR, sources.subList(1, sources.size())))));
+            case ONE -> exactlyOne(length, sources);
+        };
+    }
+
+    private static Bits bits(byte[] bytes) {
+        return Bits.of(RawString.owning(bytes));
+    }
+
+    private static byte[] exactlyOne(int length, List<Bits> sources) {
+        byte[] result = new byte[length];
+        for (int i = 0; i < length; i++) {
+            long seen = 0;
+            long repeated = 0;
+            for (Bits source : sources) {
+                repeated |= seen & source.oneByte(i);
+                seen |= source.oneByte(i);
+            }
+            result[i] = (byte) (seen & ~repeated);
+        }
+        return result;
+    }
+
+    private static byte[] fold(int length, Operator operator, List<Bits> sources) {
         byte[] result = new byte[length];
         combine(result, Operator.OR, sources.getFirst());
         if (operator == Operator.NOT) {
@@ -103,10 +149,12 @@ final class BitopCommand {
 
     private static long combine(Operator operator, long one, long other) {
         return switch (operator) {
-            case AND -> one & other;
+            case AND, ANDOR -> one & other;
             case OR -> one | other;
-            case XOR -> one ^ other;
+            case XOR, ONE -> one ^ other;
             case NOT -> ~one;
+            case DIFF -> one & ~other;
+            case DIFF1 -> ~one & other;
         };
     }
 }

@@ -53,7 +53,8 @@ final class FieldLifeCommands {
                                 + " | EXAT unix-time-seconds:unix-time | PXAT unix-time-milliseconds:unix-time | PERSIST] "
                                 + FIELDS)
                         .keys(KeySpec.at(1, "RW access update").noted("RW and UPDATE because it changes the TTL"))
-                        .flags(WRITE, FAST).categories(HASH).runs(this::readAndExpire));
+                        .flags(WRITE, FAST).categories(HASH)
+                        .runs((session, request) -> readAndExpire(session, FieldsClause.movedToEnd(request, 1))));
     }
 
     private Reply readAndDelete(Session session, Request request) {

@@ -43,7 +43,7 @@ final class HsetexCommand {
                         + " | EXAT unix-time-seconds:unix-time | PXAT unix-time-milliseconds:unix-time | KEEPTTL]"
                         + " FIELDS <fields=numfields:integer <data=field value>...>")
                 .keys(KeySpec.at(1, "RW update")).flags(WRITE, DENYOOM, FAST).categories(HASH)
-                .runs(this::run);
+                .runs((session, request) -> run(session, FieldsClause.movedToEnd(request, 2)));
     }
 
     private Reply run(Session session, Request request) {

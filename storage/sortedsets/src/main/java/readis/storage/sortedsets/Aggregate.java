@@ -22,7 +22,19 @@ enum Aggregate {
         double join(double one, double other) {
             return other > one ? other : one;
         }
+    },
+    /// The sum of the weights of the sets that have the member: every score counts as 1 (Redis 8.8).
+    COUNT {
+        @Override
+        double join(double one, double other) {
+            return SUM.join(one, other);
+        }
     };
+
+    /// What a member with this score contributes, before weighting.
+    double contribution(double score) {
+        return this == COUNT ? 1 : score;
+    }
 
     /// `one` is what there was so far.
     abstract double join(double one, double other);

@@ -39,7 +39,7 @@ record Combination(List<Input> inputs, Aggregate aggregate) {
         Map<Bytes, double[]> scores = new HashMap<>();
         for (Input input : bySize()) {
             input.source().forEach((member, score) -> {
-                double weighted = Aggregate.weighted(score, input.weight());
+                double weighted = Aggregate.weighted(aggregate.contribution(score), input.weight());
                 double[] joined = scores.putIfAbsent(member, new double[] {weighted});
                 if (joined != null) {
                     joined[0] = aggregate.join(joined[0], weighted);
@@ -75,14 +75,14 @@ record Combination(List<Input> inputs, Aggregate aggregate) {
     /// The score of a member of the first of `ordered`, if it is in all others. A set that is walked over is not asked.
     private OptionalDouble joined(List<Input> ordered, Bytes member, double score) {
         Input first = ordered.getFirst();
-        double joined = Aggregate.weighted(score, first.weight());
+        double joined = Aggregate.weighted(aggregate.contribution(score), first.weight());
         for (Input input : ordered.subList(1, ordered.size())) {
             boolean same = input.source().equals(first.source());
             OptionalDouble other = same ? OptionalDouble.of(score) : input.source().score(member);
             if (other.isEmpty()) {
                 return OptionalDouble.empty();
             }
-            joined = aggregate.join(joined, other.getAsDouble() * input.weight());
+            joined = aggregate.join(joined, aggregate.contribution(other.getAsDouble()) * input.weight());
         }
         return OptionalDouble.of(joined);
     }

@@ -5,7 +5,9 @@ import static readis.protocol.command.CommandFlag.DENYOOM;
 import static readis.protocol.command.CommandFlag.READONLY;
 import static readis.protocol.command.CommandFlag.WRITE;
 
+import java.util.ArrayList;
 import java.util.List;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
@@ -28,7 +30,8 @@ final class CombinationCommands {
     private static final String DIFFERENCE = "O(L + (N-K)log(N)) worst case where L is the total number of elements in "
             + "all the sets, N is the size of the first set, and K is the size of the result set.";
     private static final String KEYS = "numkeys:integer key... ";
-    private static final String WEIGHTS = "[WEIGHTS weight:integer...] [AGGREGATE <aggregate=SUM | MIN | MAX>] ";
+    private static final String WEIGHTS =
+            "[WEIGHTS weight:integer...] [AGGREGATE <aggregate=SUM | MIN | MAX | COUNT@8.8.0>] ";
 
     private final Keyspace keyspace;
     private final SortedSetEncodings encodings;
@@ -94,8 +97,24 @@ final class CombinationCommands {
             SortedSet result = encodings.largeSet();
             operation.apply(asked.combination(), result);
             Stored.under(request.word(1), database, result.compacted(), request.name().toLowerCase().toLatin1());
+            if (asked.combination().aggregate() == Aggregate.COUNT && keyspace.effects().hasChanged()) {
+                propagateResult(database, request.word(1), result);
+            }
             return Reply.integer(result.size());
         };
+    }
+
+    /// Redis 7.2 cannot replay AGGREGATE COUNT, so the effect spells out the result.
+    private void propagateResult(Database database, Bytes key, SortedSet result) {
+        keyspace.effects().insteadOf(database.index(), Request.of(List.of(Bytes.of("DEL"), key)));
+        if (result.size() > 0) {
+            keyspace.effects().insteadOf(database.index(), () -> {
+                List<Bytes> words = new ArrayList<>(List.of(Bytes.of("ZADD"), key));
+                result.forEach(result.ranks(), false,
+                        (member, score) -> words.addAll(List.of(Bytes.of(Double.toString(score)), member)));
+                return Request.of(words);
+            });
+        }
     }
 
     private Reply count(Session session, Request request) {

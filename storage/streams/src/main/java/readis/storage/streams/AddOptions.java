@@ -19,7 +19,10 @@ import readis.protocol.command.Session;
 /// @param idAt which word spells the id, before the fields; one behind the last when there is none
 /// @param trimming how to trim, if at all
 /// @param thresholdAt which word says how far to trim
-record AddOptions(boolean onlyIfPresent, NewId id, int idAt, Optional<Trimming> trimming, int thresholdAt) {
+/// @param policy how trimming treats entries that groups refer to, if the request says so
+/// @param isIdempotent whether the request has Redis 8.6's IDMP or IDMPAUTO
+record AddOptions(boolean onlyIfPresent, NewId id, int idAt, Optional<Trimming> trimming, int thresholdAt,
+        Optional<ReferencePolicy> policy, boolean isIdempotent) {
 
     private static final int FIRST = 2;
     private static final Reply.Error TWO_STRATEGIES =
@@ -30,6 +33,8 @@ record AddOptions(boolean onlyIfPresent, NewId id, int idAt, Optional<Trimming> 
             "ERR syntax error, LIMIT cannot be used without specifying a trimming strategy");
     private static final Reply.Error LIMIT_OF_EXACT = Reply.error(
             "ERR syntax error, LIMIT cannot be used without the special ~ option");
+    private static final Reply.Error NO_IDEMPOTENCY =
+            Reply.error("ERR Readis does not support idempotency records (XADD IDMP and IDMPAUTO)");
     private static final Reply.Error NO_STRATEGY = Reply.error(
             "ERR syntax error, XTRIM must be called with a trimming strategy");
 
@@ -47,6 +52,11 @@ record AddOptions(boolean onlyIfPresent, NewId id, int idAt, Optional<Trimming> 
     /// @throws CommandException with Redis's error where they are wrong
     static AddOptions ofTrimming(Session session, Request request, LongSupplier limit) {
         return new Parser(request, false, session.isReplay(), limit).parse();
+    }
+
+    /// Whether it has an option that Redis 7.2 could not replay.
+    boolean isNewer() {
+        return policy.isPresent() || isIdempotent;
     }
 
     /// Whether the trimming may leave more than it was asked to, and depends on how entries lie in memory.
@@ -88,6 +98,8 @@ record AddOptions(boolean onlyIfPresent, NewId id, int idAt, Optional<Trimming> 
         private Optional<NewId> id = Optional.empty();
         private Optional<Trimming> trimming = Optional.empty();
         private int thresholdAt;
+        private Optional<ReferencePolicy> policy = Optional.empty();
+        private boolean isIdempotent;
         private Optional<Long> limit = Optional.empty();
 
         Parser(Request request, boolean adding, boolean replaying, LongSupplier usualLimit) {
@@ -102,7 +114,7 @@ record AddOptions(boolean onlyIfPresent, NewId id, int idAt, Optional<Trimming> 
                 readOption(request.word(position));
             }
             int idAt = id.isPresent() ? position - 1 : request.size();
-            return new AddOptions(onlyIfPresent, id.orElse(NewId.ANY), idAt, limited(), thresholdAt);
+            return new AddOptions(onlyIfPresent, id.orElse(NewId.ANY), idAt, limited(), thresholdAt, policy, isIdempotent);
         }
 
         private void readOption(Bytes word) {
@@ -119,6 +131,13 @@ record AddOptions(boolean onlyIfPresent, NewId id, int idAt, Optional<Trimming> 
             } else if (adding && word.equalsIgnoreCase("nomkstream")) {
                 onlyIfPresent = true;
                 position++;
+            } else if (policy.isEmpty() && ReferencePolicy.named(word).isPresent()) {
+                policy = ReferencePolicy.named(word);
+                position++;
+            } else if (adding && (word.equalsIgnoreCase("idmp") || word.equalsIgnoreCase("idmpauto"))) {
+                require(replaying, NO_IDEMPOTENCY);
+                isIdempotent = true;
+                position += word.equalsIgnoreCase("idmp") ? 3 : 2;
             } else if (adding) {
                 id = Optional.of(NewId.parse(word));
                 position++;

@@ -33,6 +33,9 @@ final class EntryCommands {
             Reply.error("ERR The stream has exhausted the last possible ID, unable to add more items");
     private static final Reply.Error NOT_GREATER = Reply.error(
             "ERR The ID specified in XADD is equal or smaller than the target stream top item");
+    /// Only a master or an AOF gets this reply, which is logged. Refusing the entry as well would lose more.
+    private static final Reply.Error RECORD_DROPPED =
+            Reply.error("ERR The entry was added without its idempotency record, which Readis does not support");
     private static final Reply.Error TOO_LARGE = Reply.error("ERR Elements are too large to be stored");
 
     private final Keyspace keyspace;
@@ -49,7 +52,7 @@ final class EntryCommands {
         return List.of(
                 row("xadd", "Appends a new message to a stream. Creates the key if it doesn't exist.",
                         "O(1) when adding a new entry, O(N) when trimming where N being the number of entries evicted.")
-                        .syntax("key [NOMKSTREAM]@6.2.0 [" + TRIMMING
+                        .syntax("key [NOMKSTREAM]@6.2.0 " + ReferencePolicy.SYNTAX + " [" + TRIMMING
                                 + "] <id-selector=auto-id:* | id> <data=field value>...")
                         .keys(KeySpec.at(1, "RW update")
                                 .noted("UPDATE instead of INSERT because of the optional trimming feature"))
@@ -65,7 +68,8 @@ final class EntryCommands {
                         "O(N), with N being the number of evicted entries. Constant times are very small however, since "
                                 + "entries are organized in macro nodes containing multiple entries that can be released "
                                 + "with a single deallocation.")
-                        .syntax("key <" + TRIMMING + ">").keys(KeySpec.at(1, "RW delete")).flags(WRITE)
+                        .syntax("key <" + TRIMMING + "> " + ReferencePolicy.SYNTAX)
+                        .keys(KeySpec.at(1, "RW delete")).flags(WRITE)
                         .tips("nondeterministic_output")
                         .changed("6.2.0", "Added the `MINID` trimming strategy and the `LIMIT` option.").runs(this::trim));
     }
@@ -95,13 +99,30 @@ final class EntryCommands {
             database.update(key, stream);
         }
         database.changed(Kind.STREAM, "xadd", key);
-        if (options.trimming().isPresent() && stream.trim(options.trimming().get()) > 0) {
+        trimAndPropagate(database, request, stream, options);
+        return options.isIdempotent() ? RECORD_DROPPED : Reply.bulk(id.bytes());
+    }
+
+    private void trimAndPropagate(Database database, Request request, StreamValue stream, AddOptions options) {
+        Bytes key = request.word(1);
+        if (options.isNewer()) {
+            List<Bytes> plain = new ArrayList<>(List.of(request.name(), key, stream.lastId().bytes()));
+            plain.addAll(words(request, options));
+            keyspace.effects().insteadOf(database.index(), Request.of(plain));
+        }
+        if (options.trimming().isPresent() && removeOldest(database, key, stream, options) > 0) {
             database.announce(Kind.STREAM, "xtrim", key);
         }
-        if (!options.id().isComplete() || options.isApproximate()) {
+        if (!options.isNewer() && (!options.id().isComplete() || options.isApproximate())) {
             keyspace.effects().insteadOf(database.index(), options.exact(request, stream));
         }
-        return Reply.bulk(id.bytes());
+    }
+
+    private long removeOldest(Database database, Bytes key, StreamValue stream, AddOptions options) {
+        Trimming trimming = options.trimming().orElseThrow();
+        ReferencePolicy policy = options.policy().orElse(ReferencePolicy.KEEPREF);
+        return options.isNewer() ? new EntryRemoval(database, keyspace.effects(), key, stream, policy).trim(trimming)
+                : stream.trim(trimming);
     }
 
     /// The fields and values behind the id.
@@ -170,10 +191,10 @@ final class EntryCommands {
         Database database = keyspace.of(session);
         Bytes key = request.word(1);
         Optional<StreamValue> stream = database.find(key, StreamValue.class);
-        long trimmed = stream.isEmpty() ? 0 : stream.get().trim(options.trimming().orElseThrow());
+        long trimmed = stream.isEmpty() ? 0 : removeOldest(database, key, stream.get(), options);
         if (trimmed > 0) {
             database.changed(Kind.STREAM, "xtrim", key, Math.toIntExact(trimmed));
-            if (options.isApproximate()) {
+            if (options.isApproximate() && !options.isNewer()) {
                 keyspace.effects().insteadOf(database.index(), options.exact(request, stream.get()));
             }
         }

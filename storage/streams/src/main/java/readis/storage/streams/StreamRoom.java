@@ -18,6 +18,7 @@ public final class StreamRoom {
     public static List<Command> rows(Keyspace keyspace, InstantSource clock, NodeLimits limits) {
         return Stream.of(
                 new EntryCommands(keyspace, clock, limits).rows(),
+                new RemovalCommands(keyspace).rows(),
                 new RangeCommands(keyspace).rows(),
                 List.of(new ReadCommand(keyspace, clock).row(), new GroupReadCommand(keyspace, clock).row(),
                         new GroupCommands(keyspace, clock, limits).row(), new ClaimCommand(keyspace, clock).row(),

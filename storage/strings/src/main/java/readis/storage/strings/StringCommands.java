@@ -8,6 +8,7 @@ import static readis.protocol.command.CommandFlag.WRITE;
 
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
@@ -39,7 +40,7 @@ final class StringCommands {
                         .keys(KeySpec.at(1, "RO access")).flags(READONLY, FAST).runs(this::get),
                 row("set", "1.0.0", "Sets the string value of a key, ignoring its type. The key is created if it "
                         + "doesn't exist.",
-                        "key value [condition=NX | XX]@2.6.12 [GET]@6.2.0 [expiration="
+                        "key value [condition=NX | XX | " + ValueCondition.SYNTAX + "]@2.6.12 [GET]@6.2.0 [expiration="
                                 + "EX seconds:integer@2.6.12 | PX milliseconds:integer@2.6.12"
                                 + " | EXAT unix-time-seconds:unix-time@6.2.0"
                                 + " | PXAT unix-time-milliseconds:unix-time@6.2.0 | KEEPTTL@6.0.0]")
@@ -82,7 +83,9 @@ final class StringCommands {
 
     private static String keyFlags(Request request) {
         boolean looks = request.words().stream().skip(3).anyMatch(word -> word.equalsIgnoreCase("get"));
-        return looks ? "RW access update" : "OW update";
+        boolean compares = request.words().stream().skip(3)
+                .map(ValueCondition.Operator::named).anyMatch(Optional::isPresent);
+        return looks ? "RW access update" : compares ? "RW update" : "OW update";
     }
 
     private Reply get(Session session, Request request) {
@@ -100,17 +103,19 @@ final class StringCommands {
         Database database = keyspace.of(session);
         Bytes key = request.word(1);
         Reply old = options.get() ? get(session, request) : Reply.NULL;
-        if (options.dependsOnThePresent() && !options.allows(database.find(key).isPresent())) {
+        if (!options.allows(database, key)) {
             return old;
         }
         store(database, key, request.word(2), options);
-        if (!options.isLasting() || options.get() && options.deadline().isEmpty()) {
+        if (options.comparison().isPresent()) {
+            keyspace.effects().insteadOf(database.index(), () -> unconditionalSet(key, request.word(2), options));
+        } else if (!options.isLasting() || options.get() && options.deadline().isEmpty()) {
             keyspace.effects().insteadOf(database.index(), () -> replayOf(request, options));
         }
         return options.get() ? old : Reply.OK;
     }
 
-    private void store(Database database, Bytes key, Bytes bytes, SetOptions options) {
+    static void store(Database database, Bytes key, Bytes bytes, SetOptions options) {
         StringValue value = StringValue.of(bytes);
         if (options.keepDeadline()) {
             database.update(key, value);
@@ -133,6 +138,14 @@ final class StringCommands {
         List<Bytes> words = request.words();
         return Request.of(Stream.concat(words.stream().limit(3),
                 words.stream().skip(3).filter(word -> !word.equalsIgnoreCase("get"))).toList());
+    }
+
+    /// The SET of Redis 7.2 that stores the same value with the same TTL.
+    static Request unconditionalSet(Bytes key, Bytes value, SetOptions options) {
+        if (options.deadline().isPresent()) {
+            return dying(key, value, options.deadline().getAsLong());
+        }
+        return Request.of(options.keepDeadline() ? List.of(SET, key, value, Bytes.of("KEEPTTL")) : List.of(SET, key, value));
     }
 
     private static Request dying(Bytes key, Bytes value, long deadline) {

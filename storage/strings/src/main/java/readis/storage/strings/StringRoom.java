@@ -21,7 +21,8 @@ public final class StringRoom {
         LcsCommand lcs = new LcsCommand(keyspace, longest);
         return Stream.of(
                 new StringCommands(keyspace, clock).rows(),
-                List.of(new GetexCommand(keyspace, clock).row()),
+                List.of(new GetexCommand(keyspace, clock).row(), new MsetexCommand(keyspace, clock).row()),
+                new ComparisonCommands(keyspace).rows(),
                 new CounterCommands(keyspace).rows(),
                 new RangeCommands(keyspace, longest).rows(),
                 new ManyKeysCommands(keyspace).rows(),
