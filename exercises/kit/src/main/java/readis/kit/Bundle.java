@@ -45,17 +45,16 @@ final class Bundle {
         bundle.write(zip);
     }
 
-    /// Writes a zip for Gradescope that grades one exercise.
-    ///
-    /// @param overlay a folder of private tests; null when there is none
-    static void autograder(Course course, Exercise exercise, Path overlay, Path zip) {
-        Bundle bundle = new Bundle(course, List.of(exercise));
+    /// Writes a zip for Gradescope that grades one exercise, with the overlay and the seed of `grading`.
+    static void autograder(Grading grading, Path zip) {
+        Exercise exercise = grading.course().exercise(grading.exercise().id());
+        Bundle bundle = new Bundle(grading.course(), List.of(exercise));
         bundle.addAll();
         bundle.add("setup.sh", template("setup.sh"));
-        bundle.add("run_autograder", template("run_autograder").replace("EXERCISE", exercise.id()));
-        if (overlay != null) {
-            Sources.below(overlay, "").forEach(file -> bundle.copy("overlay/" + overlay.relativize(file), file));
-        }
+        bundle.add("run_autograder", template("run_autograder").replace("EXERCISE", exercise.id())
+                .replace("SEED", String.valueOf(grading.seed())));
+        grading.overlay().map(Overlay::folder).ifPresent(overlay -> Sources.below(overlay, "").forEach(file ->
+                bundle.copy("overlay/" + folder(exercise) + "/" + overlay.relativize(file), file)));
         bundle.write(zip);
     }
 
@@ -102,7 +101,10 @@ final class Bundle {
                 copy(folder + Sources.TEST + "/" + exercise.tests().relativize(test), test));
         Sources.below(exercise.folder().resolve("src/main/resources"), "").forEach(file ->
                 copy(folder + exercise.folder().relativize(file), file));
-        Starter.files(course, exercise).forEach((name, text) -> add(folder + name, text));
+        Starter.files(course, exercise).forEach((name, text) -> {
+            add(folder + name, text);
+            add(Starter.PACKAGED + exercise.id() + "/" + name, text);
+        });
         add(folder + "pom.xml", HandoutPom.text(exercise.id(), jars));
         Path work = exercise.folder().resolve("target/bundle");
         for (Mutant mutant : course.mutants(exercise)) {

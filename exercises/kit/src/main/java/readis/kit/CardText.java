@@ -5,8 +5,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import readis.kit.Exercise.ExerciseTask;
 import readis.kit.ScoreCard.TaskResult;
+import readis.report.Report;
 
 /// The score card for people at a terminal.
 ///
@@ -17,39 +21,69 @@ import readis.kit.ScoreCard.TaskResult;
 /// Below the table each lost task that has been begun says what went wrong, which law is broken, and where to read on.
 final class CardText {
 
-    private static final int TITLE = 50;
     private static final int WIDTH = 110;
     private static final int MOST_LINES = 14;
+    private static final int MOST_LINES_IN_FILES = 40;
 
     private final ScoreCard card;
     private final LawTexts laws;
+    private final long seed;
 
     CardText(ScoreCard card, LawTexts laws) {
+        this(card, laws, Examination.DEFAULT_SEED);
+    }
+
+    CardText(ScoreCard card, LawTexts laws, long seed) {
         this.card = card;
         this.laws = laws;
+        this.seed = seed;
     }
 
     /// The whole card.
     String text() {
-        StringBuilder text = new StringBuilder("%-54s %4d / %d\n".formatted(
-                card.exercise().heading(), card.score(), card.most()));
-        card.tasks().forEach(result -> text.append(row(result)).append('\n'));
-        if (!card.errors().isEmpty()) {
-            text.append(compileErrors());
-        }
+        return report().text();
+    }
+
+    /// Gradescope shows the notice at once, so the seed and the lines of hidden tests belong in the details.
+    Report report() {
+        String notice = (card.notes().isEmpty() ? "" : "\n" + indented(card.notes(), 1))
+                + (card.errors().isEmpty() ? "" : "\n The code does not compile, so no tests were run.\n")
+                + compileErrors(this::isPublic);
+        String details = (card.wasTested() ? taskDetails() : compileErrors(error -> !isPublic(error)))
+                + (seed == Examination.DEFAULT_SEED ? "" : "\n Graded with --seed " + seed + ".\n");
+        return new Report("exercise " + card.exercise().id(), card.exercise().heading(), "task",
+                card.tasks().stream().map(this::item).toList(), notice, details);
+    }
+
+    private Report.Item item(TaskResult result) {
+        ExerciseTask task = result.task();
+        String output = card.wasTested() ? explanation(result, MOST_LINES_IN_FILES) + printed(result)
+                : "No tests were run: " + card.status() + ".\n";
+        return new Report.Item(String.valueOf(task.number()), task.title(), task.points(), result.isPassed(), task.laws(),
+                output, task.hidden(), result.millis());
+    }
+
+    private String taskDetails() {
+        StringBuilder text = new StringBuilder();
         Map<List<String>, Integer> told = new HashMap<>();
-        for (TaskResult result : card.errors().isEmpty() ? card.tasks() : List.<TaskResult>of()) {
+        for (TaskResult result : card.tasks()) {
             if (!result.isPassed()) {
                 Integer before = told.putIfAbsent(complaints(result), result.task().number());
                 text.append('\n').append(before == null ? explanation(result, MOST_LINES) + others(result)
                         : " Task %d: same failure as task %d.\n".formatted(result.task().number(), before));
             }
+            text.append(printed(result));
         }
-        if (card.score() == card.most()) {
+        if (card.score() == card.most() && card.tasks().size() > 1) {
             text.append("\n Full score.").append(Files.exists(card.exercise().folder().resolve("AFTER.md"))
                     ? " See AFTER.md for how Readis does it and for further questions.\n" : "\n");
         }
         return text.toString();
+    }
+
+    static String printed(TaskResult result) {
+        return result.printed().isEmpty() ? ""
+                : "\n Your output in task %d:\n%s".formatted(result.task().number(), indented(result.printed(), 3));
     }
 
     /// What is wrong, and where: two tasks that are lost for one reason, such as a property that is false, have the same.
@@ -58,18 +92,15 @@ final class CardText {
                 Stream.of(failure.stub(), failure.place(), failure.message()))).toList();
     }
 
-    private static String row(TaskResult result) {
-        String title = result.task().title();
-        String shown = title.length() <= TITLE ? title : title.substring(0, TITLE - 3) + "...";
-        return " %s %d  %-50s %6s   %s".formatted(result.isPassed() ? "ok" : "X ", result.task().number(), shown,
-                result.score() + "/" + result.task().points(), String.join(", ", result.task().laws())).stripTrailing();
+    private String compileErrors(Predicate<CompileError> wanted) {
+        String folder = card.exercise().folder().toString();
+        return card.errors().stream().filter(wanted).map(error -> "\n" + indented(error.text(folder).lines().toList(), 2))
+                .collect(Collectors.joining());
     }
 
-    private String compileErrors() {
-        StringBuilder text = new StringBuilder("\n The code does not compile, so no tests were run.\n");
-        String folder = card.exercise().folder().toString();
-        card.errors().forEach(error -> text.append('\n').append(indented(error.text(folder).lines().toList(), 2)));
-        return text.toString();
+    /// Whether the error is in a file of the student's or of the exercise, and not in an overlay.
+    private boolean isPublic(CompileError error) {
+        return error.file().isEmpty() || error.relativeTo(card.exercise().folder()).file().startsWith("src/");
     }
 
     /// How to see what else went wrong in a task, if there is more.
@@ -124,7 +155,7 @@ final class CardText {
                 .toString();
     }
 
-    private static List<String> cut(List<String> lines, int most) {
+    static List<String> cut(List<String> lines, int most) {
         if (lines.size() <= most) {
             return lines;
         }

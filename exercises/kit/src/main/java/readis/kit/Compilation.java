@@ -2,15 +2,21 @@ package readis.kit;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
@@ -18,6 +24,8 @@ import javax.tools.ToolProvider;
 final class Compilation {
 
     private static final int MOST_ERRORS = 5;
+    private static final int MAX_SECONDS = 20;
+    private static final String GAVE_UP = "the compiler ran out of time or memory. Simplify deeply nested expressions";
 
     private Compilation() {
     }
@@ -35,11 +43,27 @@ final class Compilation {
             }
             List<String> options = List.of("-d", output.toString(), "-classpath", ClassPath.joined(classPath),
                     "-parameters", "-proc:none", "-nowarn", "-implicit:none");
-            compiler.getTask(null, manager, heard, options, null, manager.getJavaFileObjectsFromPaths(sources)).call();
+            List<JavaFileObject> files = sources.stream()
+                    .map(file -> SimpleJavaFileObject.forSource(file.toUri(), Sources.read(file))).toList();
+            boolean compiled = call(compiler.getTask(Writer.nullWriter(), manager, heard, options, null, files));
+            List<CompileError> errors = errors(heard, new MissingImports(classPath));
+            return compiled || !errors.isEmpty() ? errors : List.of(new CompileError("", 0, 0, GAVE_UP, ""));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-        return errors(heard, new MissingImports(classPath));
+    }
+
+    /// Deeply nested code can overflow the compiler's stack, or take it exponential time.
+    private static boolean call(JavaCompiler.CompilationTask task) {
+        FutureTask<Boolean> result = new FutureTask<>(task);
+        Thread.ofPlatform().daemon().name("javac").start(result);
+        try {
+            return result.get(TimeLimit.ofCpuSeconds(MAX_SECONDS).wallClock().toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException gaveUp) {
+            return false;
+        } catch (InterruptedException interrupted) {
+            throw new IllegalStateException(interrupted);
+        }
     }
 
     private static List<CompileError> errors(DiagnosticCollector<JavaFileObject> heard, MissingImports imports) {

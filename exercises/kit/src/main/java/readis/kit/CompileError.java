@@ -1,5 +1,7 @@
 package readis.kit;
 
+import java.nio.file.Path;
+
 /// What the compiler does not understand, and where.
 ///
 /// @param file its path; empty when the error is of no single file
@@ -9,6 +11,11 @@ package readis.kit;
 record CompileError(String file, int line, int column, String message, String source) {
 
     private static final int TAB = 8;
+
+    /// The same error with a relative path, if its file is in `folder`.
+    CompileError relativeTo(Path folder) {
+        return new CompileError(file.replace(folder + "/", ""), line, column, message, source);
+    }
 
     /// The place, the message, the line and a caret below the column, as one would see it on the command line.
     ///

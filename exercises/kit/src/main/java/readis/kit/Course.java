@@ -1,24 +1,38 @@
 package readis.kit;
 
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The folder `exercises` of a project, or of a handout.
 ///
 /// @param root the project
 public record Course(Path root) {
 
-    /// The course in or above the folder in which this program runs.
+    /// The course in or above the working directory, or else the one that this grader belongs to.
     public static Course here() {
-        Path folder = Path.of("").toAbsolutePath();
-        while (folder != null && !Files.exists(folder.resolve("exercises/README.md"))) {
-            folder = folder.getParent();
-        }
-        if (folder == null) {
-            throw new KitException("there is no folder 'exercises' in or above " + Path.of("").toAbsolutePath());
-        }
-        return new Course(folder);
+        return around(Path.of("")).orElseGet(Course::ofGrader);
+    }
+
+    /// The course that this grader belongs to. It has the trusted tests even if the working directory is a student's copy.
+    static Course ofGrader() {
+        Path kit = Path.of(URI.create(Course.class.getProtectionDomain().getCodeSource().getLocation().toString()));
+        return around(kit).or(() -> around(Path.of(""))).orElseThrow(() ->
+                new KitException("no exercises were found. Run the grader inside a copy of Readis or a handout"));
+    }
+
+    private static Optional<Course> around(Path start) {
+        return Stream.iterate(start.toAbsolutePath(), Objects::nonNull, Path::getParent)
+                .filter(folder -> Files.exists(folder.resolve("exercises/README.md"))).findFirst().map(Course::new);
+    }
+
+    /// Whether this is an unpacked handout or autograder, which has no reference sources.
+    boolean isHandout() {
+        return Files.isDirectory(root.resolve(Starter.PACKAGED));
     }
 
     Path folder() {
@@ -40,7 +54,7 @@ public record Course(Path root) {
 
     /// The exercise whose folder this is.
     Exercise exerciseIn(Path folder) {
-        return exercises().stream().filter(exercise -> exercise.folder().equals(folder)).findFirst().orElseThrow(
+        return exercises().stream().filter(exercise -> folder.startsWith(exercise.folder())).findFirst().orElseThrow(
                 () -> new KitException("name an exercise, as in ./readis grade 01a, or use ./readis grade --all"));
     }
 

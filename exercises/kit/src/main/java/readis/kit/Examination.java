@@ -13,16 +13,19 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import readis.kit.News.Kind;
 
 /// The grader's side of a child process that runs tests: gives it orders, hears what comes of them, and ends it when
 /// it takes too long. A child that has died is replaced at the next order.
 final class Examination implements AutoCloseable {
 
+    static final long DEFAULT_SEED = 1;
+    static final String TIMED_OUT = "timed out";
+
     private static final String END_OF_CHILD = "";
     private static final int MOST_SECONDS_TO_START = 60;
-    private static final int WAITING = 3;
+    private static final int MOST_SECONDS_TO_EXIT = 20;
     private static final int LOOK_MS = 100;
-    /// The seed of a build that tries the exercises themselves. A grading has none.
     private static final String SEED = "readis.seed";
     private static final List<String> OPTIONS = List.of("-Xmx512m", "-Xss16m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
             "-Xshare:auto", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
@@ -32,57 +35,96 @@ final class Examination implements AutoCloseable {
     ///
     /// @param trouble what went wrong beside the tests: the end of the process, or that it never ended; empty when
     /// nothing
-    record Result(List<Outcome> outcomes, String trouble) {
+    /// @param printed the student's output in the first test that failed or never ended, or else the last output
+    record Result(List<Outcome> outcomes, String trouble, List<String> printed) {
+
+        static Result of(List<News> news, String trouble) {
+            List<String> printed = List.of();
+            for (News line : news) {
+                printed = line.printed().isEmpty() ? printed : line.printed();
+                if (line.kind() == Kind.TEST && !line.outcome().passed() && !line.printed().isEmpty()) {
+                    break;
+                }
+            }
+            return new Result(news.stream().filter(line -> line.kind() == Kind.TEST).map(News::outcome).toList(), trouble,
+                    printed);
+        }
     }
 
     private final ClassPath classPath;
     private final Path folder;
+    private final long seed;
     private final Gson gson = new Gson();
     private Process child;
     private boolean ready;
     private BlockingQueue<String> heard = new LinkedBlockingQueue<>();
 
     /// @param folder where the child runs
-    Examination(ClassPath classPath, Path folder) {
+    /// @param seed determines the inputs of properties and all other randomness in the tests
+    Examination(ClassPath classPath, Path folder, long seed) {
         this.classPath = classPath;
         this.folder = folder;
+        this.seed = seed;
     }
 
-    /// Runs the tests that `order` names, for so many seconds at most: of processor time, so that a machine which is busy
-    /// with other things costs nobody a task; and in case that nothing happens at all, three times as long by the clock.
-    Result run(Order order, int seconds) {
-        List<Outcome> outcomes = new ArrayList<>();
+    /// The seed of the build or grading that this JVM is part of.
+    static long inheritedSeed() {
+        return Long.getLong(SEED, DEFAULT_SEED);
+    }
+
+    /// Runs the tests that `order` names.
+    Result run(Order order, TimeLimit limit) {
+        List<News> news = new ArrayList<>();
         try {
             awaitStart();
             child.outputWriter(StandardCharsets.UTF_8).append(gson.toJson(order)).append('\n').flush();
-            return new Result(outcomes, hear(outcomes, seconds));
+            return Result.of(news, hear(news, limit));
         } catch (IOException ended) {
-            return new Result(outcomes, "the JVM exited before the test started");
+            return Result.of(news, "the JVM exited before the test started");
         } catch (InterruptedException interrupted) {
             throw new IllegalStateException(interrupted);
         }
     }
 
-    /// Collects `outcomes` up to the end of the order. Gives what went wrong, or nothing.
-    private String hear(List<Outcome> outcomes, int seconds) throws InterruptedException {
-        long end = System.nanoTime() + WAITING * TimeUnit.SECONDS.toNanos(seconds);
-        Duration busyEnd = cpuTime().plusSeconds(seconds);
-        while (System.nanoTime() < end && cpuTime().compareTo(busyEnd) < 0) {
+    /// Collects `news` up to the end of the order. Gives what went wrong, or nothing.
+    private String hear(List<News> news, TimeLimit limit) throws InterruptedException {
+        long start = System.nanoTime();
+        Duration cpuEnd = cpuTime().plus(limit.cpu());
+        while (cpuTime().compareTo(cpuEnd) < 0) {
             String line = heard.poll(LOOK_MS, TimeUnit.MILLISECONDS);
             if (END_OF_CHILD.equals(line)) {
+                close();
                 return "the JVM exited during a test, with exit status " + child.waitFor();
-            }
-            if (line != null) {
-                News news = gson.fromJson(line, News.class);
-                if (news.isEnd()) {
-                    return news.trouble();
+            } else if (line != null) {
+                news.add(gson.fromJson(line, News.class));
+                if (news.getLast().kind() == Kind.BUSY) {
+                    close();
                 }
-                outcomes.add(news.outcome());
+                if (news.getLast().kind() == Kind.BUSY || news.getLast().kind() == Kind.READY) {
+                    return news.getLast().text();
+                }
+            } else if (System.nanoTime() - start > limit.wallClock().toNanos()) {
+                return "%s after %d s of waiting%s".formatted(TIMED_OUT, limit.wallClock().toSeconds(), stop(news));
             }
         }
-        String place = Whereabouts.of(child);
-        child.destroyForcibly().waitFor();
-        return "timed out after %d s%s".formatted(seconds, place.isEmpty() ? "" : "; it was in " + place);
+        return "%s after %d s of CPU time%s".formatted(TIMED_OUT, limit.cpu().toSeconds(), stop(news));
+    }
+
+    /// Ends the child with SIGTERM first, so that it reports where it was and what it printed.
+    private String stop(List<News> news) throws InterruptedException {
+        child.toHandle().destroy();
+        String place = "";
+        String line = heard.poll(MOST_SECONDS_TO_EXIT, TimeUnit.SECONDS);
+        while (line != null && !line.equals(END_OF_CHILD)) {
+            news.add(gson.fromJson(line, News.class));
+            if (news.getLast().kind() == Kind.EXITING) {
+                place = news.getLast().text();
+                break;
+            }
+            line = heard.poll(MOST_SECONDS_TO_EXIT, TimeUnit.SECONDS);
+        }
+        close();
+        return place.isEmpty() ? "" : "; it was in " + place;
     }
 
     /// Lets the child start, while the caller has other things to do.
@@ -108,9 +150,10 @@ final class Examination implements AutoCloseable {
     private void awaitStart() throws InterruptedException {
         start();
         if (!ready) {
-            String trouble = hear(new ArrayList<>(), MOST_SECONDS_TO_START);
+            String trouble = hear(new ArrayList<>(), TimeLimit.ofCpuSeconds(MOST_SECONDS_TO_START));
             if (!trouble.isEmpty()) {
-                throw new KitException("the test JVM did not start: " + trouble);
+                throw new KitException("the test JVM did not start: " + trouble + "\n"
+                        + Sources.read(folder.resolve("stderr.txt")));
             }
             ready = true;
         }
@@ -120,7 +163,7 @@ final class Examination implements AutoCloseable {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
-        command.add("-D" + SEED + "=" + System.getProperty(SEED, ""));
+        command.add("-D" + SEED + "=" + seed);
         command.addAll(List.of("-cp", ClassPath.joined(classPath.others()), Examiner.class.getName()));
         classPath.house().forEach(entry -> command.add(entry.toString()));
         return command;
@@ -129,7 +172,9 @@ final class Examination implements AutoCloseable {
     private static void listen(BufferedReader reader, BlockingQueue<String> lines) {
         try {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                lines.add(line);
+                if (line.startsWith(News.PREFIX)) {
+                    lines.add(line.substring(News.PREFIX.length()));
+                }
             }
         } catch (IOException ended) {
             // The child was ended by this program.
@@ -145,7 +190,9 @@ final class Examination implements AutoCloseable {
     @Override
     public void close() {
         if (child != null) {
-            child.destroyForcibly();
+            List<ProcessHandle> descendants = child.descendants().toList();
+            child.destroyForcibly().onExit().join();
+            descendants.forEach(ProcessHandle::destroyForcibly);
         }
     }
 }

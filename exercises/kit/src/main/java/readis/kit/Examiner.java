@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -18,12 +19,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.logging.LogManager;
+import java.util.stream.Stream;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import readis.kit.News.Kind;
 
 /// The program in the grader's child: it runs tests on a student's classes and tells each result as it comes.
 ///
@@ -38,6 +41,7 @@ public final class Examiner {
     private final PrintStream teller;
     private final Gson gson = new Gson();
     private final Overheard log = new Overheard();
+    private final StudentOutput printed = new StudentOutput();
     private List<String> loadedFrom = List.of();
     private URLClassLoader loader;
 
@@ -52,16 +56,20 @@ public final class Examiner {
     public static void main(String[] arguments) throws IOException {
         Locale.setDefault(Locale.ROOT);
         PrintStream teller = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
-        PrintStream nobody = new PrintStream(OutputStream.nullOutputStream());
-        System.setOut(nobody);
         LogManager.getLogManager().reset();
         List<Path> house = List.of(arguments).stream().map(Path::of).toList();
         System.setProperty(ClassPath.HOUSE_PROPERTY, ClassPath.joined(house));
         Examiner examiner = new Examiner(house, teller);
-        System.setErr(examiner.log.stream());
-        LauncherFactory.create().discover(LauncherDiscoveryRequestBuilder.request().build());
-        examiner.tellEnd("");
         BufferedReader orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        System.setIn(InputStream.nullInputStream());
+        System.setOut(examiner.printed.stream(new PrintStream(OutputStream.nullOutputStream())));
+        System.setErr(examiner.printed.stream(examiner.log.stream()));
+        Thread tests = Thread.currentThread();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> examiner.tell(Kind.EXITING, null, Whereabouts.of(tests))));
+        // An endless loop must not outlive a grader that is killed.
+        ProcessHandle.current().parent().ifPresent(grader -> grader.onExit().thenRun(() -> Runtime.getRuntime().halt(1)));
+        LauncherFactory.create().discover(LauncherDiscoveryRequestBuilder.request().build());
+        examiner.tell(Kind.READY, null, "");
         for (String line = orders.readLine(); line != null; line = orders.readLine()) {
             examiner.carryOut(examiner.gson.fromJson(line, Order.class));
         }
@@ -73,19 +81,15 @@ public final class Examiner {
         try {
             prepareLoader(order);
             Thread.currentThread().setContextClassLoader(loader);
-            LauncherFactory.create().execute(request(order), new Listening(this::tell, log));
+            LauncherFactory.create().execute(request(order), new Listening(outcome -> tell(Kind.TEST, outcome, ""), log));
         } catch (Throwable thrown) {
             trouble = thrown.toString();
         }
-        tellEnd(trouble);
+        tell(Whereabouts.running().isEmpty() ? Kind.READY : Kind.BUSY, null, trouble);
     }
 
-    private void tellEnd(String trouble) {
-        teller.println(gson.toJson(new News(null, trouble)));
-    }
-
-    private void tell(Outcome outcome) {
-        teller.println(gson.toJson(new News(outcome, "")));
+    private void tell(Kind kind, Outcome outcome, String text) {
+        teller.println("\n" + News.PREFIX + gson.toJson(new News(kind, outcome, text, printed.take())));
     }
 
     private void prepareLoader(Order order) throws IOException {
@@ -99,6 +103,7 @@ public final class Examiner {
             }
             loadedFrom = wanted;
             loader = new URLClassLoader(urls(wanted), Examiner.class.getClassLoader());
+            printed.captureFrom(Stream.of(loader.getURLs()).limit(wanted.size()).map(URL::toString).toList());
         }
     }
 

@@ -55,6 +55,12 @@ public record Exercise(Path folder, String id, String title, Kind kind, String m
                 .orElseThrow(() -> new KitException("%s has no task %d".formatted(id, number)));
     }
 
+    /// This exercise with only one of its tasks.
+    Exercise only(int number) {
+        return new Exercise(folder, id, title + " (task " + number + ")", kind, module, hours, level, plant, stub,
+                List.of(task(number)));
+    }
+
     /// The student's sources.
     public Path sources() {
         return folder.resolve("src/main/java");

@@ -2,16 +2,24 @@ package readis.kit;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 import readis.kit.ScoreCard.TaskResult;
+import readis.report.Report;
+import readis.report.ReportFiles;
 
 /// The program behind `./readis grade` and `exercises/grade`.
 @CommandLine.Command(name = "grade", mixinStandardHelpOptions = true, sortOptions = false,
@@ -19,6 +27,15 @@ import readis.kit.ScoreCard.TaskResult;
 public final class Grade implements Callable<Integer> {
 
     private static final int MOST_LINES = 60;
+    /// The options that choose what to do, each with the other options that it takes.
+    private static final Map<String, List<String>> MODES = Map.of(
+            "--all", List.of("--seed", "--min", "--overlay", "--submission", "--results", "--handout"),
+            "--class", List.of("--seed", "--overlay", "--results"),
+            "--gradescope", List.of("--seed", "--overlay"),
+            "--handout", List.of("--all"), "--serve", List.of(), "--starter", List.of(), "--check", List.of());
+
+    @Spec
+    private CommandSpec command;
 
     @Parameters(arity = "0..1", paramLabel = "EXERCISE",
             description = "exercise ID, such as 02a; optional inside the exercise's folder")
@@ -28,7 +45,13 @@ public final class Grade implements Callable<Integer> {
     private boolean all;
 
     @Option(names = "--explain", paramLabel = "TASK", description = "show every failure of this task")
-    private int explained;
+    private Integer explained;
+
+    @Option(names = "--task", paramLabel = "TASK", description = "run only this task")
+    private Integer task;
+
+    @Option(names = "--seed", paramLabel = "N", description = "seed for the tests' inputs (default: ${DEFAULT-VALUE})")
+    private long seed = Examination.DEFAULT_SEED;
 
     @Option(names = "--min", paramLabel = "POINTS", description = "minimum passing score")
     private int enough;
@@ -36,9 +59,17 @@ public final class Grade implements Callable<Integer> {
     @Option(names = "--overlay", paramLabel = "DIR", description = "a folder of additional or replacement tests")
     private Path overlay;
 
-    @Option(names = "--submission", paramLabel = "DIR",
-            description = "grade the Java files in this folder instead of the exercise's own")
+    @Option(names = "--submission", paramLabel = "PATH",
+            description = "grade the Java files in this folder or zip instead of the exercise's own")
     private Path handedIn;
+
+    @Option(names = "--class", paramLabel = "DIR",
+            description = "grade one folder or zip per student, and write a card each and grades.csv")
+    private Path students;
+
+    @Option(names = "--results", paramLabel = "DIR",
+            description = "where to write the results (default: the exercise's target/grade)")
+    private Path results;
 
     @Option(names = "--handout", paramLabel = "ZIP",
             description = "package one or all exercises for students: starters, tests and the server's jars")
@@ -57,42 +88,75 @@ public final class Grade implements Callable<Integer> {
     @Option(names = "--check", description = "validate the starter, solution and mutants (for exercise authors)")
     private boolean check;
 
-    private final Course course = Course.here();
-    private final LawTexts laws = new LawTexts(course.root());
-    private final PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+    private final PrintStream out;
+    private Course course;
+
+    public Grade() {
+        out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+    }
+
+    Grade(Course course, PrintStream out) {
+        this.course = course;
+        this.out = out;
+    }
 
     /// Grades what `arguments` name.
     public static void main(String[] arguments) {
         Locale.setDefault(Locale.ROOT);
-        CommandLine line = new CommandLine(new Grade());
-        line.setExecutionExceptionHandler((failure, _, _) -> {
-            if (!(failure instanceof KitException)) {
-                throw failure;
-            }
-            System.err.println("grade: " + failure.getMessage());
+        System.exit(new Grade().commandLine().execute(arguments));
+    }
+
+    CommandLine commandLine() {
+        return new CommandLine(this).setExpandAtFiles(false).setExecutionExceptionHandler((failure, line, _) -> {
+            line.getErr().println("grade: " + switch (failure) {
+                case KitException _ -> failure.getMessage();
+                case IOException _ -> "cannot read or write " + failure.getMessage();
+                case UncheckedIOException _ -> "cannot read or write " + failure.getCause().getMessage();
+                default -> throw failure;
+            });
             return CommandLine.ExitCode.USAGE;
         });
-        System.exit(line.execute(arguments));
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (all) {
-            return gradeAll();
+        rejectUnusedOptions();
+        if (course == null) {
+            course = handedIn == null && students == null ? Course.here() : Course.ofGrader();
+        }
+        if (course.isHandout() && (check || handout != null || autograder != null)) {
+            throw new KitException("this needs the reference sources. Run it in the Readis repository, not in a handout");
         }
         if (handout != null) {
             Bundle.handout(course, name.isEmpty() ? course.exercises() : List.of(course.exercise(name)), handout);
             out.println("written: " + handout);
             return 0;
         }
-        return call(name.isEmpty() ? course.exerciseIn(Path.of("").toAbsolutePath()) : course.exercise(name));
+        return all ? gradeAll()
+                : call(name.isEmpty() ? course.exerciseIn(Path.of("").toAbsolutePath()) : course.exercise(name));
+    }
+
+    private void rejectUnusedOptions() {
+        List<String> given = command.commandLine().getParseResult().matchedOptions().stream()
+                .map(OptionSpec::longestName).toList();
+        for (String mode : given) {
+            for (String option : given) {
+                if (MODES.containsKey(mode) && !option.equals(mode) && !MODES.get(mode).contains(option)) {
+                    throw new KitException("%s cannot be combined with %s".formatted(mode, option));
+                }
+            }
+        }
     }
 
     private int call(Exercise exercise) throws IOException, InterruptedException {
         if (autograder != null) {
-            Bundle.autograder(course, exercise, overlay, autograder);
+            Bundle.autograder(grading(exercise), autograder);
             out.println("written: " + autograder);
             return 0;
+        }
+        if (students != null) {
+            GradeSheet.delete(results(exercise).resolve(ClassGrading.SHEET));
+            return new ClassGrading(grading(exercise), results(exercise), out).grade(students) ? 0 : 1;
         }
         if (starter) {
             Starter.write(course, exercise);
@@ -105,45 +169,61 @@ public final class Grade implements Callable<Integer> {
         return port > 0 ? new Serving(exercise, out).run(port) : gradeOne(exercise);
     }
 
-    private int gradeOne(Exercise exercise) {
-        ScoreCard card = grade(exercise);
-        CardText text = new CardText(card, laws);
-        out.print(explained == 0 ? text.text() : everything(card, text));
+    private Path results(Exercise exercise) {
+        if (results == null) {
+            return exercise.results();
+        }
+        return all ? results.resolve(exercise.id()) : results;
+    }
+
+    private Grading grading(Exercise exercise) {
+        Optional<Overlay> hidden = Optional.ofNullable(overlay).flatMap(folder -> Overlay.find(exercise, folder));
+        if (overlay != null && hidden.isEmpty()) {
+            command.commandLine().getErr().printf("grade: %s has no folder %s, so only its public tests count%n",
+                    overlay, exercise.id());
+        }
+        Exercise whole = hidden.map(Overlay::manifest).orElse(exercise);
+        return new Grading(course, task == null ? whole : whole.only(task), hidden, seed);
+    }
+
+    private int gradeOne(Exercise exercise) throws IOException {
+        Grading.clear(results(exercise));
+        Grading grading = grading(exercise);
+        ScoreCard card = grade(grading);
+        CardText text = grading.text(card);
+        out.print(explained == null ? text.text() : Report.printable(everything(card, text)));
         return card.score() >= enough ? 0 : 1;
     }
 
-    private ScoreCard grade(Exercise exercise) {
-        Submission submission = Submission.of(exercise);
-        if (handedIn != null) {
-            submission = submission.handedIn(course.sources(exercise), handedIn);
+    private ScoreCard grade(Grading grading) throws IOException {
+        Exercise exercise = grading.exercise();
+        if (handedIn != null && handedIn.toString().isEmpty()) {
+            throw new KitException("--submission is empty. Name a folder or a zip");
         }
-        try (Grader grader = new Grader(ClassPath.current(), exercise.results())) {
-            ScoreCard card = grader.grade(new Overlay(exercise, overlay).over(submission));
-            CardFiles files = new CardFiles(card, laws);
-            files.write(exercise.results());
-            if (!all || card.isBegun()) {
-                JobSummary.append(files.markdown());
-            }
-            return card;
+        ScoreCard card = grading.grade(handedIn == null ? exercise.folder().resolve("src") : handedIn, results(exercise));
+        if (!all || card.isBegun()) {
+            JobSummary.append(ReportFiles.markdown(grading.text(card).report()));
         }
+        return card;
     }
 
     private String everything(ScoreCard card, CardText text) {
         TaskResult result = card.tasks().stream().filter(one -> one.task().number() == explained).findFirst()
                 .orElseThrow(() -> new KitException("%s has no task %d".formatted(card.exercise().id(), explained)));
-        if (!card.errors().isEmpty()) {
+        if (!card.wasTested()) {
             return text.text();
         }
         StringBuilder page = new StringBuilder(text.explanation(result, MOST_LINES));
         result.failures().stream().skip(1).forEach(failure ->
                 page.append('\n').append(CardText.failure(" Also: ", failure, MOST_LINES)));
-        return page.toString();
+        return page + CardText.printed(result);
     }
 
-    private int gradeAll() {
+    private int gradeAll() throws IOException {
+        course.exercises().forEach(exercise -> Grading.clear(results(exercise)));
         List<ScoreCard> cards = new ArrayList<>();
         for (Exercise exercise : course.exercises()) {
-            cards.add(grade(exercise));
+            cards.add(grade(grading(exercise)));
             out.println(CourseTable.row(cards.getLast()));
         }
         out.println(CourseTable.sum(cards));

@@ -11,9 +11,6 @@ import readis.kit.ScoreCard.TaskResult;
 /// Compiles what a student has written, runs the tests of each task on it, and counts.
 final class Grader implements AutoCloseable {
 
-    /// How many times longer than usual a task may take: for slow machines.
-    private static final String PATIENCE = "READIS_GRADE_PATIENCE";
-
     private final ClassPath classPath;
     private final Examination examination;
     private List<Path> compiledTests = List.of();
@@ -21,8 +18,12 @@ final class Grader implements AutoCloseable {
 
     /// @param folder where the tests run
     Grader(ClassPath classPath, Path folder) {
+        this(classPath, folder, Examination.inheritedSeed());
+    }
+
+    Grader(ClassPath classPath, Path folder, long seed) {
         this.classPath = classPath;
-        this.examination = new Examination(classPath, folder);
+        this.examination = new Examination(classPath, folder, seed);
     }
 
     ScoreCard grade(Submission submission) {
@@ -67,8 +68,7 @@ final class Grader implements AutoCloseable {
     private static List<CompileError> missing(Submission submission, Path classes) {
         Exercise exercise = submission.exercise();
         return exercise.stub().stream()
-                .filter(type -> Files.exists(exercise.sources().resolve(Sources.file(type)))
-                        || !Files.exists(exercise.tests().resolve(Sources.file(type))))
+                .filter(type -> !submission.files().containsKey(Sources.TEST + "/" + Sources.file(type)))
                 .filter(type -> !Files.exists(classes.resolve(type.replace('.', '/') + ".class")))
                 .map(type -> new CompileError(exercise.sources().resolve(Sources.file(type)).toString(), 0, 0,
                         "there is no class " + type + " here", "")).toList();
@@ -76,18 +76,13 @@ final class Grader implements AutoCloseable {
 
     private TaskResult run(ExerciseTask task, Path classes, Thoroughness thoroughness) {
         Order order = new Order(List.of(classes.toString()), testClasses.toString(), task.number(), "", thoroughness);
-        Examination.Result result = examination.run(order, task.seconds() * patience());
-        return new TaskResult(task, result.outcomes(), result.trouble());
+        Examination.Result result = examination.run(order, TimeLimit.ofCpuSeconds(task.seconds()));
+        return new TaskResult(task, result.outcomes(), result.trouble(), result.printed());
     }
 
     /// How long the tests have kept a processor busy so far.
     long cpuSeconds() {
         return examination.cpuTime().toSeconds();
-    }
-
-    private static int patience() {
-        String wanted = System.getenv(PATIENCE);
-        return wanted == null ? 1 : Math.max(1, Integer.parseInt(wanted));
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.junit.platform.launcher.TestIdentifier;
 final class Listening implements TestExecutionListener {
 
     private static final int MOST_DEPTH = 20;
+    private static final int MOST_CHARACTERS = 1 << 18;
 
     private final Consumer<Outcome> results;
     private final Overheard log;
@@ -81,7 +82,8 @@ final class Listening implements TestExecutionListener {
     }
 
     private static String message(Throwable thrown) {
-        String text = Optional.ofNullable(thrown.getMessage()).orElse("");
+        String whole = Optional.ofNullable(thrown.getMessage()).orElse("");
+        String text = whole.substring(0, Math.min(whole.length(), MOST_CHARACTERS));
         return thrown instanceof AssertionError ? text.strip() : (simple(thrown.getClass().getName()) + ": " + text).strip();
     }
 

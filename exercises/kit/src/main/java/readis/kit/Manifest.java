@@ -2,6 +2,7 @@ package readis.kit;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,8 @@ import java.util.Locale;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import readis.kit.Exercise.ExerciseTask;
 import readis.kit.Exercise.Kind;
 
@@ -20,38 +23,40 @@ final class Manifest {
 
     static final String FILE = "exercise.properties";
 
-    private static final String MOST_SECONDS = "20";
+    private static final int MOST_SECONDS = 20;
 
     private final Path file;
-    private final Properties own;
+    private final IntPredicate isHidden;
     private final Properties all;
 
-    private Manifest(Path file, Properties own, Properties all) {
+    private Manifest(Path file, IntPredicate isHidden, Properties all) {
         this.file = file;
-        this.own = own;
+        this.isHidden = isHidden;
         this.all = all;
     }
 
     /// The exercise in `folder`.
     static Exercise read(Path folder) {
         Properties lines = lines(folder.resolve(FILE));
-        return new Manifest(folder.resolve(FILE), lines, lines).exercise(folder);
+        return new Manifest(folder.resolve(FILE), _ -> false, lines).exercise(folder);
     }
 
     /// The exercise in `folder`, with the lines that `overlay` adds to its manifest or puts in their place.
-    static Exercise read(Path folder, Path overlay) {
+    /// New tasks are hidden, and so are those that `hasPrivateTests` accepts.
+    static Exercise read(Path folder, Path overlay, IntPredicate hasPrivateTests) {
         Properties lines = lines(folder.resolve(FILE));
         Properties more = new Properties();
         more.putAll(lines);
         if (Files.exists(overlay.resolve(FILE))) {
             more.putAll(lines(overlay.resolve(FILE)));
         }
-        return new Manifest(folder.resolve(FILE), lines, more).exercise(folder);
+        return new Manifest(overlay.resolve(FILE), hasPrivateTests.or(task -> !lines.containsKey("task." + task)), more)
+                .exercise(folder);
     }
 
     private static Properties lines(Path file) {
         Properties lines = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
+        try (Reader reader = new StringReader(Sources.read(file))) {
             lines.load(reader);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
@@ -63,7 +68,7 @@ final class Manifest {
         String name = folder.toAbsolutePath().getFileName().toString();
         return new Exercise(folder, name.substring(0, name.indexOf('-')), value("title"),
                 Kind.valueOf(value("kind").toUpperCase(Locale.ROOT)), value("module"), value("hours"),
-                Integer.parseInt(value("level")), all.getProperty("plant", ""), stub(), tasks());
+                number("level"), all.getProperty("plant", ""), stub(), tasks());
     }
 
     /// The classes named as such, and those that some method is blanked of.
@@ -79,10 +84,11 @@ final class Manifest {
         List<ExerciseTask> tasks = new ArrayList<>();
         for (int number = 1; all.containsKey("task." + number); number++) {
             String key = "task." + number;
-            tasks.add(new ExerciseTask(number, value(key), Integer.parseInt(value(key + ".points")), list(key + ".laws"),
+            tasks.add(new ExerciseTask(number, value(key), number(key + ".points"), list(key + ".laws"),
                     all.getProperty(key + ".read", ""),
-                    Integer.parseInt(all.getProperty(key + ".seconds", all.getProperty("seconds", MOST_SECONDS))),
-                    list(key + ".blank"), list(key + ".remove"), !own.containsKey(key)));
+                    Stream.of(key + ".seconds", "seconds").filter(all::containsKey).findFirst().map(this::number)
+                            .orElse(MOST_SECONDS),
+                    list(key + ".blank"), list(key + ".remove"), isHidden.test(number)));
         }
         return tasks;
     }
@@ -93,6 +99,13 @@ final class Manifest {
             throw new KitException("%s: '%s' is missing".formatted(file, key));
         }
         return value.strip();
+    }
+
+    private int number(String key) {
+        if (!value(key).matches("\\d{1,6}")) {
+            throw new KitException("%s: '%s' must be a whole number, not '%s'".formatted(file, key, value(key)));
+        }
+        return Integer.parseInt(value(key));
     }
 
     private List<String> list(String key) {

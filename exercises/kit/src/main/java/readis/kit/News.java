@@ -1,14 +1,24 @@
 package readis.kit;
 
-/// One line from the child: a test that ended, or the end of what it was ordered to do. The first says that it is ready.
+import java.util.List;
+
+/// One line from the test JVM to the grader.
 ///
-/// @param outcome null when this is the end
-/// @param trouble what went wrong beside the tests; empty when nothing did
-record News(Outcome outcome, String trouble) {
+/// @param outcome null unless a test has ended
+/// @param printed what the student's code printed since the last line
+record News(Kind kind, Outcome outcome, String text, List<String> printed) {
 
-    static final News END = new News(null, "");
+    /// Marks the kit's lines, because the JVM writes its own warnings to the same stream.
+    static final String PREFIX = "readis.kit ";
 
-    boolean isEnd() {
-        return outcome == null;
+    enum Kind {
+        /// A test has ended.
+        TEST,
+        /// The JVM is ready for the next order. The text says what went wrong outside the tests, if anything.
+        READY,
+        /// Like `READY`, but a thread is still running and would use up the next task's CPU time.
+        BUSY,
+        /// The JVM is exiting. The text says which method was running.
+        EXITING
     }
 }

@@ -2,27 +2,62 @@ package readis.kit;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
-/// What a course with credit keeps to itself: for an exercise `03a-lazy-expiry` the folder `DIR/03a-lazy-expiry` with
-/// tests that are added or take the place of public ones, and lines for the manifest.
+/// A course's private additions to one exercise: tests in `src/test/java`, which are added to the public ones or replace
+/// them, and lines for `exercise.properties`.
 record Overlay(Exercise exercise, Path folder) {
 
-    /// @param folder the folder of all overlays; null when there is none
+    private static final Pattern EXERCISE_FOLDER = Pattern.compile("\\d\\d[a-z](-.*)?");
+    private static final Pattern TASK = Pattern.compile("@(?:readis\\.kit\\.)?Task\\s*\\(\\s*(?:value\\s*=\\s*)?(\\d*)");
+
     Overlay {
-        if (folder != null && !Files.isDirectory(folder)) {
-            throw new KitException("there is no folder " + folder);
+        folder = folder.toAbsolutePath().normalize();
+        if (Sources.below(folder.resolve("src"), ".java").isEmpty() && !Files.exists(folder.resolve(Manifest.FILE))) {
+            throw new KitException("the overlay %s adds nothing. Put its tests in %s".formatted(folder, Sources.TEST));
         }
     }
 
-    /// `submission` with what the overlay adds.
-    Submission over(Submission submission) {
-        if (folder == null || !Files.isDirectory(own())) {
-            return submission;
+    /// Finds the folder named `09a` or `09a-...`, which is in `given` or is `given` itself.
+    ///
+    /// @return empty if `given` has overlays only for other exercises
+    static Optional<Overlay> find(Exercise exercise, Path given) {
+        if (!Files.isDirectory(given)) {
+            throw new KitException("there is no folder " + given);
         }
-        return submission.with(Manifest.read(exercise.folder(), own()), own());
+        List<Path> overlays = Sources.children(given).stream().filter(Overlay::isForAnExercise).toList();
+        if (overlays.isEmpty() && !isForAnExercise(given)) {
+            throw new KitException("%s has no overlay. Put the tests in %s".formatted(
+                    given, given.resolve(exercise.id()).resolve(Sources.TEST)));
+        }
+        List<Path> own = (overlays.isEmpty() ? List.of(given) : overlays).stream()
+                .filter(folder -> name(folder).startsWith(exercise.id())).toList();
+        if (own.size() > 1) {
+            throw new KitException("there are several overlays for %s: %s. Keep only one".formatted(exercise.id(), own));
+        }
+        return own.stream().findFirst().map(folder -> new Overlay(exercise, folder));
     }
 
-    private Path own() {
-        return folder.resolve(exercise.folder().getFileName());
+    private static boolean isForAnExercise(Path folder) {
+        return Files.isDirectory(folder) && EXERCISE_FOLDER.matcher(name(folder)).matches();
+    }
+
+    private static String name(Path folder) {
+        return String.valueOf(folder.toAbsolutePath().normalize().getFileName());
+    }
+
+    /// The exercise with the overlay's tasks and points. Every task that a private test grades is hidden.
+    Exercise manifest() {
+        return Manifest.read(exercise.folder(), folder,
+                task -> Sources.below(folder.resolve(Sources.TEST), ".java").stream().anyMatch(file -> affects(file, task)));
+    }
+
+    /// A file that replaces a public test harness, or whose task is not a literal, may affect any task.
+    private boolean affects(Path file, int task) {
+        List<String> tasks = TASK.matcher(Sources.read(file)).results().map(found -> found.group(1)).toList();
+        return tasks.isEmpty() ? Files.exists(exercise.folder().resolve(folder.relativize(file)))
+                : tasks.contains(String.valueOf(task)) || tasks.contains("");
     }
 }

@@ -7,12 +7,30 @@ import readis.kit.Exercise.ExerciseTask;
 ///
 /// @param tasks a result for each task, in order
 /// @param errors why nothing could be run; empty when it could
-public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileError> errors) {
+/// @param notes what the student should know about the submitted files
+public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileError> errors, List<String> notes) {
+
+    private static final String REJECTED = "rejected";
+
+    public ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileError> errors) {
+        this(exercise, tasks, errors, List.of());
+    }
+
+    /// The card of a submission that did not reach the compiler.
+    static ScoreCard rejected(Exercise exercise, String reason) {
+        List<TaskResult> tasks = exercise.tasks().stream().map(task -> new TaskResult(task, List.of(), REJECTED)).toList();
+        return new ScoreCard(exercise, tasks, List.of(), List.of("The submission was rejected: " + reason + "."));
+    }
 
     /// What came of one task: all its points, or none.
     ///
     /// @param trouble what went wrong beside the tests; empty when nothing did
-    record TaskResult(ExerciseTask task, List<Outcome> outcomes, String trouble) {
+    /// @param printed the end of what the student's code printed
+    record TaskResult(ExerciseTask task, List<Outcome> outcomes, String trouble, List<String> printed) {
+
+        TaskResult(ExerciseTask task, List<Outcome> outcomes, String trouble) {
+            this(task, outcomes, trouble, List.of());
+        }
 
         boolean isPassed() {
             return trouble.isEmpty() && !outcomes.isEmpty() && outcomes.stream().allMatch(Outcome::passed);
@@ -46,6 +64,19 @@ public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileE
     /// The most points there are.
     public int most() {
         return exercise.tasks().stream().mapToInt(ExerciseTask::points).sum();
+    }
+
+    /// Whether the submission got as far as the tests.
+    boolean wasTested() {
+        return errors.isEmpty() && tasks.stream().noneMatch(result -> result.trouble().equals(REJECTED));
+    }
+
+    /// A word or two for the list of a class.
+    String status() {
+        if (!wasTested()) {
+            return errors.isEmpty() ? REJECTED : "compile error";
+        }
+        return tasks.stream().anyMatch(result -> result.trouble().startsWith(Examination.TIMED_OUT)) ? "timeout" : "graded";
     }
 
     /// Whether anything is written yet: a starter as it came fails of nothing but blanked methods.

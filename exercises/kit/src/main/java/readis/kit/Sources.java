@@ -2,8 +2,10 @@ package readis.kit;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -75,10 +77,23 @@ record Sources(Path root, Path exercise) {
 
     static String read(Path file) {
         try {
-            return Files.readString(file);
+            return decode(Files.readAllBytes(file));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    /// Decodes a file as editors save it: UTF-8, UTF-16 with a byte order mark, or Latin-1, with any line ends.
+    static String decode(byte[] bytes) {
+        String latin1 = new String(bytes, StandardCharsets.ISO_8859_1);
+        boolean isUtf16 = latin1.startsWith("\u00FF\u00FE") || latin1.startsWith("\u00FE\u00FF");
+        String text = new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+        if (text.startsWith("\uFEFF")) {
+            text = text.substring(1);
+        } else if (!isUtf16 && !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)) {
+            text = latin1;
+        }
+        return text.replace("\r\n", "\n");
     }
 
     /// Writes `text`, making folders where there are none.

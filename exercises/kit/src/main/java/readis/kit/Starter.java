@@ -13,6 +13,9 @@ import readis.kit.Exercise.ExerciseTask;
 /// Makes what a student begins with from the right solution: methods are blanked, or a bug is planted.
 final class Starter {
 
+    /// Where a handout keeps a copy of each starter, because it has no reference sources to generate them from.
+    static final String PACKAGED = "lib/starters/";
+
     private final Exercise exercise;
     private final Sources right;
     private final Map<String, String> planted;
@@ -28,8 +31,14 @@ final class Starter {
 
     /// The files of the starter by their place in the exercise's folder.
     static Map<String, String> files(Course course, Exercise exercise) {
-        Starter starter = new Starter(course, exercise);
         Map<String, String> files = new TreeMap<>();
+        if (course.isHandout()) {
+            Path folder = course.root().resolve(PACKAGED + exercise.id());
+            Sources.below(folder, ".java").forEach(file ->
+                    files.put(folder.relativize(file).toString(), Sources.read(file)));
+            return files;
+        }
+        Starter starter = new Starter(course, exercise);
         for (String type : exercise.stub()) {
             files.put(starter.right.folderOf(type) + "/" + Sources.file(type), starter.source(type));
         }

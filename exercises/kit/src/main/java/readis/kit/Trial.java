@@ -98,6 +98,7 @@ public record Trial(String testClass, String where, List<Path> classes) {
     /// @throws UnsupportedOperationException when the tests are not written yet
     private Examination.Result runWritten(boolean shrinks) {
         Examination.Result result = run(shrinks);
+        result.printed().forEach(System.out::println);
         result.outcomes().stream().filter(outcome -> !outcome.stub().isEmpty()).findFirst().ifPresent(outcome -> {
             throw new UnsupportedOperationException(outcome.stub());
         });
@@ -108,9 +109,15 @@ public record Trial(String testClass, String where, List<Path> classes) {
         Order order = new Order(classes.stream().map(Path::toString).toList(), tests().toString(), Order.ANY,
                 testClass, new Order.Thoroughness(Integer.getInteger(FewTries.TRIES, 0), shrinks));
         synchronized (EXAMINATIONS) {
-            return EXAMINATIONS.computeIfAbsent(exerciseFolder().resolve("target/trials"),
-                    folder -> new Examination(ClassPath.current(), folder)).run(order, MOST_SECONDS);
+            return EXAMINATIONS.computeIfAbsent(workFolder(),
+                    folder -> new Examination(ClassPath.current(), folder, Examination.inheritedSeed()))
+                    .run(order, TimeLimit.ofCpuSeconds(MOST_SECONDS));
         }
+    }
+
+    /// Under the working directory, which is the exercise's folder in Maven and the submission's workspace in the grader.
+    private static Path workFolder() {
+        return Path.of("target/trials").toAbsolutePath();
     }
 
     /// The folder of the compiled tests: the one that the class comes from.
@@ -131,7 +138,7 @@ public record Trial(String testClass, String where, List<Path> classes) {
         Path folder = exerciseFolder();
         Path ready = folder.resolve("mutants").resolve(name);
         synchronized (PLANTED) {
-            return Files.isDirectory(ready) ? ready : PLANTED.computeIfAbsent(folder.resolve("target/trials").resolve(name),
+            return Files.isDirectory(ready) ? ready : PLANTED.computeIfAbsent(workFolder().resolve(name),
                     output -> compile(folder, name, output));
         }
     }

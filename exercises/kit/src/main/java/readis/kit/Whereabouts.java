@@ -1,38 +1,35 @@
 package readis.kit;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// Where a program is that does not come to an end: the first method in its main thread that is not a library's.
+/// Finds where the tests in this JVM are stuck.
 final class Whereabouts {
 
-    private static final Pattern FRAME = Pattern.compile("\\s+at .*?([\\w$]+\\.[\\w$]+\\(.*\\))");
     private static final Predicate<String> LIBRARY =
-            Pattern.compile("\\s+at (java|jdk|sun|org|net|com|readis\\.kit)\\b").asPredicate();
-    private static final int PATIENCE_SECONDS = 10;
+            Pattern.compile("^(java|jdk|sun|org|net|com|readis\\.kit)\\.").asPredicate();
 
     private Whereabouts() {
     }
 
-    /// As `Dict.rehash(Dict.java:276)`, or nothing when it cannot be told.
-    static String of(Process program) {
-        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        try {
-            Process asked = new ProcessBuilder(jcmd, String.valueOf(program.pid()), "Thread.print")
-                    .redirectErrorStream(true).start();
-            asked.onExit().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).exceptionally(_ -> asked.destroyForcibly());
-            try (BufferedReader answer = asked.inputReader()) {
-                return answer.lines().dropWhile(line -> !line.startsWith("\"main\"")).skip(1)
-                        .takeWhile(line -> !line.isBlank()).filter(LIBRARY.negate()).map(FRAME::matcher)
-                        .filter(Matcher::matches).map(frame -> frame.group(1)).findFirst().orElse("");
-            }
-        } catch (IOException untold) {
-            return "";
-        }
+    /// The innermost method outside the libraries, as `Dict.rehash(Dict.java:276)`, or an empty string. Running threads come
+    /// first, because `tests` may only be waiting for a server that loops.
+    static String of(Thread tests) {
+        return Stream.concat(running().stream(), Arrays.stream(tests.getStackTrace()))
+                .filter(frame -> !LIBRARY.test(frame.getClassName())).findFirst()
+                .map(frame -> "%s.%s(%s:%d)".formatted(frame.getClassName().replaceFirst(".*\\.", ""), frame.getMethodName(),
+                        frame.getFileName(), frame.getLineNumber())).orElse("");
+    }
+
+    /// The frames outside the libraries of all threads that are computing. A thread in a native method usually awaits I/O.
+    static List<StackTraceElement> running() {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> thread.getKey().getState() == Thread.State.RUNNABLE).map(Map.Entry::getValue)
+                .filter(stack -> stack.length > 0 && !stack[0].isNativeMethod()).flatMap(Arrays::stream)
+                .filter(frame -> !LIBRARY.test(frame.getClassName())).toList();
     }
 }

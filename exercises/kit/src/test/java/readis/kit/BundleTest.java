@@ -78,7 +78,7 @@ class BundleTest {
 
     @Test
     void anAutograderGradesWhatWasHandedInWhereverItLies() throws Exception {
-        Bundle.autograder(toy.course(), toy.exercise(), null, root.resolve("autograder.zip"));
+        Bundle.autograder(toy.grading(), root.resolve("autograder.zip"));
         Path there = unpacked("autograder.zip");
         Files.createDirectories(root.resolve("autograder"));
         Files.move(there, root.resolve("autograder/source"));

@@ -59,11 +59,12 @@ class GraderTest {
 
     @Test
     void anEndlessLoopCostsItsTaskAlone() {
-        toy.handIn("return 2;", "while (true) { Thread.onSpinWait(); }");
+        toy.handIn("return 2;", "System.out.print(\"looping\"); while (true) { Thread.onSpinWait(); }");
         ScoreCard card = toy.grade();
         assertThat(card.lost()).containsExactly(2);
         assertThat(new CardText(card, new LawTexts(root)).text())
-                .contains("Task 2: timed out after 5 s; it was in Counter.two(Counter.java:");
+                .contains("Task 2: timed out after 5 s of CPU time; it was in Counter.two(Counter.java:")
+                .endsWith("Your output in task 2:\n   looping\n");
     }
 
     @Test
@@ -128,33 +129,11 @@ class GraderTest {
     void theCardIsWrittenInAllForms() {
         toy.handIn("return 2;", "System.exit(1); return 2;");
         Path folder = toy.exercise().results();
-        new CardFiles(toy.grade(), new LawTexts(root)).write(folder);
+        toy.grade();
         assertThat(folder.resolve("card.txt")).content().startsWith("99z · Counting");
         assertThat(folder.resolve("card.md")).content().contains("| ✗ | 2. Two | 0/30 |  |");
         assertThat(folder.resolve("results.json")).content().contains("\"score\": 70.0")
                 .contains("\"max_score\": 30.0").contains("\"visibility\": \"visible\"");
         assertThat(folder.resolve("junit.xml")).content().contains("tests=\"3\" failures=\"1\"");
-    }
-
-    @Test
-    void anOverlayAddsTestsThatStudentsDoNotSee() {
-        toy.handIn("", "");
-        Path overlay = root.resolve("private");
-        Path own = overlay.resolve("99z-counting");
-        Sources.write(own.resolve(Manifest.FILE), "task.3.points = 10\ntask.4 = More\ntask.4.points = 10\n");
-        Sources.write(own.resolve("src/test/java/toy/MoreTest.java"), """
-                package toy;
-                class MoreTest {
-                    @org.junit.jupiter.api.Test
-                    @readis.kit.Task(4)
-                    void all() {
-                        if (Counter.one() + Counter.two() != Counter.three() + 1) throw new AssertionError("hidden");
-                    }
-                }
-                """);
-        ScoreCard card = toy.grade(new Overlay(toy.exercise(), overlay).over(Submission.of(toy.exercise())));
-        assertThat(card.lost()).containsExactly(4);
-        assertThat(card.score()).isEqualTo(90);
-        assertThat(new CardFiles(card, new LawTexts(root)).gradescope()).contains("\"after_due_date\"");
     }
 }

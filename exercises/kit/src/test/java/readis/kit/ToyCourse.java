@@ -1,6 +1,14 @@
 package readis.kit;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A course with one small exercise in a folder of its own: what the grader is tried on.
 ///
@@ -31,7 +39,7 @@ record ToyCourse(Path root) {
             task.3.blank = toy.Counter#three
             """;
 
-    private static final String ANSWER = """
+    static final String ANSWER = """
             package toy;
 
             public final class Counter {
@@ -115,13 +123,24 @@ record ToyCourse(Path root) {
 
     /// Grades what stands there.
     ScoreCard grade() {
-        return grade(Submission.of(exercise()));
+        try {
+            return grading().grade(folder().resolve("src"), exercise().results());
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
-    ScoreCard grade(Submission submission) {
-        try (Grader grader = new Grader(ClassPath.current(), submission.exercise().results())) {
-            return grader.grade(submission);
-        }
+    Grading grading() {
+        return new Grading(course(), exercise(), Optional.empty(), Examination.DEFAULT_SEED);
+    }
+
+    /// Runs `grade 99z` with these arguments, and returns its output and a last line such as `exit 0`.
+    String run(Object... arguments) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        int status = new Grade(course(), out).commandLine().setErr(new PrintWriter(out, true))
+                .execute(Stream.concat(Stream.of("99z"), Stream.of(arguments).map(String::valueOf)).toArray(String[]::new));
+        return bytes.toString(StandardCharsets.UTF_8) + "exit " + status;
     }
 
     /// The card of what stands there, as a student sees it.

@@ -1,0 +1,75 @@
+package readis.kit;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.TreeScanner;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
+
+/// A submitted Java file, identified by the classes that it declares: a file name says nothing reliable about them.
+///
+/// @param name its path inside the submission
+/// @param types the full names of its top-level classes
+/// @param identifiers every name that its code mentions
+record StudentFile(String name, String text, List<String> types, Set<String> identifiers) {
+
+    /// Syntax errors are left for the compilation to report.
+    static StudentFile parse(String name, String text) {
+        JavaFileObject source = SimpleJavaFileObject.forSource(URI.create("string:///Source.java"), text);
+        JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
+                .getTask(null, null, _ -> { }, List.of("-proc:none"), null, List.of(source));
+        try {
+            CompilationUnitTree unit = task.parse().iterator().next();
+            String prefix = unit.getPackageName() == null ? "" : unit.getPackageName() + ".";
+            List<String> types = unit.getTypeDecls().stream().filter(ClassTree.class::isInstance)
+                    .map(type -> prefix + ((ClassTree) type).getSimpleName()).toList();
+            Set<String> identifiers = new HashSet<>();
+            new Identifiers().scan(unit, identifiers);
+            return new StudentFile(name, text, types, identifiers);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    static String simpleName(String type) {
+        return type.substring(type.lastIndexOf('.') + 1);
+    }
+
+    boolean isNamedAfter(String type) {
+        return ("/" + name).endsWith("/" + simpleName(type) + ".java");
+    }
+
+    /// The class after which the compiler expects the file to be named.
+    String primaryType() {
+        return types.stream().filter(this::isNamedAfter).findFirst().orElseGet(types::getFirst);
+    }
+
+    boolean uses(StudentFile other) {
+        return other.types.stream().map(StudentFile::simpleName).anyMatch(identifiers::contains);
+    }
+
+    private static final class Identifiers extends TreeScanner<Void, Set<String>> {
+
+        @Override
+        public Void visitIdentifier(IdentifierTree identifier, Set<String> names) {
+            names.add(identifier.getName().toString());
+            return null;
+        }
+
+        @Override
+        public Void visitMemberSelect(MemberSelectTree selection, Set<String> names) {
+            names.add(selection.getIdentifier().toString());
+            return super.visitMemberSelect(selection, names);
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package readis.kit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static readis.kit.ToyCourse.ANSWER;
+
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The command line, as students and instructors use it.
+@Tag("ci")
+class GradeTest {
+
+    private static final String HIDDEN_TESTS = """
+            package toy;
+            class HiddenTest {
+                @org.junit.jupiter.api.Test @readis.kit.Task(2) void a() { throw new AssertionError("secret"); }
+                @org.junit.jupiter.api.Test @readis.kit.Task(4) void b() { }
+            }
+            """;
+
+    @TempDir
+    private Path root;
+    @TempDir
+    private Path outside;
+    private ToyCourse toy;
+    private Path results;
+
+    @BeforeEach
+    void solveTheExercise() {
+        toy = ToyCourse.in(root);
+        toy.handIn("", "");
+        results = toy.exercise().results().resolve("results.json");
+    }
+
+    @Test
+    void aClassGetsACardEachAndOneSheet() throws IOException {
+        String litters = "return new java.io.File(\"litter\").mkdir() ? 1 : 0;";
+        Sources.write(outside.resolve("007/Counter.java"), ANSWER.replace("return 1;", litters));
+        Sources.write(outside.resolve("007.zip"), "truncated");
+        Sources.write(outside.resolve("=SUM(1,\"2\")/Counter.java"), ANSWER.replace("return 2;", "return"));
+        Files.createSymbolicLink(outside.resolve("Gone"), outside.resolve("nowhere"));
+        Files.write(Path.of(URI.create(outside.toUri() + "Zo%C3%AB.zip")), IntakeTest.zip("a/b/Counter.java",
+                ANSWER.replace("return 1;", litters).replace("return 2;", "System.exit(0); return 2;").getBytes(UTF_8)));
+        Sources.write(outside.resolve(".DS_Store"), "");
+
+        assertThat(toy.run("--class", outside, "--results", root.resolve("out"))).contains("[5/5] Zoë").endsWith("exit 1");
+        assertThat(Files.readAllLines(root.resolve("out/grades.csv"))).zipSatisfy(List.of(
+                "\uFEFFstudent,score,max_score,task_1,task_2,task_3,seed,status,notes",
+                "\"'007\",100,100,50,30,20,1,graded,\"\"",
+                "\"'007.zip\",0,100,0,0,0,1,rejected,\"The submission was rejected: it cannot be read",
+                "\"'=SUM(1,\"\"2\"\")\",0,100,0,0,0,1,compile error,\"\"",
+                "\"Gone\",,,,,,1,not graded,\"there is no submission",
+                "\"Zoë\",70,100,50,0,20,1,graded,\"\""), (row, start) -> assertThat(row).startsWith(start));
+        assertThat(Sources.below(root.resolve("out/cards"), "card.txt")).hasSize(4);
+        assertThat(toy.folder().resolve("target")).isEmptyDirectory();
+    }
+
+    @Test
+    void namesStayTextInASpreadsheet() {
+        assertThat(List.of("+1", "-1", "@a", "\t=1", "1e5", "TRUE", "jan-2")).map(GradeSheet::cell)
+                .allMatch(cell -> cell.startsWith("\"'"));
+        assertThat(List.of("Jan", "maria2", "Émile")).map(GradeSheet::cell).noneMatch(cell -> cell.contains("'"));
+    }
+
+    @Test
+    void anInstructorsOwnSheetIsNotOverwritten() {
+        Sources.write(root.resolve("grades.csv"), "final marks");
+        assertThat(toy.run("--class", outside, "--results", root)).contains("was not written by the grader");
+        assertThat(root.resolve("grades.csv")).hasContent("final marks");
+    }
+
+    @Test
+    void aMistakeIsAnErrorAndLeavesNoResult() {
+        for (List<?> arguments : List.of(List.of("--submission", outside.resolve("none")), List.of("--submission", ""),
+                List.of("--overlay", outside), List.of("--task", 0))) {
+            Sources.write(results, "the previous student's");
+            assertThat(toy.run(arguments.toArray())).startsWith("grade: ").hasLineCount(2).endsWith("exit 2");
+            assertThat(results).doesNotExist();
+        }
+        assertThat(toy.run("--class", outside, "--task", 1)).contains("--class cannot be combined with --task");
+    }
+
+    @Test
+    void everyTaskWithAnOverlayTestIsHidden() {
+        Sources.write(outside.resolve("99z/" + Manifest.FILE), "task.3.points = 10\ntask.4 = More\ntask.4.points = 10\n");
+        Sources.write(outside.resolve("99z/src/test/java/toy/HiddenTest.java"), HIDDEN_TESTS);
+        assertThat(toy.run("--overlay", outside)).contains(" 70 / 100");
+        assertThat(JsonParser.parseString(Sources.read(results)).getAsJsonObject().getAsJsonArray("tests"))
+                .map(test -> test.getAsJsonObject().get("visibility").getAsString())
+                .containsExactly("visible", "after_due_date", "visible", "after_due_date");
+    }
+
+    @Test
+    void aCompileErrorDoesNotRevealAHiddenTest() {
+        Sources.write(outside.resolve("99z-counting/src/test/java/HiddenTest.java"), HIDDEN_TESTS.replace("new ", ""));
+        assertThat(toy.run("--overlay", outside.resolve("99z-counting"))).contains("secret");
+        assertThat(results).content().contains("does not compile").doesNotContain("secret");
+    }
+
+    @Test
+    void theSeedAloneDecidesTheInputs() {
+        toy.write("src/test/java/toy/InputProperties.java", """
+                package toy;
+                class InputProperties {
+                    @net.jqwik.api.Property(tries = 10) @readis.kit.Task(2)
+                    void prints(@net.jqwik.api.ForAll long input) {
+                        System.out.println("input " + input + " " + readis.seed.Seed.random().nextLong());
+                    }
+                }
+                """);
+        assertThat(inputs(toy.run())).hasSize(10).isEqualTo(inputs(toy.run("--task", 2)))
+                .doesNotContainAnyElementsOf(inputs(toy.run("--task", 2, "--seed", 7)));
+    }
+
+    private static List<String> inputs(String card) {
+        return card.lines().filter(line -> line.contains("input ")).toList();
+    }
+
+    @Test
+    void oneTaskRunsAloneAndShowsTheEndOfItsOutput() {
+        toy.handIn("return 2;", """
+                for (int i = 0; i < 10_000; i++) { System.out.println("line " + i); }
+                System.err.println("\\033[2J" + new java.util.Scanner(System.in).hasNext());
+                return 2;""");
+        assertThat(toy.run("--task", 2)).contains(" 30 / 30", "(earlier output omitted)").doesNotContain("One", "Full score")
+                .endsWith("   line 9999\n   \\x1b[2Jfalse\nexit 0").hasSizeLessThan(1000);
+    }
+
+    @Test
+    void aThreadLeftRunningDoesNotReachTheNextTask() {
+        toy.write("src/main/java/toy/Counter.java", """
+                package toy;
+                class Counter {
+                    static volatile boolean spins;
+                    static int one() {
+                        new Thread(() -> { while (true) { spins = true; } }).start();
+                        readis.build.Await.await(() -> spins);
+                        return 1;
+                    }
+                    static int two() { return spins ? 0 : 2; }
+                    static int three() { return 3; }
+                }
+                """);
+        assertThat(toy.grade().score()).isEqualTo(100);
+    }
+
+    @Test
+    void waitingCountsOnlyAgainstTheWallClock() {
+        toy.handIn("return 2;", "new java.util.concurrent.Semaphore(0).acquireUninterruptibly(); return 2;");
+        Compilation.compile(List.copyOf(Submission.of(toy.exercise()).files().values()), ClassPath.current().all(), outside);
+        try (Examination examination = new Examination(ClassPath.current(), root, 1)) {
+            assertThat(examination.run(order(1), TimeLimit.ofCpuSeconds(20)).trouble()).isEmpty();
+            assertThat(examination.run(order(2), new TimeLimit(Duration.ofSeconds(1), Duration.ofSeconds(2))).trouble())
+                    .startsWith("timed out after 2 s of waiting");
+        }
+    }
+
+    private Order order(int task) {
+        return new Order(List.of(), outside.toString(), task, "", Order.Thoroughness.FULL);
+    }
+}

@@ -1,0 +1,145 @@
+package readis.kit;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static readis.kit.ToyCourse.ANSWER;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Which files of a submission reach the compiler.
+class IntakeTest {
+
+    private static final String COUNTER = "src/main/java/toy/Counter.java";
+    private static final String TEST = "src/test/java/toy/CounterTest.java";
+
+    @TempDir
+    private Path root;
+    @TempDir
+    private Path upload;
+    private ToyCourse toy;
+    private Intake intake;
+
+    @BeforeEach
+    void createCourse() {
+        toy = ToyCourse.in(root);
+    }
+
+    static byte[] zip(String name, byte[] content) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes, ISO_8859_1)) {
+            zip.putNextEntry(new ZipEntry(name));
+            zip.write(content);
+        }
+        return bytes.toByteArray();
+    }
+
+    private void submit(String name, String text) {
+        Sources.write(upload.resolve(name), text);
+    }
+
+    private Submission accept() throws Exception {
+        intake = new Intake(toy.course(), Submission.testsOf(toy.exercise(), Files.createTempDirectory(root, "work")));
+        return intake.accept(upload);
+    }
+
+    private String counter() throws Exception {
+        return Files.readString(accept().files().get(COUNTER));
+    }
+
+    @Test
+    void usage() throws Exception {
+        submit("week 3/final/ada_1042_Counter-1.java", ANSWER);
+        submit("__MACOSX/._Counter.java", "\0\5\26\7");
+        assertThat(counter()).isEqualTo(ANSWER);
+        assertThat(intake.notes()).isEmpty();
+    }
+
+    @Test
+    void filesAreReadAsEditorsSaveThem() throws Exception {
+        String text = "// José\n" + ANSWER;
+        String windows = "\uFEFF" + text.replace("\n", "\r\n");
+        for (byte[] bytes : List.of(text.getBytes(ISO_8859_1), windows.getBytes(UTF_8), windows.getBytes(UTF_16LE))) {
+            Files.write(upload.resolve("Counter.java"), bytes);
+            assertThat(counter()).isEqualTo(text);
+        }
+    }
+
+    @Test
+    void nestedZipsAreReadWhateverTheirEntriesAreCalled() throws Exception {
+        Files.write(upload.resolve("work.ZIP"), zip("inner.zip", zip("..\\Übung\\Counter.java", ANSWER.getBytes(UTF_8))));
+        assertThat(counter()).isEqualTo(ANSWER);
+    }
+
+    @Test
+    void onlyClassesThatTheSolutionUsesAreAdded() throws Exception {
+        submit("Counter.java", ANSWER.replace("return 1;", "return First.ONE; // see ScratchTest"));
+        submit("Parts.java", "package toy; class Unused { } class First extends toy.more.Second { }");
+        submit("Second.java", "package toy.more; public class Second { public static int ONE = 1; }");
+        submit("ScratchTest.java", "package toy; class ScratchTest { does not compile");
+        assertThat(accept().files())
+                .containsOnlyKeys(COUNTER, TEST, "src/main/java/toy/Unused.java", "src/main/java/toy/more/Second.java");
+        assertThat(intake.notes()).containsExactly("Ignored ScratchTest.java: the exercise's classes do not use it.");
+    }
+
+    @Test
+    void trustedClassesCannotBeReplaced() throws Exception {
+        submit("Counter.java", ANSWER.replace("return 1;", "CounterTest a; readis.storage.Dict b; Math c; return 1;"));
+        submit("Mine.java", "package toy; class Mine { } class CounterTest { }");
+        submit("Dict.java", "package readis.storage; public class Dict { }");
+        submit("Math.java", "package toy; class Math { }");
+        assertThat(accept().files()).containsOnlyKeys(COUNTER, TEST).containsEntry(TEST, toy.folder().resolve(TEST));
+        assertThat(intake.notes()).hasSize(3).contains("Ignored Mine.java: toy.CounterTest cannot be replaced.");
+
+        submit("Counter.java", ANSWER + "class CounterTest { }");
+        assertThatThrownBy(this::accept).hasMessageStartingWith("Counter.java declares toy.CounterTest");
+    }
+
+    @Test
+    void aMissingFileIsNotTakenFromTheInstructorsCopy() throws Exception {
+        toy.handIn("", "");
+        submit("Other.java", "class Other { }");
+        Files.createSymbolicLink(upload.resolve("Counter.java"), toy.folder().resolve(COUNTER));
+        assertThat(counter()).contains("99z task 1");
+        assertThat(intake.notes()).contains("Counter.java was not submitted, so the starter's was graded.");
+    }
+
+    @Test
+    void inACopyOfTheRepositoryOnlyTheExercisesFolderCounts() throws Exception {
+        submit("protocol/" + COUNTER, ANSWER);
+        submit("exercises/kit/Grade.java", "class Grade { }");
+        submit("exercises/99z-counting/answer/" + COUNTER, ANSWER);
+        assertThatThrownBy(this::accept).hasMessageStartingWith("it has no Java files for 99z");
+
+        submit("exercises/99z-counting/" + COUNTER, ANSWER + "// mine");
+        assertThat(counter()).endsWith("// mine");
+    }
+
+    @Test
+    void theGraderDoesNotGuessBetweenTwoVersions() throws Exception {
+        submit("Counter.java", ANSWER);
+        submit("same/Counter.java", ANSWER);
+        submit("Counter copy.java", ANSWER + "// older");
+        assertThat(counter()).isEqualTo(ANSWER);
+
+        submit("old/Counter.java", ANSWER + "// older");
+        assertThatThrownBy(this::accept).hasMessageContaining("different versions of toy.Counter");
+    }
+
+    @Test
+    void anOversizedFileIsRejected() throws Exception {
+        Files.write(upload.resolve("big.zip"), zip("Counter.java", new byte[2 << 20]));
+        assertThatThrownBy(this::accept).hasMessageContaining("big.zip/Counter.java exceeds the limit");
+    }
+}
