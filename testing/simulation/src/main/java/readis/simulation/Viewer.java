@@ -17,12 +17,16 @@ final class Viewer {
     private Viewer() {
     }
 
+    static String page(Run run) throws IOException {
+        return page(run, run.violation().orElse(""));
+    }
+
     /// The run is inserted last, so that its text is never taken for a placeholder. Gson escapes `<`, so that no text can
     /// end the element that holds it.
-    static String page(Run run) throws IOException {
+    static String page(Run run, String violation) throws IOException {
         Script script = run.script();
         Data data = new Data(Stream.concat(script.first().stream(), script.second().stream()).toList(), script.text(),
-                run.violation().orElse(""), run.events());
+                violation, run.events());
         return resource("viewer.html").replace("/* STYLE */", resource("viewer.css"))
                 .replace("/* CODE */", resource("timeline.js") + resource("diagram.js") + resource("viewer.js"))
                 .replace("/* RUN */", new Gson().toJson(data));

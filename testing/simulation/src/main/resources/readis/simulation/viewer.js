@@ -122,9 +122,9 @@ function start() {
   // Under load, the replication stream would bury everything else.
   byId('show-traffic').checked = !/^load\b/m.test(run.script);
   drawOverview(byId('overview'), run.nodes, entries, duration);
-  const first = entries.find(({kind}) => kind === (run.violation ? 'VIOLATION' : 'STEP')) ?? entries[0];
-  refold(first);
-  scroller.scrollTop = (current - (run.violation ? rowsPerPage() - 2 : 0)) * rowHeight();
+  const violation = entries.find(({kind}) => kind === 'VIOLATION');
+  refold(violation ?? entries.find(({kind}) => kind === 'STEP') ?? entries[0]);
+  scroller.scrollTop = (current - (violation ? rowsPerPage() - 2 : 0)) * rowHeight();
   render();
 }
 
