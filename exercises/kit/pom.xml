@@ -24,7 +24,17 @@
       <groupId>readis</groupId>
       <artifactId>client-cli</artifactId>
       <version>${project.version}</version>
-      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>simulation</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>scripting</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
     </dependency>
     <dependency>
       <groupId>readis</groupId>

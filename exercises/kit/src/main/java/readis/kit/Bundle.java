@@ -99,8 +99,10 @@ final class Bundle {
         }
         Sources.below(exercise.tests(), ".java").forEach(test ->
                 copy(folder + Sources.TEST + "/" + exercise.tests().relativize(test), test));
-        Sources.below(exercise.folder().resolve("src/main/resources"), "").forEach(file ->
-                copy(folder + exercise.folder().relativize(file), file));
+        for (String part : List.of("src/main/resources", Replays.SCRIPTS)) {
+            Sources.below(exercise.folder().resolve(part), "").forEach(file ->
+                    copy(folder + exercise.folder().relativize(file), file));
+        }
         Starter.files(course, exercise).forEach((name, text) -> {
             add(folder + name, text);
             add(Starter.PACKAGED + exercise.id() + "/" + name, text);

@@ -149,6 +149,8 @@ final class CardText {
 
     private String signposts(TaskResult result) {
         StringBuilder text = new StringBuilder();
+        card.replays().stream().filter(page -> Replays.belongsTo(result, page))
+                .forEach(page -> text.append(" Replay: ").append(page.toAbsolutePath().normalize().toUri()).append('\n'));
         result.task().laws().forEach(law -> text.append(' ').append(wrapped(laws.line(law))).append('\n'));
         String read = result.task().read().isEmpty() ? "" : "Read: " + result.task().read() + "   ";
         return text.append(' ').append(read).append("Hints: HINTS.md#task-").append(result.task().number()).append('\n')

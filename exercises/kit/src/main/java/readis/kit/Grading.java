@@ -21,11 +21,9 @@ record Grading(Course course, Exercise exercise, Optional<Overlay> overlay, long
         }
         Path work = Files.createTempDirectory(Files.createDirectories(exercise.folder().resolve("target")), "grading-");
         try {
-            ScoreCard card = gradeIn(work, upload);
+            ScoreCard graded = gradeIn(work, upload);
+            ScoreCard card = graded.withReplays(Replays.collect(graded, work, results));
             ReportFiles.write(text(card).report(), results);
-            for (Path replay : replays(work)) {
-                Files.copy(replay, results.resolve(replay.getFileName()));
-            }
             return card;
         } finally {
             Sources.delete(work);
@@ -43,13 +41,7 @@ record Grading(Course course, Exercise exercise, Optional<Overlay> overlay, long
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
-        replays(results).forEach(Sources::delete);
-    }
-
-    /// The pages that graded tests leave in their working directory.
-    private static List<Path> replays(Path folder) {
-        return !Files.isDirectory(folder) ? List.of() : Sources.children(folder).stream()
-                .filter(file -> file.getFileName().toString().matches("replay-.*\\.html")).toList();
+        Replays.in(results).forEach(Sources::delete);
     }
 
     private ScoreCard gradeIn(Path work, Path upload) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.reporting.ReportEntry;
@@ -19,6 +20,9 @@ final class Listening implements TestExecutionListener {
 
     private static final int MOST_DEPTH = 20;
     private static final int MOST_CHARACTERS = 1 << 18;
+    /// The simulator reports a server's exception as text.
+    private static final Pattern SIMULATED_STUB =
+            Pattern.compile("^exception: .*UnsupportedOperationException: (\\w+ task \\d+: .*?)(?: at \\[|\\n)");
 
     private final Consumer<Outcome> results;
     private final Overheard log;
@@ -98,7 +102,7 @@ final class Listening implements TestExecutionListener {
             }
             Stream.concat(Stream.ofNullable(next.getCause()), Arrays.stream(next.getSuppressed())).forEach(all::add);
         }
-        return "";
+        return SIMULATED_STUB.matcher(message(thrown)).results().map(found -> found.group(1)).findFirst().orElse("");
     }
 
     /// The line of the test class itself that was running.

@@ -1,5 +1,6 @@
 package readis.kit;
 
+import java.nio.file.Path;
 import java.util.List;
 import readis.kit.Exercise.ExerciseTask;
 
@@ -8,12 +9,22 @@ import readis.kit.Exercise.ExerciseTask;
 /// @param tasks a result for each task, in order
 /// @param errors why nothing could be run; empty when it could
 /// @param notes what the student should know about the submitted files
-public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileError> errors, List<String> notes) {
+/// @param replays the pages that show failed tasks in the simulator's viewer
+public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileError> errors, List<String> notes,
+        List<Path> replays) {
 
     private static final String REJECTED = "rejected";
 
     public ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileError> errors) {
         this(exercise, tasks, errors, List.of());
+    }
+
+    public ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileError> errors, List<String> notes) {
+        this(exercise, tasks, errors, notes, List.of());
+    }
+
+    ScoreCard withReplays(List<Path> pages) {
+        return new ScoreCard(exercise, tasks, errors, notes, pages);
     }
 
     /// The card of a submission that did not reach the compiler.
