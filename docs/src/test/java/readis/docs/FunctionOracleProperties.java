@@ -49,7 +49,8 @@ class FunctionOracleProperties {
     /// Each library of `functions.txt`, in both dialects: it is loaded, listed, called and deleted.
     @Example
     void everyLibraryOfTheList() {
-        String all = Repository.read(Repository.here().root().resolve("docs/src/test/resources/functions.txt"));
+        String all = Repository.read(Repository.here().root().resolve("scripting/src/test/resources/functions.txt"))
+                .replaceAll("\n=> .*", "");
         List<Line> lines = new ArrayList<>();
         for (String library : all.split("\n--\n")) {
             Request load = Request.of("FUNCTION", "LOAD", library.startsWith("#!") ? library : "#!lua name=q\n" + library);

@@ -44,7 +44,8 @@ class ScriptOracleProperties {
     /// Each script of `scripts.txt`, in both dialects; a line that begins with `!` is a request.
     @Example
     void everyScriptOfTheList() {
-        String all = Repository.read(Repository.here().root().resolve("docs/src/test/resources/scripts.txt"));
+        String all = Repository.read(Repository.here().root().resolve("scripting/src/test/resources/scripts.txt"))
+                .replaceAll("\n=> .*", "");
         List<Request> requests = Arrays.stream(all.split("\n--\n"))
                 .map(String::strip).map(ScriptOracleProperties::request).toList();
         answerAlike("HELLO 2", requests);

@@ -75,6 +75,14 @@ class ModuleRulesTest {
         assertThat(harness.ask(admin, "ACL DRYRUN alice extra").equals(Reply.OK)).isEqualTo(allowed);
     }
 
+    @ParameterizedTest
+    @CsvSource({"+@all, true", "+get, false", "+@string, true", "+@all -@string, false"})
+    void categoriesApplyToACommandThatIsLoadedLater(String rules, boolean allowed) {
+        harness.ask(admin, "ACL SETUSER alice " + rules);
+        load();
+        assertThat(harness.ask(admin, "ACL DRYRUN alice extra").equals(Reply.OK)).isEqualTo(allowed);
+    }
+
     private List<Command> load() {
         List<Command> rows = List.of(Command.named("extra").categories(AclCategory.STRING).runs((_, _) -> Reply.OK));
         harness.table().add("module", rows, handler -> handler);

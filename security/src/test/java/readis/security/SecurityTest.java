@@ -31,6 +31,24 @@ class SecurityTest {
     }
 
     @Test
+    void theFirstRuleMayOpenASelector() {
+        assertThat(harness.ask(admin, "ACL SETUSER alice (+get ~a)")).isEqualTo(Reply.OK);
+        assertThat(harness.ask(admin, "ACL DRYRUN alice GET a")).isEqualTo(Reply.OK);
+        assertThat(harness.ask(admin, "ACL SETUSER alice (+get ~b").toString()).contains("Unmatched parenthesis");
+        assertThat(harness.ask(admin, "ACL SETUSER alice (+set (+get ~b)")).isInstanceOf(Reply.Error.class);
+        assertThat(harness.ask(admin, "ACL DRYRUN alice GET b")).isNotEqualTo(Reply.OK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"%R~*, true, false", "%W~*, false, true", "%RW~*, true, true", "~*, true, true", "~a*, false, false"})
+    void aWildcardGrantsOnlyItsOwnAccessToUnnamedKeys(String rule, boolean reads, boolean writes) {
+        User alice = harness.alice(List.of("+select", rule));
+        Request request = Request.of("select", "0");
+        assertThat(alice.readableKeys(request).isEveryKey()).isEqualTo(reads);
+        assertThat(alice.writableKeys(request).contains(Bytes.of("k"))).isEqualTo(writes);
+    }
+
+    @Test
     void aPasswordOfTheDefaultUserIsAskedOfEveryone() {
         harness.set("requirepass", "secret");
         Session client = harness.connect();
