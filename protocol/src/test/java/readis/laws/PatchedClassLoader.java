@@ -1,5 +1,6 @@
 package readis.laws;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -12,7 +13,8 @@ import java.util.Map;
 /// the parent. It also finds the tests of modules that are not on the class path, since the book names tests of all modules.
 final class PatchedClassLoader extends URLClassLoader {
 
-    private static final List<String> SHARED = List.of("readis.seed.", "readis.build.", Rejects.class.getName());
+    private static final List<String> SHARED =
+            List.of("readis.seed.", "readis.build.", "readis.scripting.LuaSymbols", Rejects.class.getName());
 
     private final Map<String, byte[]> replacements;
 
@@ -35,6 +37,13 @@ final class PatchedClassLoader extends URLClassLoader {
         }
         byte[] bytes = replacements.containsKey(name) ? replacements.get(name) : original(name);
         return defineClass(name, bytes, 0, bytes.length);
+    }
+
+    /// A replaced resource is known by its file name.
+    @Override
+    public InputStream getResourceAsStream(String name) {
+        byte[] replacement = replacements.get(name.substring(name.lastIndexOf('/') + 1));
+        return replacement == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(replacement);
     }
 
     private byte[] original(String name) throws ClassNotFoundException {

@@ -2,6 +2,7 @@ package readis.laws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +42,7 @@ public final class PlantedBug {
         return in(type.getNestHost().getName());
     }
 
-    /// Begins a bug in a top-level class, given by its full name or by any unambiguous suffix of it.
+    /// Begins a bug in a top-level class, given by its full name or by any unambiguous suffix of it; or in a Lua file.
     public static PlantedBug in(String type) {
         return new PlantedBug(type);
     }
@@ -74,12 +75,17 @@ public final class PlantedBug {
     /// setup without the edit.
     public void assertCaughtBy(String test) {
         IsolatedRun run = new IsolatedRun(test);
-        Throwable failure = run.firstFailure(InMemoryCompiler.compile(sources))
+        Throwable failure = run.firstFailure(replacements())
                 .orElseThrow(() -> new AssertionError("the bug in " + current.getFileName() + " survived " + test));
         if (!(failure instanceof AssertionError) || isFailedWait(failure)) {
             assertThat(failure).as("the edit must keep the class's signatures").isNotInstanceOf(LinkageError.class);
             assertThat(run.firstFailure(Map.of())).as("failure of %s without the bug", test).isEmpty();
         }
+    }
+
+    private Map<String, byte[]> replacements() {
+        return current.toString().endsWith(".java") ? InMemoryCompiler.compile(sources)
+                : Map.of(current.getFileName().toString(), sources.get(current).getBytes(StandardCharsets.UTF_8));
     }
 
     private static boolean isFailedWait(Throwable failure) {

@@ -20,9 +20,10 @@ final class SourceTree {
     private SourceTree() {
     }
 
-    /// The file of a top-level class, given by its full name or by any unambiguous suffix of it.
+    /// The file of a top-level class, given by its full name or by any unambiguous suffix of it; or a Lua file.
     static Path file(String type) {
-        List<Path> found = FILES.stream().filter(file -> file.endsWith(type.replace('.', '/') + ".java")).toList();
+        String path = type.endsWith(".lua") ? type : type.replace('.', '/') + ".java";
+        List<Path> found = FILES.stream().filter(file -> file.endsWith(path)).toList();
         assertThat(found).as("source files of %s", type).hasSize(1);
         return found.getFirst();
     }

@@ -8,7 +8,6 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
-import party.iroiro.luajava.lua51.Lua51;
 
 /// The functions of Lua's C library (`lua.h`, `lauxlib.h`), under their own names without the prefix.
 ///
@@ -45,7 +44,7 @@ final class LuaLibrary {
     static final int ON_COUNT = 1 << 3;
 
     private static final Linker LINKER = Linker.nativeLinker();
-    private static final SymbolLookup LIBRARY = load();
+    private static final SymbolLookup LIBRARY = LuaSymbols.load();
 
     /// How nearly all functions are called: with four registers, of which they read as many as they have parameters. Java
     /// makes code for each shape of call, which takes longer than all that a first script does.
@@ -97,12 +96,6 @@ final class LuaLibrary {
     private static final MethodHandle ANY = anyFunction();
 
     private LuaLibrary() {
-    }
-
-    /// Lets luajava unpack the library for this system and load it: that happens when its first state is made.
-    private static SymbolLookup load() {
-        new Lua51().close();
-        return SymbolLookup.loaderLookup();
     }
 
     @SuppressWarnings("restricted")
