@@ -29,11 +29,17 @@ record ClassPath(List<Path> house, List<Path> others) {
                 + System.getProperty(HOUSE_PROPERTY, "");
         Arrays.stream(entries.split(File.pathSeparator)).filter(entry -> !entry.isEmpty()).map(Path::of)
                 .filter(Files::exists).map(Path::toAbsolutePath)
-                .forEach(entry -> (has(entry, HOUSE) && !has(entry, "readis/kit/") ? house : others).add(entry));
+                .forEach(entry -> (isLoadedWithSubmission(entry) ? house : others).add(entry));
         if (others.stream().noneMatch(entry -> has(entry, KIT))) {
             throw new KitException("the kit is not on the class path");
         }
         return new ClassPath(List.copyOf(house), List.copyOf(others));
+    }
+
+    /// A native library is visible only to the class loader that loaded it, so the jars that load Lua go with the server.
+    private static boolean isLoadedWithSubmission(Path entry) {
+        return !has(entry, "readis/kit/") && (has(entry, HOUSE) || has(entry, "party/iroiro/")
+                || has(entry, "com/badlogic/"));
     }
 
     /// All of it.

@@ -1,0 +1,197 @@
+package readis.server.network;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import readis.protocol.Decoded;
+import readis.protocol.Reply;
+import readis.protocol.ReplyEncoder;
+import readis.protocol.Request;
+import readis.protocol.RequestDecoder;
+import readis.protocol.WireBuffer;
+import readis.protocol.command.Session;
+import readis.server.client.Client;
+import readis.server.client.ClientBuffers;
+import readis.server.client.OutputBufferLimits;
+
+/// Decodes one client's requests, runs them and encodes the replies. It knows no socket (Redis: `processInputBuffer`).
+///
+/// The pipeline stops when a request blocks or is postponed, and when the client has used up its turn. The remaining input
+/// is then buffered undecoded, so a client's requests always run in order.
+///
+/// Owned by the command thread.
+public final class RequestPipeline {
+
+    /// After this many bytes of replies, a client's remaining requests wait for the next round.
+    private static final int TURN = 1 << 20;
+
+    /// The output limit that applies even if none is configured.
+    private static final int MOST_WAITING = 1 << 30;
+    private static final int KEPT_WHILE_WAITING = 64 * 1024;
+
+    /// More than replication sends before it waits for the output to drain.
+    private static final int IN_FLIGHT_TO_REPLICA = 512 * 1024;
+
+    /// How long the peak output size is remembered.
+    private static final long PEAK_MS = 5000;
+
+    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+
+    private final ClientServices services;
+    private final Client client;
+    private final Session session;
+    private final RequestDecoder decoder = new RequestDecoder();
+    private final WireBuffer output = new WireBuffer();
+    private ByteBuffer unread = NOTHING;
+    private OptionalLong aboveSoftSince = OptionalLong.empty();
+    private boolean running;
+    private final WireBuffer pushes = new WireBuffer();
+    private boolean overLimit;
+    private long answered;
+    private LongSupplier waitingElsewhere = () -> 0;
+    private int uncounted = ClientBuffers.OWN;
+    private int peak;
+    private long peakSince;
+
+    public RequestPipeline(ClientServices services, Client client) {
+        this.services = services;
+        this.client = client;
+        this.session = client.session();
+    }
+
+    /// The encoded replies that have not been written yet.
+    public WireBuffer output() {
+        return output;
+    }
+
+    /// Whether the socket should be read. A blocked client is still read a little, to notice when it disconnects.
+    public boolean takesInput() {
+        return waits() ? unread.remaining() < KEPT_WHILE_WAITING : mayRun() && !unread.hasRemaining();
+    }
+
+    private boolean waits() {
+        return session.isBlocked() || client.state().isPostponed();
+    }
+
+    /// Whether buffered input can be processed now.
+    boolean canGoOn() {
+        return unread.hasRemaining() && mayRun();
+    }
+
+    /// The current sizes of this client's buffers.
+    ClientBuffers buffers() {
+        long waitingWords = client.state().postponed().map(ClientBuffers::bytes).orElse(0L);
+        return new ClientBuffers(decoder.held() + unread.remaining(), decoder.spare(), decoder.heldWords() + waitingWords,
+                client.queuedBytes(), client.rememberedBytes(), output.size(), output.capacity(), peak);
+    }
+
+    /// Runs the requests that `input` completes and buffers what has to wait. Requires [#takesInput].
+    public void take(ByteBuffer input) {
+        services.lifecycle().received(client);
+        answerAll(input);
+        keep(input);
+    }
+
+    /// Retries a postponed request, then continues with the buffered input.
+    public void goOn() {
+        throw new UnsupportedOperationException("13a task 3: A waiting client keeps its order");
+    }
+
+    private boolean mayRun() {
+        return !overLimit && !session.isClosing() && !services.stopping().getAsBoolean() && !waits()
+                && answered < TURN;
+    }
+
+    /// The output that counts against limits: all but the first 16 KB, as in Redis.
+    private long counted() {
+        return Math.max(0, output.length() - uncounted) + waitingElsewhere.getAsLong();
+    }
+
+    /// Also counts pending bytes held elsewhere, such as the replication backlog, against the limit.
+    void countAlso(LongSupplier waiting) {
+        waitingElsewhere = waiting;
+        uncounted = IN_FLIGHT_TO_REPLICA;
+    }
+
+    /// Gives the client a new turn.
+    void beginTurn() {
+        answered = 0;
+    }
+
+    /// Whether the output buffer limit is exceeded and the connection must close. The buffered output is then never sent, so
+    /// the client has received a prefix of its replies (law SRV-9).
+    public boolean isOverLimit() {
+        return overLimit;
+    }
+
+    /// Checks the output against the hard and soft limits.
+    void checkLimit() {
+        if (counted() == 0) {
+            aboveSoftSince = OptionalLong.empty();
+            return;
+        }
+        OutputBufferLimits.Limit limit = services.limits().replies(client);
+        long now = services.clock().millis();
+        if (!limit.isAboveSoft(counted())) {
+            aboveSoftSince = OptionalLong.empty();
+        } else if (aboveSoftSince.isEmpty()) {
+            aboveSoftSince = OptionalLong.of(now);
+        }
+        overLimit = overLimit || output.length() > MOST_WAITING || limit.isExceeded(counted(), aboveSoftSince, now);
+    }
+
+    /// Updates the peak output size.
+    void notePeak() {
+        long now = services.clock().millis();
+        boolean isOld = now - peakSince > PEAK_MS;
+        peak = isOld ? output.size() : Math.max(peak, output.size());
+        peakSince = isOld ? now : peakSince;
+    }
+
+    private void answerAll(ByteBuffer input) {
+        throw new UnsupportedOperationException("13a task 1: Pipelined requests are answered in order");
+    }
+
+    /// Whether a request of this client is running.
+    boolean isRunning() {
+        return running;
+    }
+
+    private void run(Request request) {
+        running = true;
+        Reply reply = services.requests().handle(session, request);
+        running = false;
+        answer(reply);
+    }
+
+    /// Appends a reply, followed by the push messages that were held back for it.
+    void answer(Reply reply) {
+        if (!overLimit) {
+            long before = output.length();
+            ReplyEncoder.encode(reply, session.version(), output);
+            answered += output.length() - before;
+            checkLimit();
+        }
+        client.state().runsCommand(false);
+        if (!pushes.isEmpty()) {
+            push(pushes.takeAll());
+        }
+    }
+
+    /// Appends an encoded push message. While this client's own command runs, the message is held back until after the
+    /// reply; one that a gate caused earlier, for example by eviction, is not.
+    void push(byte[] message) {
+        if (client.state().runsCommand()) {
+            pushes.write(message);
+        } else if (!overLimit) {
+            output.share(message, 0, message.length);
+            checkLimit();
+        }
+    }
+
+    /// Copies the input, because the next client reuses the buffer.
+    private void keep(ByteBuffer input) {
+        throw new UnsupportedOperationException("13a task 1: Pipelined requests are answered in order");
+    }
+}

@@ -1,0 +1,248 @@
+package readis.client;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import readis.protocol.Bytes;
+import readis.protocol.Reply;
+import readis.protocol.Request;
+import readis.protocol.RespVersion;
+
+/// A talk with one server that goes on when the connection breaks.
+///
+/// A lost connection is opened again at the next command, with the same login, database and dialect, those included that
+/// were typed ([Target#after]). Two things are not
+/// taken up again, since that could do harm:
+///
+/// - **A request that was sent is never sent again** (law CLI-6). When the connection breaks between request and reply
+///   nobody knows whether it was carried out, and `INCR` twice is not `INCR` once. So before sending we look whether
+///   the server is still there, which finds nearly every restart; after sending we only report.
+/// - **A transaction is not continued**: the next command would be carried out at once instead of being queued.
+///
+/// Differs from Redis in: redis-cli sends again a request that got no reply; and it follows a redirection out of a
+/// transaction, where the next command would be carried out at once.
+///
+/// Owned by one thread, but for [#interrupt()].
+final class Dialogue implements Closeable {
+
+    /// Opens connections: to a socket, or to a stage set by a test.
+    @FunctionalInterface
+    interface Connector {
+        Connection open(Address address) throws IOException;
+    }
+
+    /// Who hears what was not asked for.
+    interface Listener {
+        /// A message of the server that answers no request.
+        void pushed(Reply push);
+
+        /// News of the connection, for people.
+        void notice(String text);
+
+        /// Another node of the cluster is asked instead.
+        default void redirected(Redirection to) {
+        }
+    }
+
+    private static final int MOST_REDIRECTIONS = 16;
+
+    private final Connector connector;
+    private final Listener listener;
+    private final boolean followsRedirections;
+
+    private Target target;
+    private Prompt prompt;
+    private volatile Optional<Connection> connection = Optional.empty();
+    private volatile boolean interrupted;
+
+    /// A dialogue with `target`, not connected yet.
+    Dialogue(Target target, Connector connector, Listener listener) {
+        this(target, connector, listener, false);
+    }
+
+    /// @param followsRedirections whether it goes to the node of a cluster that has the keys
+    Dialogue(Target target, Connector connector, Listener listener, boolean followsRedirections) {
+        this.target = target;
+        this.connector = connector;
+        this.listener = listener;
+        this.followsRedirections = followsRedirections;
+        this.prompt = Prompt.of(target.address()).in(target.database());
+    }
+
+    boolean isConnected() {
+        return connection.isPresent();
+    }
+
+    /// Whether requests are being queued by MULTI.
+    boolean isInTransaction() {
+        return prompt.transaction().isPresent();
+    }
+
+    /// What to show before the next command. The server is asked whether it is a replica, whose answers may be old; but not
+    /// inside a transaction, where the question would be queued.
+    String prompt() {
+        if (!isConnected()) {
+            return Prompt.NOT_CONNECTED;
+        }
+        return prompt.text(isInTransaction() ? "" : role());
+    }
+
+    /// A connection that is lost shows at the next command.
+    private String role() {
+        try {
+            open().send(ReplicaStatus.QUESTION);
+            return ReplicaStatus.of(answerTo(ReplicaStatus.QUESTION));
+        } catch (IOException lost) {
+            return "";
+        }
+    }
+
+    /// Connects to another server with the same login and dialect.
+    void moveTo(Address address) {
+        close();
+        target = new Target(address, target.login(), 0, target.version());
+        prompt = Prompt.of(address);
+        connect();
+    }
+
+    /// Connects, logs in, selects the database; whether it worked. Failures are told to the listener.
+    boolean connect() {
+        try {
+            connection = Optional.of(connector.open(target.address()));
+            introduceOurselves();
+            return true;
+        } catch (IOException failure) {
+            close();
+            listener.notice("Could not connect to Redis at " + target.address() + ": " + failure.getMessage());
+            return false;
+        }
+    }
+
+    private void introduceOurselves() throws IOException {
+        throw new UnsupportedOperationException("14a task 1: A new connection restores the session");
+    }
+
+    private boolean succeeds(String what, Request request) throws IOException {
+        open().send(request);
+        if (answerTo(request) instanceof Reply.Error(Bytes text)) {
+            listener.notice(what + " failed: " + text);
+            return false;
+        }
+        return true;
+    }
+
+    /// The reply to `request`, or empty when there is none because the connection is lost; the listener knows why.
+    Optional<Reply> ask(Request request) {
+        throw new UnsupportedOperationException("14a task 2: A request is sent at most once");
+    }
+
+    /// The node that sent us away has done nothing, so the request may be sent again.
+    private Optional<Reply> follow(Redirection elsewhere, Request request) {
+        listener.redirected(elsewhere);
+        moveTo(elsewhere.address());
+        if (isConnected() && elsewhere.isForOnce()) {
+            askHere(Request.of("ASKING"));
+        }
+        return isConnected() ? askHere(request) : Optional.empty();
+    }
+
+    private Optional<Reply> askHere(Request request) {
+        throw new UnsupportedOperationException("14a task 2: A request is sent at most once");
+    }
+
+    /// That the connection ends is how SHUTDOWN answers.
+    private Optional<Reply> afterAll(Request request, IOException lost) {
+        if (request.name().equalsIgnoreCase("shutdown") && !interrupted) {
+            close();
+            return Optional.of(Reply.NONE);
+        }
+        end(lost);
+        return Optional.empty();
+    }
+
+    /// Sends a request that is answered without end, as MONITOR is, and hands over every reply, until the connection
+    /// ends or the server refuses.
+    void listen(Request request, Consumer<Reply> each) {
+        if (!isReady()) {
+            return;
+        }
+        try {
+            open().send(request);
+            boolean goesOn = true;
+            while (goesOn) {
+                Reply reply = open().receive();
+                follow(request, reply);
+                goesOn = !(reply instanceof Reply.Error) && !isInTransaction();
+                each.accept(reply);
+            }
+        } catch (IOException lost) {
+            end(lost);
+        }
+    }
+
+    /// Infers from a reply what holds for this connection now, and for the next one.
+    private void follow(Request request, Reply reply) {
+        if (request.name().equalsIgnoreCase("exec") && reply instanceof Reply.Array(List<Reply> results)) {
+            List<Request> queued = prompt.transaction().orElse(List.of());
+            for (int i = 0; i < Math.min(queued.size(), results.size()); i++) {
+                target = target.after(queued.get(i), results.get(i));
+            }
+        }
+        target = target.after(request, reply);
+        prompt = prompt.after(request, reply);
+    }
+
+    /// Gives up waiting: the connection ends, and with it the `ask` or `listen` that waits. For the thread of a signal.
+    void interrupt() {
+        interrupted = true;
+        connection.ifPresent(Connection::close);
+    }
+
+    /// Whether the last command was given up by [#interrupt()].
+    boolean wasInterrupted() {
+        return interrupted;
+    }
+
+    private Connection open() {
+        return connection.orElseThrow();
+    }
+
+    /// In RESP3 a push can come first; only the UNSUBSCRIBE family is answered by one.
+    private Reply answerTo(Request request) throws IOException {
+        boolean answeredByPush = request.name().toLowerCase().toLatin1().endsWith("unsubscribe");
+        Reply reply = open().receive();
+        while (reply instanceof Reply.Push && !answeredByPush) {
+            listener.pushed(reply);
+            reply = open().receive();
+        }
+        return reply;
+    }
+
+    /// Whether a request may be sent now: looks whether the server is still there, connects again where that is safe.
+    private boolean isReady() {
+        throw new UnsupportedOperationException("14a task 2: A request is sent at most once");
+    }
+
+    private boolean told(String news) {
+        listener.notice(news);
+        return true;
+    }
+
+    private void end(IOException lost) {
+        close();
+        if (interrupted) {
+            connect();
+        } else {
+            listener.notice("Error: " + lost.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        connection.ifPresent(Connection::close);
+        connection = Optional.empty();
+        prompt = prompt.outsideTransaction();
+    }
+}
