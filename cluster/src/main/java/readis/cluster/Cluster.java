@@ -15,6 +15,7 @@ import readis.protocol.command.InfoPage;
 import readis.protocol.command.Session;
 import readis.protocol.command.Subsystem;
 import readis.storage.Keyspace;
+import readis.storage.modules.ClusterView;
 
 /// This server as a cluster node: the module's entry point, which assembles its parts (Redis: `cluster.c`).
 ///
@@ -63,8 +64,27 @@ public final class Cluster implements Subsystem {
     /// Sends `message` to the module with that number on every connected node.
     public void sendToModules(long module, Bytes message) {
         if (context.isOn()) {
-            bus.sender().sendToModules(module, message);
+            bus.sender().sendToModules(_ -> true, module, message);
         }
+    }
+
+    /// Sends `message` to the module with that number on the node with that ID, if it is connected.
+    public void sendToModule(String id, long module, Bytes message) {
+        if (context.isOn()) {
+            bus.sender().sendToModules(node -> node.id().equals(id), module, message);
+        }
+    }
+
+    /// The cluster as modules see it; empty outside cluster mode.
+    public Optional<ClusterView> view() {
+        if (!context.isOn()) {
+            return Optional.empty();
+        }
+        List<ClusterView.Master> masters = map.nodes().stream()
+                .filter(node -> node != map.myself() && node.isMaster() && !node.is(NodeFlag.HANDSHAKE))
+                .map(node -> new ClusterView.Master(node.id(), node.ip() + ":" + node.ports().port(), node.slotCount() > 0,
+                        node.isReachable() && bus.sender().links().to(node).isPresent())).toList();
+        return Optional.of(new ClusterView(map.myself().id(), masters, context.nodeTimeout()));
     }
 
     /// The `cluster-announce-ip` setting; empty if unset.

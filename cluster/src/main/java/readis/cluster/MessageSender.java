@@ -61,8 +61,8 @@ record MessageSender(ClusterContext cluster, ClusterLinks links, ForgottenNodes 
                 isSharded ? MessageType.PUBLISH_SHARD : MessageType.PUBLISH, new Publication(channel, text));
     }
 
-    void sendToModules(long module, Bytes message) {
-        send(linksTo(_ -> true), MessageType.MODULE, new ModuleMessage(module, 0, message));
+    void sendToModules(Predicate<ClusterNode> recipients, long module, Bytes message) {
+        send(linksTo(recipients), MessageType.MODULE, new ModuleMessage(module, 0, message));
     }
 
     /// @param type AUTH_ACK or MFSTART, which consist of the header alone

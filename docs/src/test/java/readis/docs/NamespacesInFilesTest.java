@@ -2,13 +2,20 @@ package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.build.Await;
 import readis.protocol.Reply;
+import readis.seed.Seed;
+import readis.server.InMemoryServer;
+import readis.server.InMemoryServers;
 import readis.server.TestServer;
 import readis.server.WireClient;
+import readis.server.process.ServerMode;
 
 /// Namespaces are persisted and replicated, and a promoted replica enforces them.
 class NamespacesInFilesTest {
@@ -37,6 +44,38 @@ class NamespacesInFilesTest {
                 isTheShop(client, reload);
             }
         }
+    }
+
+    /// The stored file has a rule without a definition, as earlier versions wrote it, and one with a definition.
+    @Test
+    void aStoredAclFileRestoresItsNamespaces() throws IOException {
+        Path file = Files.copy(ReleasedFiles.path("namespaces.acl"), one.resolve("users.acl"));
+        try (TestServer server = TestServer.start("--aclfile", file.toString()); WireClient client = server.connect()) {
+            assertThat(client.call("ACL LOAD")).isEqualTo(Reply.OK);
+            client.call("NSUSE shop");
+            client.call("SET a 1");
+            isTheShop(client, "after ACL LOAD");
+            assertThat(client.call("ACL LIST").toString()).contains("namespace=shop").doesNotContain("db=");
+
+            client.call("NSCREATE blog");
+            assertThat(client.call("ACL SAVE")).isEqualTo(Reply.OK);
+        }
+        assertThat(Files.readString(file)).isEqualTo(Files.readString(ReleasedFiles.path("namespaces.acl"))
+                .replace("=blog", "=blog,db=1,maxkeys=0,maxmemory=0,ttl=0"));
+    }
+
+    @Test
+    void aRewrittenConfigurationRestoresThemWithoutPersistence() {
+        InMemoryServers world = new InMemoryServers(Seed.random().nextLong());
+        InMemoryServer server = world.start("192.0.2.1", "save \"\"");
+        List.of("NSCREATE shop TTL 100", "ACL SETUSER app on nopass ~* +@all namespace=shop", "CONFIG REWRITE")
+                .forEach(server::call);
+        server.kill();
+
+        InMemoryServer restarted = world.start(ServerMode.STANDALONE, "192.0.2.1", server.disk(), List.of());
+
+        List.of("AUTH app x", "SET a 1").forEach(restarted::call);
+        assertThat(restarted.call("TTL a")).isEqualTo(Reply.integer(100));
     }
 
     private static void isTheShop(WireClient client, String moment) {

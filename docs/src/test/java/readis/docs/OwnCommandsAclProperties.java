@@ -30,6 +30,7 @@ class OwnCommandsAclProperties {
 
     /// Requests for each command that Redis 7.2 lacks; `OwnCommandsOracleTest` checks that none is missing. `@` is an owner.
     static final List<String> TEMPLATES = List.of("invalidate t", "tagdel t", "tagkeys t", "tagkeys t 0 COUNT 100",
+            "tagscan 0 COUNT 100",
             "tagcount t", "taginfo t", "settag @:s x u", "tag @:s u", "untag @:s t", "tags @:s", "namespaces", "nsuse one",
             "nsinfo one", "nskeys zero 0 COUNT 100", "nskeys one 0 COUNT 100", "nscreate two", "nslimit one MAXKEYS 1",
             "nsdel zero FLUSH", "nsdel one FLUSH", "hotkeys", "hotkeys count 64", "meminfo", "xray get @:s",

@@ -1,6 +1,7 @@
 package readis.namespaces;
 
 import static readis.protocol.command.CommandFlag.ADMIN;
+import static readis.protocol.command.CommandFlag.METADATA;
 import static readis.protocol.command.CommandFlag.WRITE;
 
 import java.util.List;
@@ -20,7 +21,6 @@ import readis.storage.modules.ModuleContext;
 final class AdministrationCommands {
 
     private static final String LIMITS = "[MAXKEYS keys:integer] [MAXMEMORY bytes] [TTL seconds:integer]";
-    private static final String NAME = "[A-Za-z][A-Za-z0-9_.:-]{0,63}";
 
     private final ModuleContext server;
     private final NamespaceTable table;
@@ -34,16 +34,16 @@ final class AdministrationCommands {
         return List.of(
                 Command.named("nscreate").summary("Gives a database a name and limits. Returns its number.")
                         .complexity("O(N) with N being the number of databases.")
-                        .syntax("name [DB index:integer] " + LIMITS).flags(WRITE, ADMIN).runs(this::create),
+                        .syntax("name [DB index:integer] " + LIMITS).flags(WRITE, ADMIN, METADATA).runs(this::create),
                 Command.named("nslimit").summary("Changes the limits of a namespace; 0 takes one away.")
-                        .syntax("name " + LIMITS).arity(-4).flags(WRITE, ADMIN).runs(this::limit),
+                        .syntax("name " + LIMITS).arity(-4).flags(WRITE, ADMIN, METADATA).runs(this::limit),
                 Command.named("nsdel").summary("Takes the name and the limits from a database.")
-                        .syntax("name [<keys=FLUSH | KEEP>]").flags(WRITE, ADMIN).runs(this::delete));
+                        .syntax("name [<keys=FLUSH | KEEP>]").flags(WRITE, ADMIN, METADATA).runs(this::delete));
     }
 
     private Reply create(Session session, Request request) {
         String name = request.word(1).toLatin1();
-        if (!name.matches(NAME)) {
+        if (!name.matches(Namespace.NAME)) {
             throw new CommandException(NamespaceErrors.INVALID_NAME);
         }
         if (server.keyspace().databases().size() == 1) {

@@ -1,5 +1,6 @@
 package readis.namespaces;
 
+import java.util.Optional;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandFlag;
@@ -7,7 +8,7 @@ import readis.protocol.command.UserRule;
 
 /// The ACL SETUSER rule `namespace=shop`. It confines a user to that namespace and denies commands that reach beyond the
 /// selected database. Those are derived from the command table, so new commands are covered.
-class HomeRule implements UserRule {
+record HomeRule(SavedDefinitions definitions) implements UserRule {
 
     static final String NAME = "namespace";
 
@@ -19,5 +20,21 @@ class HomeRule implements UserRule {
     @Override
     public boolean allows(String namespace, Command command, Request request) {
         return command.has(CommandFlag.OWN_DATABASE);
+    }
+
+    /// Accepts a name, or a whole [definition][Namespace#definition()].
+    @Override
+    public Optional<String> parse(String text) {
+        if (!text.contains(",db=")) {
+            return Optional.of(text);
+        }
+        Optional<Namespace> defined = Namespace.parse(text);
+        defined.ifPresent(definitions::add);
+        return defined.map(Namespace::name);
+    }
+
+    @Override
+    public String saved(String namespace) {
+        return definitions.find(namespace).map(Namespace::definition).orElse(namespace);
     }
 }

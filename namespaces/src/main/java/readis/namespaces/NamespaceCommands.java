@@ -72,7 +72,7 @@ final class NamespaceCommands {
                 Reply.entry("db", number(session, namespace)),
                 Reply.entry("keys", Reply.integer(database.size())),
                 Reply.entry("expires", Reply.integer(database.volatileSize())),
-                Reply.entry("memory", Reply.integer(database.weight())),
+                Reply.entry("memory", Reply.integer(server.memoryUsage(database))),
                 Reply.entry("maxkeys", Reply.integer(limits.keys())),
                 Reply.entry("maxmemory", Reply.integer(limits.memory())),
                 Reply.entry("ttl", Reply.integer(limits.ttl()))));

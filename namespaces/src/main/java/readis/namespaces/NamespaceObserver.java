@@ -7,6 +7,8 @@ import java.util.Set;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
+import readis.protocol.command.Command;
+import readis.protocol.command.Session;
 import readis.storage.Database;
 import readis.storage.KeyspaceEvent;
 import readis.storage.KeyspaceListener;
@@ -15,18 +17,18 @@ import readis.storage.modules.ModuleContext;
 
 /// Applies the default TTL (law NSP-3), and checks keys that arrive from another database.
 ///
-/// The TTL is applied after the command, which may set one itself. It is propagated like an EXPIRE.
+/// The TTL is applied after the command, transaction or script, which may set one itself. It is propagated like an EXPIRE.
 class NamespaceObserver implements KeyspaceListener {
 
     private final ModuleContext server;
     private final NamespaceTable table;
-    private final NamespaceGate gate;
+    private final Quotas quotas;
     private final Set<Place> written = new LinkedHashSet<>();
 
-    NamespaceObserver(ModuleContext server, NamespaceTable table, NamespaceGate gate) {
+    NamespaceObserver(ModuleContext server, NamespaceTable table, Quotas quotas) {
         this.server = server;
         this.table = table;
-        this.gate = gate;
+        this.quotas = quotas;
     }
 
     @Override
@@ -57,11 +59,31 @@ class NamespaceObserver implements KeyspaceListener {
     private void setDeadlines() {
         List<Place> places = List.copyOf(written);
         written.clear();
-        for (Place place : places) {
-            Database database = server.keyspace().databases().get(place.database());
-            if (database.peek(place.key()).isPresent() && database.deadline(place.key()).isEmpty()) {
-                setDeadline(database, place.key(), server.clock().millis() + ttl(place.database()) * 1000);
+        places.forEach(this::applyDefault);
+    }
+
+    /// Inside a transaction or script, applies the default TTL early if the next command depends on it: PERSIST must find
+    /// a TTL to remove, and the others can change which default belongs to a key.
+    void beforeCommand(Session session, Command command, Request request) {
+        if (written.isEmpty() || session.mayBlock()) {
+            return;
+        }
+        switch (command.name()) {
+            case "persist", "getex", "move", "copy" -> {
+                Place place = new Place(session.database(), request.word(1));
+                if (written.remove(place)) {
+                    applyDefault(place);
+                }
             }
+            case "swapdb", "nslimit", "nsdel" -> setDeadlines();
+            default -> { }
+        }
+    }
+
+    private void applyDefault(Place place) {
+        Database database = server.keyspace().databases().get(place.database());
+        if (database.peek(place.key()).isPresent() && database.deadline(place.key()).isEmpty()) {
+            setDeadline(database, place.key(), server.clock().millis() + ttl(place.database()) * 1000);
         }
     }
 
@@ -74,6 +96,6 @@ class NamespaceObserver implements KeyspaceListener {
 
     @Override
     public Optional<Reply.Error> refusal(Place arrival) {
-        return table.in(arrival.database()).flatMap(namespace -> gate.refusal(namespace, arrival.key()));
+        return table.in(arrival.database()).flatMap(namespace -> quotas.refusal(namespace, arrival.key()));
     }
 }

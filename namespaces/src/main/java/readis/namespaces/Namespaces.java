@@ -10,7 +10,6 @@ import readis.protocol.command.Gate;
 import readis.protocol.command.InfoPage;
 import readis.protocol.command.UserRule;
 import readis.storage.Database;
-import readis.storage.Keyspace;
 import readis.storage.modules.LoadableModule;
 import readis.storage.modules.ModuleContext;
 import readis.storage.modules.ModuleIdentity;
@@ -21,7 +20,8 @@ import readis.storage.modules.ModuleIdentity;
 public class Namespaces implements LoadableModule {
 
     private final NamespaceTable table = new NamespaceTable();
-    private Keyspace keyspace;
+    private ModuleContext server;
+    private SavedDefinitions definitions;
     private NamespaceGate gate;
     private List<Command> rows = List.of();
 
@@ -36,9 +36,12 @@ public class Namespaces implements LoadableModule {
         if (!arguments.isEmpty()) {
             throw new IllegalArgumentException("it takes no arguments");
         }
-        keyspace = server.keyspace();
-        gate = new NamespaceGate(table, keyspace);
-        server.observe(observer(server, table, gate));
+        this.server = server;
+        Quotas quotas = new Quotas(server);
+        NamespaceObserver observer = observer(server, table, quotas);
+        server.observe(observer);
+        definitions = new SavedDefinitions(server, table);
+        gate = new NamespaceGate(table, quotas, definitions, observer);
         rows = Stream.of(new NamespaceCommands(server, table).rows(), new AdministrationCommands(server, table).rows())
                 .flatMap(List::stream).toList();
     }
@@ -53,7 +56,7 @@ public class Namespaces implements LoadableModule {
     }
 
     /// The observer of the namespaces' keys.
-    NamespaceObserver observer(ModuleContext server, NamespaceTable namespaces, NamespaceGate limits) {
+    NamespaceObserver observer(ModuleContext server, NamespaceTable namespaces, Quotas limits) {
         return new NamespaceObserver(server, namespaces, limits);
     }
 
@@ -69,7 +72,7 @@ public class Namespaces implements LoadableModule {
 
     @Override
     public List<UserRule> userRules() {
-        return List.of(new HomeRule());
+        return List.of(new HomeRule(definitions));
     }
 
     @Override
@@ -86,10 +89,11 @@ public class Namespaces implements LoadableModule {
     @Override
     public void report(InfoPage page) {
         for (Namespace namespace : table.all()) {
-            Database database = keyspace.databases().get(namespace.database());
+            Database database = server.keyspace().databases().get(namespace.database());
             Limits limits = namespace.limits();
             page.add("", namespace.name(), "db=%d,keys=%d,memory=%d,maxkeys=%d,maxmemory=%d,ttl=%d".formatted(
-                    database.index(), database.size(), database.weight(), limits.keys(), limits.memory(), limits.ttl()));
+                    database.index(), database.size(), server.memoryUsage(database),
+                    limits.keys(), limits.memory(), limits.ttl()));
         }
     }
 }

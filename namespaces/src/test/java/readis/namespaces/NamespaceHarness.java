@@ -16,6 +16,7 @@ import readis.protocol.command.Errors;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Permissions;
 import readis.protocol.command.Session;
+import readis.protocol.command.UserRule;
 import readis.storage.Database;
 import readis.storage.Effect;
 import readis.storage.HandClock;
@@ -33,14 +34,15 @@ final class NamespaceHarness implements ModuleHarness {
 
     private final HandClock clock = new HandClock();
     private final Keyspace keyspace = new Keyspace(new SipHash(1, 2), deadline -> clock.millis() > deadline);
-    private final CommandTable table = new CommandTable(Rooms.STORAGE.and((_, _) -> List.of(pexpireat()))
+    private final CommandTable table = new CommandTable(Rooms.STORAGE.and((_, _) -> List.of(pexpireat(), persist()))
             .commands(keyspace, clock));
     private final List<Permissions> users = new ArrayList<>();
     private final List<List<Effect>> effects = new ArrayList<>();
     private final Session administrator = new Session(1, true);
     private final Namespaces module;
     private final Gate gate;
-    private boolean isReplaying;
+    boolean isReplaying;
+    boolean isPaused;
 
     NamespaceHarness(Namespaces module) {
         this.module = module;
@@ -55,6 +57,14 @@ final class NamespaceHarness implements ModuleHarness {
         return Command.named("pexpireat").syntax("key time").runs((session, request) -> {
             keyspace.of(session).setDeadline(request.word(1), Long.parseLong(request.word(2).toString()));
             return Reply.OK;
+        });
+    }
+
+    private Command persist() {
+        return Command.named("persist").syntax("key").runs((session, request) -> {
+            int cleared = keyspace.of(session).clearDeadline(request.word(1)) ? 1 : 0;
+            effects().changed(cleared);
+            return Reply.integer(cleared);
         });
     }
 
@@ -74,7 +84,7 @@ final class NamespaceHarness implements ModuleHarness {
 
             @Override
             public boolean mayRun(Command command, Request request) {
-                return module.userRules().getFirst().allows(namespace, command, request);
+                return NamespaceHarness.this.rule().allows(namespace, command, request);
             }
 
             @Override
@@ -90,6 +100,20 @@ final class NamespaceHarness implements ModuleHarness {
     /// Runs a command as an unrestricted client.
     Reply ask(String line) {
         return ask(administrator, Request.of(line.split(" ")));
+    }
+
+    /// Runs commands as EXEC or a script does, and returns their replies.
+    List<Reply> transaction(List<String> lines) {
+        effects().begin();
+        administrator.allowBlocking(false);
+        List<Reply> replies = lines.stream().map(this::ask).toList();
+        administrator.allowBlocking(true);
+        effects().end(administrator.database(), Request.of("EXEC"));
+        return replies;
+    }
+
+    UserRule rule() {
+        return module.userRules().getFirst();
     }
 
     /// Runs one step of a transcript, and returns the reply if it is a command.
@@ -123,7 +147,8 @@ final class NamespaceHarness implements ModuleHarness {
         if (!session.permissions().mayRun(command.get(), request)) {
             return DENIED;
         }
-        return !isReplaying && gate.check(session, command.get(), request) instanceof Gate.Verdict.Answer(Reply refusal)
+        return !session.isReplay()
+                && gate.check(session, command.get(), request) instanceof Gate.Verdict.Answer(Reply refusal)
                 ? refusal : call(session, command.get(), request);
     }
 
@@ -175,6 +200,11 @@ final class NamespaceHarness implements ModuleHarness {
     @Override
     public Collection<Permissions> users() {
         return users;
+    }
+
+    @Override
+    public boolean isPaused() {
+        return isPaused;
     }
 
     @Override

@@ -46,7 +46,12 @@ class NamespaceIsolationProperties {
         Mutants.assertRejected(stories(), story -> nobodyNotices(new Namespaces() {
             @Override
             public List<UserRule> userRules() {
-                return List.of(new HomeRule() {
+                return List.of(new UserRule() {
+                    @Override
+                    public String name() {
+                        return HomeRule.NAME;
+                    }
+
                     @Override
                     public boolean allows(String namespace, Command command, Request request) {
                         return true;

@@ -96,7 +96,7 @@ class NamespaceProperties {
     void rejectsAnObserverThatOnlySeesNewKeys() {
         Mutants.assertRejected(stories(), story -> allHaveDeadlines(new Namespaces() {
             @Override
-            NamespaceObserver observer(ModuleContext server, NamespaceTable namespaces, NamespaceGate limits) {
+            NamespaceObserver observer(ModuleContext server, NamespaceTable namespaces, Quotas limits) {
                 return new NamespaceObserver(server, namespaces, limits) {
                     @Override
                     public void on(KeyspaceEvent event) {

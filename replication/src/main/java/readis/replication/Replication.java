@@ -30,6 +30,11 @@ public final class Replication implements Subsystem {
     /// What the subsystem needs from the server: sockets, files and clients.
     public interface Port {
 
+        /// Whether `effect` calls a [metadata command][MetadataEffects].
+        default boolean isMetadata(Request effect) {
+            return false;
+        }
+
         void perform(ReplicationAction action);
 
         /// Whether a client pause postpones these requests of the master.
@@ -110,7 +115,7 @@ public final class Replication implements Subsystem {
         writes = new AcknowledgedWrites(node, dataset);
         gates = new ReplicationGates(node, settings, replicaSettings, clock, keyspace::effects);
         report = new ReplicationReport(node, settings, replicaSettings, clock);
-        keyspace.effects().listen(node);
+        keyspace.effects().listen(new MetadataEffects(node, port::isMetadata));
         keyspace.listen(ownKeys);
         aof.countBy(() -> node.history().offset());
     }

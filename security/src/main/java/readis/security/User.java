@@ -86,7 +86,7 @@ public final class User implements Permissions {
     }
 
     private AllowedKeys allowedKeys(Request request, KeyAccess wanted) {
-        Optional<Command> command = context.get().table().find(request).filter(found -> mayRun(found, request));
+        Optional<Command> command = context.get().table().findReplayed(request).filter(found -> mayRun(found, request));
         if (command.isEmpty()) {
             return AllowedKeys.NONE;
         }

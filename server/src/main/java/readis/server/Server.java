@@ -157,7 +157,8 @@ public class Server {
     private final Security security = new Security(this::table, new ClientUsers(clients, transactions, clock),
             new DiskAclFile(environment.disk(), files::path), clock, environment.random());
     private final ClientUnblocker unblocker = new ClientUnblocker(keyspace.blockedClients(), clients, this::retry,
-            session -> replication().result(session), (session, reply) -> executor().endWait(session, reply));
+            session -> modules.timeoutReply(session).orElseGet(() -> replication().result(session)),
+            (session, reply) -> executor().endWait(session, reply));
     private final ClientLifecycle lifecycle =
             new ClientLifecycle(clients, clock, security, transactions, pubSub, observability, unblocker, this::subsystems);
     private final ClientEviction clientEviction =
@@ -375,6 +376,10 @@ public class Server {
 
     Shutdown shutdown() {
         return shutdown;
+    }
+
+    Modules modules() {
+        return modules;
     }
 
     ServerCluster cluster() {

@@ -21,7 +21,9 @@ import readis.server.config.Configuration;
 import readis.server.execution.CommandExecutor;
 import readis.server.modules.ModuleHost;
 import readis.server.statistics.Statistics;
+import readis.storage.Database;
 import readis.storage.Keyspace;
+import readis.storage.modules.ClusterView;
 
 /// Gives loadable modules access to a [Server].
 ///
@@ -86,6 +88,31 @@ record ServerModuleHost(Server server, InstantSource clock, RandomGenerator rand
     @Override
     public void sendToNodes(long module, Bytes message) {
         server.cluster().module().sendToModules(module, message);
+    }
+
+    @Override
+    public void sendToNode(String node, long module, Bytes message) {
+        server.cluster().module().sendToModule(node, module, message);
+    }
+
+    @Override
+    public Optional<ClusterView> cluster() {
+        return server.cluster().module().view();
+    }
+
+    @Override
+    public void unblock(Session client, Reply reply) {
+        server.cluster().unblock(client, reply);
+    }
+
+    @Override
+    public boolean isPaused() {
+        return server.replication().isPaused();
+    }
+
+    @Override
+    public long moduleMemory(Database database) {
+        return server.modules().memoryUsage(database);
     }
 
     @Override

@@ -2,8 +2,11 @@ package readis.tagging;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import readis.protocol.Bytes;
 import readis.storage.Dict;
 import readis.storage.SipHash;
@@ -73,6 +76,10 @@ final class Bearers {
             keys.add(node.key);
         }
         return keys;
+    }
+
+    boolean anyMatch(Predicate<Bytes> condition) {
+        return Stream.iterate(head.next, Objects::nonNull, node -> node.next).anyMatch(node -> condition.test(node.key));
     }
 
     /// One step of a scan: see [Dict#scan].

@@ -1,24 +1,16 @@
 package readis.tagging;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import readis.protocol.Bytes;
-import readis.protocol.Decoded;
 import readis.protocol.Request;
-import readis.protocol.RequestDecoder;
-import readis.protocol.RequestEncoder;
-import readis.protocol.RequestLimits;
-import readis.protocol.WireBuffer;
 import readis.protocol.command.AllowedKeys;
-import readis.protocol.command.Permissions;
 import readis.storage.Database;
 import readis.storage.Effects;
 import readis.storage.KeyspaceEvent;
 import readis.storage.modules.ModuleContext;
 
-/// Deletes (law TAG-2) or untags the keys with a tag, here and on the other masters of a cluster.
+/// Deletes (law TAG-2) or untags the keys with a tag on this server.
 ///
 /// Deletions are propagated as UNLINK of the keys, so replicas and the AOF delete the same keys even without the tagging
 /// module.
@@ -35,8 +27,15 @@ class Invalidation {
         this.tagged = tagged;
     }
 
+    /// Runs an INVALIDATE or TAGDEL `request` on the writable keys, and returns how many it changed.
+    long apply(Database database, Request request, AllowedKeys writable) {
+        return request.name().equalsIgnoreCase("INVALIDATE")
+                ? invalidate(database, request.words().subList(1, request.size()), writable)
+                : removeTag(database, request.word(1), writable);
+    }
+
     /// Deletes the writable keys that have one of `tags`, and returns their number.
-    long invalidate(Database database, List<Bytes> tags, AllowedKeys writable) {
+    private long invalidate(Database database, List<Bytes> tags, AllowedKeys writable) {
         List<Bytes> gone = new ArrayList<>();
         TagIndex index = tagged.in(database.index());
         tagged.deleteUnobserved(() -> tags.forEach(
@@ -67,7 +66,7 @@ class Invalidation {
 
     /// Removes the tag from the writable keys, and returns their number. A replay has no user, so TAGDEL is the effect only
     /// if no key was spared.
-    long removeTag(Database database, Bytes tag, AllowedKeys writable) {
+    private long removeTag(Database database, Bytes tag, AllowedKeys writable) {
         TagIndex index = tagged.in(database.index());
         List<Bytes> keys = index.keys(tag).stream().filter(writable::contains).toList();
         for (Bytes key : keys) {
@@ -81,47 +80,5 @@ class Invalidation {
             server.effects().insteadOf(database.index(), Request.of(List.of(Bytes.of("TAGDEL"), tag)));
         }
         return keys.size();
-    }
-
-    /// Asks the other masters of the cluster to do the same; a replayed request has reached them already. The message is the
-    /// request in RESP, followed by the user's name unless that user may write every key.
-    void sendToMasters(Request request, Permissions user) {
-        if (!server.isReplaying()) {
-            WireBuffer message = new WireBuffer();
-            RequestEncoder.encode(request, message);
-            if (!user.writableKeys(request).isEveryKey()) {
-                RequestEncoder.encode(Request.of(List.of(user.name())), message);
-            }
-            server.sendToNodes(Bytes.owning(message.takeAll()));
-        }
-    }
-
-    /// Applies what another master has [sent][#sendToMasters]. A replica waits for its own master's effects instead.
-    void received(Bytes message) {
-        ByteBuffer input = ByteBuffer.wrap(message.toArray());
-        next(input).filter(request -> request.size() >= 2 && !server.isReplaying())
-                .ifPresent(request -> apply(request, input.hasRemaining() ? keysOfUser(input, request) : AllowedKeys.ALL));
-    }
-
-    private static Optional<Request> next(ByteBuffer input) {
-        return new RequestDecoder().decode(input, RequestLimits.DEFAULT) instanceof Decoded.Complete<Request>(Request next)
-                ? Optional.of(next) : Optional.empty();
-    }
-
-    /// Each node has its own users, and this node's rules apply to its keys.
-    private AllowedKeys keysOfUser(ByteBuffer input, Request request) {
-        return next(input).map(Request::name)
-                .flatMap(name -> server.users().stream().filter(user -> user.name().equals(name)).findFirst())
-                .map(user -> user.writableKeys(request)).orElse(AllowedKeys.NONE);
-    }
-
-    private void apply(Request request, AllowedKeys writable) {
-        Database database = server.keyspace().databases().getFirst();
-        if (request.name().equalsIgnoreCase("INVALIDATE")) {
-            invalidate(database, request.words().subList(1, request.size()), writable);
-        } else {
-            removeTag(database, request.word(1), writable);
-        }
-        server.effects().handOut();
     }
 }

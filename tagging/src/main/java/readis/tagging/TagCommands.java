@@ -1,6 +1,7 @@
 package readis.tagging;
 
 import static readis.protocol.command.CommandFlag.FAST;
+import static readis.protocol.command.CommandFlag.METADATA;
 import static readis.protocol.command.CommandFlag.OWN_DATABASE;
 import static readis.protocol.command.CommandFlag.READONLY;
 import static readis.protocol.command.CommandFlag.WRITE;
@@ -12,6 +13,7 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.AllowedKeys;
 import readis.protocol.command.Command;
+import readis.protocol.command.CommandHandler;
 import readis.protocol.command.Session;
 import readis.storage.Database;
 import readis.storage.ScanOptions;
@@ -19,7 +21,7 @@ import readis.storage.ScanStep;
 import readis.storage.Value;
 import readis.storage.modules.ModuleContext;
 
-/// The commands on all keys with a tag: INVALIDATE, TAGKEYS, TAGCOUNT, TAGINFO, TAGDEL.
+/// The commands on all keys with a tag: INVALIDATE, TAGKEYS, TAGCOUNT, TAGINFO, TAGDEL; and TAGSCAN, which lists the tags.
 ///
 /// They name no key, so the ACL gate checks none: each command skips the keys that its user may not read or write.
 /// In a cluster those that read answer for the node that is asked, as DBSIZE does.
@@ -30,26 +32,32 @@ final class TagCommands {
     private final ModuleContext server;
     private final TaggedKeys tagged;
     private final Invalidation invalidation;
+    private final Confirmations confirmations;
 
-    TagCommands(ModuleContext server, TaggedKeys tagged, Invalidation invalidation) {
+    TagCommands(ModuleContext server, TaggedKeys tagged, Invalidation invalidation, Confirmations confirmations) {
         this.server = server;
         this.tagged = tagged;
         this.invalidation = invalidation;
+        this.confirmations = confirmations;
     }
 
     List<Command> rows() {
         return List.of(
                 Command.named("invalidate").summary("Deletes all keys that bear one of the tags. Returns how many.")
                         .complexity("O(N) with N being the number of keys deleted.")
-                        .syntax("tag...").flags(WRITE, OWN_DATABASE).runs(this::invalidate),
+                        .syntax("tag...").flags(WRITE, OWN_DATABASE).runs(everywhere("INVALIDATE")),
                 Command.named("tagdel").summary("Takes a tag off all keys; they stay. Returns how many had it.")
                         .complexity("O(N) with N being the number of keys with the tag.")
-                        .syntax("tag").flags(WRITE, OWN_DATABASE).runs(this::removeTag),
+                        .syntax("tag").flags(WRITE, OWN_DATABASE, METADATA).runs(everywhere("TAGDEL")),
                 Command.named("tagkeys").summary("Returns the keys that bear a tag, all or from a cursor on.")
                         .complexity("O(N) with N being the number of keys with the tag; O(1) for each call with a cursor.")
                         .syntax("tag [cursor:integer [MATCH pattern:pattern] [COUNT count:integer]]")
                         .flags(READONLY, OWN_DATABASE)
                         .tips("nondeterministic_output_order", "request_policy:all_shards").runs(this::keys),
+                Command.named("tagscan").summary("Iterates over the tags, as SCAN does over the keys.")
+                        .complexity("O(1) for every call, plus the keys that have expired or that the user may not read.")
+                        .syntax("cursor:integer [MATCH pattern:pattern] [COUNT count:integer]")
+                        .flags(READONLY, OWN_DATABASE).tips("nondeterministic_output").runs(this::scan),
                 Command.named("tagcount").summary("Returns how many keys bear a tag.").syntax("tag")
                         .flags(READONLY, FAST, OWN_DATABASE)
                         .tips(SUMMED).runs(this::count),
@@ -60,18 +68,31 @@ final class TagCommands {
                         .runs(this::info));
     }
 
-    private Reply invalidate(Session session, Request request) {
-        long deleted = invalidation.invalidate(server.keyspace().of(session), request.words().subList(1, request.size()),
-                session.permissions().writableKeys(request));
-        invalidation.sendToMasters(request, session.permissions());
-        return Reply.integer(deleted);
+    /// @param name the command's original name, which `rename-command` may have changed in the request
+    private CommandHandler everywhere(String name) {
+        return (session, request) -> {
+            Request original = Tagging.request(name, request.word(1), request.words().subList(2, request.size()));
+            AllowedKeys writable = session.permissions().writableKeys(request);
+            long changed = invalidation.apply(server.keyspace().of(session), original, writable);
+            return confirmations.forward(session, original, writable.isEveryKey(), Reply.integer(changed));
+        };
     }
 
-    private Reply removeTag(Session session, Request request) {
-        long keys = invalidation.removeTag(server.keyspace().of(session), request.word(1),
-                session.permissions().writableKeys(request));
-        invalidation.sendToMasters(request, session.permissions());
-        return Reply.integer(keys);
+    private Reply scan(Session session, Request request) {
+        Database database = server.keyspace().of(session);
+        TagIndex index = tagged.in(database.index());
+        long cursor = ScanOptions.cursor(request.word(1));
+        ScanOptions options = ScanOptions.parse(request, 2);
+        AllowedKeys readable = session.permissions().readableKeys(request);
+        List<Bytes> found = new ArrayList<>();
+        ScanStep step = new ScanStep(options.count());
+        long next = step.walk(cursor, bucket -> index.scanTags(bucket, keys -> {
+            step.saw();
+            if (options.matches(keys.tag()) && keys.anyMatch(key -> readable.contains(key) && !database.isDead(key))) {
+                found.add(keys.tag());
+            }
+        }));
+        return ScanStep.reply(next, bulks(found));
     }
 
     private Reply keys(Session session, Request request) {

@@ -71,6 +71,11 @@ final class TagIndex {
         return keys.find(tag).map(bearers -> bearers.scan(cursor, visitor)).orElse(0L);
     }
 
+    /// One step of a scan over the tags.
+    long scanTags(long cursor, Consumer<Bearers> visitor) {
+        return keys.scan(cursor, (_, bearers) -> visitor.accept(bearers));
+    }
+
     /// Adds `tag` to `key`. Returns false if the key already has it.
     boolean add(Bytes key, Bytes tag) {
         Set<Bytes> borne = tags(key);

@@ -2,6 +2,7 @@ package readis.tagging;
 
 import static readis.protocol.command.CommandFlag.DENYOOM;
 import static readis.protocol.command.CommandFlag.FAST;
+import static readis.protocol.command.CommandFlag.METADATA;
 import static readis.protocol.command.CommandFlag.READONLY;
 import static readis.protocol.command.CommandFlag.WRITE;
 
@@ -44,10 +45,10 @@ final class TaggedKeyCommands {
                         .flags(WRITE, DENYOOM).keys(KeySpec.at(1, "OW update")).runs(this::setTag),
                 row("tag", "Puts tags on a key. Returns how many it did not have.").syntax("key tag...")
                         .complexity("O(N) with N being the number of tags.")
-                        .flags(WRITE, DENYOOM, FAST).keys(KeySpec.at(1, "RW update")).runs(this::tag),
+                        .flags(WRITE, DENYOOM, FAST, METADATA).keys(KeySpec.at(1, "RW update")).runs(this::tag),
                 row("untag", "Takes tags off a key. Returns how many it had.").syntax("key tag...")
                         .complexity("O(N) with N being the number of tags.")
-                        .flags(WRITE, FAST).keys(KeySpec.at(1, "RW update")).runs(this::untag),
+                        .flags(WRITE, FAST, METADATA).keys(KeySpec.at(1, "RW update")).runs(this::untag),
                 row("tags", "Returns the tags of a key.").syntax("key").complexity("O(N) with N being the number of tags.")
                         .flags(READONLY, FAST).keys(KeySpec.at(1, "RO access")).runs(this::tags));
     }

@@ -2,13 +2,17 @@ package readis.tagging;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import readis.protocol.Bytes;
+import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.InfoPage;
+import readis.protocol.command.Session;
 import readis.storage.Contents;
+import readis.storage.Database;
 import readis.storage.Keyspace;
 import readis.storage.modules.LoadableModule;
 import readis.storage.modules.ModuleContext;
@@ -20,7 +24,8 @@ import readis.storage.modules.ModuleIdentity;
 public class Tagging implements LoadableModule {
 
     private TaggedKeys tagged;
-    private Invalidation invalidation;
+    private ForwardedRequests forwarded;
+    private Confirmations confirmations;
     private List<Command> rows = List.of();
 
     @Override
@@ -36,9 +41,11 @@ public class Tagging implements LoadableModule {
         }
         tagged = observer(server.keyspace());
         server.observe(tagged);
-        invalidation = new Invalidation(server, tagged);
-        rows = Stream.of(new TaggedKeyCommands(server, tagged).rows(), new TagCommands(server, tagged, invalidation).rows())
-                .flatMap(List::stream).toList();
+        Invalidation invalidation = new Invalidation(server, tagged);
+        forwarded = new ForwardedRequests(server, invalidation);
+        confirmations = new Confirmations(server, forwarded);
+        rows = Stream.concat(new TaggedKeyCommands(server, tagged).rows().stream(),
+                new TagCommands(server, tagged, invalidation, confirmations).rows().stream()).toList();
     }
 
     /// The observer that keeps the tags up to date.
@@ -55,18 +62,46 @@ public class Tagging implements LoadableModule {
     @Override
     public List<Request> saved(Contents contents, Bytes key) {
         Set<Bytes> tags = tagged.in(contents).tags(key);
-        return tags.isEmpty() ? List.of() : List.of(request("TAG", key, tags));
+        if (tags.isEmpty()) {
+            return List.of();
+        }
+        forwarded.noteExport();
+        return List.of(request("TAG", key, tags));
     }
 
-    /// Handles a cluster-wide request forwarded by another master.
     @Override
     public void received(Bytes message) {
-        invalidation.received(message);
+        TagMessage.decode(message).ifPresent(decoded -> {
+            switch (decoded) {
+                case TagMessage.Forward forward -> forwarded.received(forward);
+                case TagMessage.Ack ack -> confirmations.received(ack);
+            }
+        });
+    }
+
+    @Override
+    public void beforeSleep() {
+        forwarded.runQueued();
+    }
+
+    @Override
+    public Optional<Reply> timeoutReply(Session client) {
+        return confirmations.timeOut(client);
+    }
+
+    @Override
+    public void forget(Session client) {
+        confirmations.forget(client);
     }
 
     @Override
     public long memoryUsage() {
         return tagged.memoryUsage();
+    }
+
+    @Override
+    public long memoryUsage(Database database) {
+        return tagged.in(database.contents()).memoryUsage();
     }
 
     @Override

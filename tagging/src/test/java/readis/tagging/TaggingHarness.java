@@ -3,6 +3,7 @@ package readis.tagging;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import readis.protocol.Bytes;
@@ -15,11 +16,12 @@ import readis.protocol.command.Permissions;
 import readis.protocol.command.Session;
 import readis.storage.Keyspace;
 import readis.storage.Rooms;
+import readis.storage.modules.ClusterView;
 import readis.storage.modules.ModuleHarness;
 
 /// Hosts the module without a server.
 ///
-/// @param sent receives the messages for other nodes
+/// @param sent receives the messages for the one other master, which is not awaited
 record TaggingHarness(Keyspace keyspace, InstantSource clock, CommandTable table, List<Bytes> sent,
         List<Permissions> users) implements ModuleHarness {
 
@@ -50,7 +52,12 @@ record TaggingHarness(Keyspace keyspace, InstantSource clock, CommandTable table
     }
 
     @Override
-    public void sendToNodes(Bytes message) {
+    public Optional<ClusterView> cluster() {
+        return Optional.of(new ClusterView("me", List.of(new ClusterView.Master("other", "", false, false)), 1000));
+    }
+
+    @Override
+    public void sendToNode(String node, Bytes message) {
         sent.add(message);
     }
 }

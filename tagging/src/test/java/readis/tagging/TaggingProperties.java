@@ -72,7 +72,10 @@ class TaggingProperties {
         TaggedStory story = new TaggedStory(module.get());
         for (String line : lines) {
             story.tell(line);
+            Reply.Array scan = (Reply.Array) story.talk().ask("TAGSCAN 0 COUNT 100");
             Map<String, String> values = story.values();
+            assertThat(TaggedStory.bulks(scan.items().getLast())).as("TAGSCAN after %s of %s", line, lines)
+                    .hasSameElementsAs(TaggedStory.TAGS.stream().filter(values.values().toString()::contains).toList());
             assertThat(story.tags()).as("TAGS after %s of %s", line, lines).isEqualTo(values);
             for (String tag : TaggedStory.TAGS) {
                 List<String> bearers = values.keySet().stream().filter(key -> values.get(key).contains(tag)).toList();

@@ -52,11 +52,13 @@ public enum CommandFlag {
     /// Brought by a module from a jar. Set when that is loaded, never declared.
     MODULE,
     /// The places of the keys depend on the arguments. Derived from the key specifications, never declared.
-    MOVABLEKEYS;
+    MOVABLEKEYS,
+    /// Changes only a module's own data, so a replica without the module may skip it. COMMAND does not report this flag.
+    METADATA;
 
     /// Whether COMMAND tells of it.
     public boolean isTold() {
-        return this != MAY_REPLICATE && this != OWN_DATABASE && this != BEYOND_DATABASE;
+        return this != MAY_REPLICATE && this != OWN_DATABASE && this != BEYOND_DATABASE && this != METADATA;
     }
 
     /// Whether a command keeps to its client's database. One that names keys finds them there, and the number of another

@@ -1,18 +1,13 @@
 package readis.server.modules;
 
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import readis.protocol.Bytes;
-import readis.protocol.Reply;
-import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandFlag;
 import readis.protocol.command.CommandHandler;
@@ -21,16 +16,14 @@ import readis.protocol.command.Gate;
 import readis.protocol.command.Permissions;
 import readis.protocol.command.Session;
 import readis.protocol.command.UserRule;
-import readis.storage.Keyspace;
 import readis.storage.KeyspaceListener;
 import readis.storage.modules.LoadableModule;
-import readis.storage.modules.ModuleContext;
 import readis.storage.modules.ModuleIdentity;
 
 /// A module and everything it has registered, so that it can be [unloaded][#leave] completely, even after a partial load.
 ///
 /// Owned by the command thread.
-final class LoadedModule implements ModuleContext {
+final class LoadedModule {
 
     private static final String NAME = "[!-~&&[^,=|.]]{1,64}";
 
@@ -75,7 +68,7 @@ final class LoadedModule implements ModuleContext {
         List<Directive<?>> offered = List.copyOf(module.directives());
         host.configuration().add(identity.name(), offered, settings);
         directives = offered;
-        module.load(this, arguments);
+        module.load(new HostedContext(host, number(), this::observe), arguments);
         List<Command> rows = List.copyOf(module.commands());
         List<UserRule> rules = module.userRules().stream()
                 .<UserRule>map(rule -> new GuardedRule(rule.name(), rule, failures, this::activate)).toList();
@@ -175,23 +168,7 @@ final class LoadedModule implements ModuleContext {
                 : owner.getPackageName().equals(module.getClass().getPackageName());
     }
 
-    @Override
-    public Keyspace keyspace() {
-        return host.keyspace();
-    }
-
-    @Override
-    public InstantSource clock() {
-        return host.clock();
-    }
-
-    @Override
-    public RandomGenerator random() {
-        return host.random();
-    }
-
-    @Override
-    public void observe(KeyspaceListener listener) {
+    private void observe(KeyspaceListener listener) {
         KeyspaceListener guarded = new GuardedListener(listener, failures);
         listeners.add(guarded);
         if (isActive) {
@@ -199,34 +176,9 @@ final class LoadedModule implements ModuleContext {
         }
     }
 
-    @Override
-    public Reply run(Session session, Request request) {
-        return host.run(session, request);
-    }
-
-    @Override
-    public void send(Collection<Session> clients, Reply message) {
-        host.send(clients, message);
-    }
-
-    @Override
-    public void sendToNodes(Bytes message) {
-        host.sendToNodes(number(), message);
-    }
-
-    @Override
-    public Collection<Permissions> users() {
-        return host.security().allUsers();
-    }
-
     /// The users to which one of its ACL rules applies.
     List<Permissions> boundUsers() {
-        return users().stream()
+        return host.security().allUsers().stream()
                 .filter(user -> userRules.stream().anyMatch(rule -> user.rule(rule.name()).isPresent())).toList();
-    }
-
-    @Override
-    public boolean isReplaying() {
-        return host.isReplaying();
     }
 }

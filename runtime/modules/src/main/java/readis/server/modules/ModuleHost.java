@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
@@ -13,7 +14,9 @@ import readis.protocol.command.CommandTable;
 import readis.protocol.command.Session;
 import readis.security.Security;
 import readis.server.config.Configuration;
+import readis.storage.Database;
 import readis.storage.Keyspace;
+import readis.storage.modules.ClusterView;
 
 /// The services that the server provides to modules.
 public interface ModuleHost {
@@ -46,6 +49,17 @@ public interface ModuleHost {
 
     /// Sends `message` to the modules with that [number][LoadedModule#number] at other nodes.
     void sendToNodes(long module, Bytes message);
+
+    void sendToNode(String node, long module, Bytes message);
+
+    Optional<ClusterView> cluster();
+
+    void unblock(Session client, Reply reply);
+
+    boolean isPaused();
+
+    /// The bytes that all modules keep about the keys of `database`.
+    long moduleMemory(Database database);
 
     boolean isReplaying();
 

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import readis.persistence.ModuleState;
 import readis.protocol.Bytes;
+import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.Directive;
@@ -121,6 +122,22 @@ public final class Modules implements Subsystem, ModuleState {
             bytes += module.failures().ask(module.module()::memoryUsage, 0L);
         }
         return bytes;
+    }
+
+    /// The part of [#memoryUsage()] that belongs to the keys of `database`.
+    public long memoryUsage(Database database) {
+        long bytes = 0;
+        for (LoadedModule module : registry.active()) {
+            bytes += module.failures().ask(() -> module.module().memoryUsage(database), 0L);
+        }
+        return bytes;
+    }
+
+    /// The reply to a client that times out, if a module has blocked it.
+    public Optional<Reply> timeoutReply(Session session) {
+        return registry.active().stream()
+                .map(module -> module.failures().ask(() -> module.module().timeoutReply(session), Optional.<Reply>empty()))
+                .flatMap(Optional::stream).findFirst();
     }
 
     @Override

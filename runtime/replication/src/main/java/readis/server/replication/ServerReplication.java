@@ -18,6 +18,7 @@ import readis.protocol.command.Errors;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
 import readis.replication.MasterAddress;
+import readis.replication.MetadataEffects;
 import readis.replication.Replication;
 import readis.replication.ReplicationAction;
 import readis.replication.ReplicationEvent;
@@ -148,8 +149,13 @@ public final class ServerReplication implements Replication.Port {
     }
 
     private boolean isForReplicas(Request request) {
-        return table.get().findReplayed(request)
+        return table.get().findReplayed(MetadataEffects.unwrap(request))
                 .filter(command -> command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE)).isPresent();
+    }
+
+    @Override
+    public boolean isMetadata(Request effect) {
+        return table.get().findReplayed(effect).filter(command -> command.has(CommandFlag.METADATA)).isPresent();
     }
 
     @Override
@@ -224,7 +230,7 @@ public final class ServerReplication implements Replication.Port {
                 received = Optional.empty();
             }
             case ReplicationAction.Apply(List<Request> requests) ->
-                    module.apply(() -> requests.forEach(this::run));
+                    module.apply(() -> requests.forEach(request -> run(MetadataEffects.unwrap(request))));
             case ReplicationAction.Answer(long client, Reply reply) ->
                     clients.find(client).ifPresent(found -> found.connection().reply(reply));
             case ReplicationAction.Send(long replica, ByteBuffer bytes) -> replicas.send(replica, bytes);

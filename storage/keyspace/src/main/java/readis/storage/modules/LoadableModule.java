@@ -3,12 +3,14 @@ package readis.storage.modules;
 import java.util.List;
 import java.util.Optional;
 import readis.protocol.Bytes;
+import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
 import readis.protocol.command.Subsystem;
 import readis.protocol.command.UserRule;
 import readis.storage.Contents;
+import readis.storage.Database;
 
 /// A module that the server loads from a jar, at its start (`loadmodule`) or while it runs (MODULE LOAD).
 ///
@@ -79,6 +81,16 @@ public interface LoadableModule extends Subsystem {
     /// change, so it must be fast and may be an estimate.
     default long memoryUsage() {
         return 0;
+    }
+
+    /// The part of [#memoryUsage()] that belongs to the keys of `database`. It counts against a namespace's MAXMEMORY.
+    default long memoryUsage(Database database) {
+        return 0;
+    }
+
+    /// The reply for a blocked client at its deadline or after CLIENT UNBLOCK; empty unless this module has blocked it.
+    default Optional<Reply> timeoutReply(Session client) {
+        return Optional.empty();
     }
 
     /// Discards the state that [#saved()] describes, before data is loaded from a file or a master. The server empties the

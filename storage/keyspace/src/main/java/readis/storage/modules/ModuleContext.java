@@ -3,12 +3,14 @@ package readis.storage.modules;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Permissions;
 import readis.protocol.command.Session;
+import readis.storage.Database;
 import readis.storage.Effects;
 import readis.storage.Keyspace;
 import readis.storage.KeyspaceListener;
@@ -46,6 +48,33 @@ public interface ModuleContext {
     /// Broadcasts `message` to the same module on all other reachable nodes, masters and replicas. Delivery is best effort
     /// and unacknowledged. Does nothing outside cluster mode.
     void sendToNodes(Bytes message);
+
+    /// Like [#sendToNodes], but only to the node with this ID.
+    default void sendToNode(String node, Bytes message) {
+    }
+
+    /// The cluster; empty outside cluster mode.
+    default Optional<ClusterView> cluster() {
+        return Optional.empty();
+    }
+
+    /// Sends `reply` to a client that the module has [blocked][readis.storage.BlockedClients#park], and lets it continue.
+    default void unblock(Session client, Reply reply) {
+        if (keyspace().blockedClients().forget(client)) {
+            send(List.of(client), reply);
+        }
+    }
+
+    /// Whether writes are paused, by CLIENT PAUSE, a failover or a shutdown. The server holds back write commands; a module
+    /// must hold back the changes that it makes on its own.
+    default boolean isPaused() {
+        return false;
+    }
+
+    /// The bytes that `database` takes, including [what modules keep][LoadableModule#memoryUsage(Database)] about its keys.
+    default long memoryUsage(Database database) {
+        return database.weight();
+    }
 
     /// All users, with their values for the module's [rules][LoadableModule#userRules].
     default Collection<Permissions> users() {

@@ -1,0 +1,56 @@
+package readis.replication;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import readis.protocol.Bytes;
+import readis.protocol.Request;
+import readis.storage.Effect;
+import readis.storage.Effects;
+
+/// Wraps [metadata commands][readis.protocol.command.CommandFlag#METADATA] in the replication stream, so that a replica that
+/// does not know them skips only those.
+///
+/// redis-server discards a whole transaction that contains an unknown command, but still acknowledges its offset. So
+/// `TAG k t` travels as `EVAL "redis.pcall(unpack(ARGV))" 0 TAG k t`, which any replica runs or ignores. All replicas share
+/// one stream and its offsets, so the form cannot depend on the receiver.
+///
+/// @param stream receives the effects
+public record MetadataEffects(Effects.Listener stream, Predicate<Request> isMetadata) implements Effects.Listener {
+
+    private static final List<Bytes> WRAPPER = Request.of("EVAL", "redis.pcall(unpack(ARGV))", "0").words();
+
+    /// The command inside the wrapper, or `request` itself. A Readis replica runs it without Lua.
+    public static Request unwrap(Request request) {
+        boolean isWrapped = request.size() > WRAPPER.size() && request.name().equals(WRAPPER.getFirst())
+                && request.words().subList(0, WRAPPER.size()).equals(WRAPPER);
+        return isWrapped ? Request.of(request.words().subList(WRAPPER.size(), request.size())) : request;
+    }
+
+    @Override
+    public boolean listens() {
+        return stream.listens();
+    }
+
+    @Override
+    public void on(List<Effect> group) {
+        stream.on(hasMetadata(group) ? group.stream().map(this::wrap).toList() : group);
+    }
+
+    private boolean hasMetadata(List<Effect> group) {
+        for (Effect effect : group) {
+            if (isMetadata.test(effect.request())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Effect wrap(Effect effect) {
+        if (!isMetadata.test(effect.request())) {
+            return effect;
+        }
+        List<Bytes> words = Stream.concat(WRAPPER.stream(), effect.request().words().stream()).toList();
+        return new Effect(effect.database(), Request.of(words), effect.audience());
+    }
+}

@@ -1,0 +1,89 @@
+package readis.tagging;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import readis.protocol.Bytes;
+import readis.protocol.Decoded;
+import readis.protocol.Request;
+import readis.protocol.RequestDecoder;
+import readis.protocol.RequestEncoder;
+import readis.protocol.RequestLimits;
+import readis.protocol.WireBuffer;
+
+/// What the tagging modules of a cluster send each other. A message is two RESP arrays:
+///
+///     INVALIDATE tag ...   user sender id all|some      a forwarded request (or TAGDEL tag)
+///     ACK                  outcome sender id            its acknowledgement
+///
+/// Earlier versions send only the request, followed by the user if it is restricted. They read no further than that, and
+/// ignore a request of one word, so mixed versions still invalidate each other's keys.
+sealed interface TagMessage {
+
+    /// What a master did with a forwarded request.
+    enum Outcome {
+        DONE,
+        /// Done, but tagged keys may have migrated away just before.
+        KEYS_MOVED,
+        /// It is a replica, or is loading its data.
+        NOT_SERVING,
+        /// It has no such user, or the user may not run the command.
+        NO_PERMISSION,
+        /// Too many requests are waiting for its pause to end.
+        QUEUE_FULL
+    }
+
+    /// A request for another master to run.
+    ///
+    /// @param isUnrestricted whether the user may write every key at the sender
+    /// @param sender the ID of the node that awaits an acknowledgement; empty if none does
+    record Forward(Request request, Bytes user, boolean isUnrestricted, String sender, Bytes id) implements TagMessage {
+
+        Bytes encoded() {
+            return encode(request, List.of(user, Bytes.of(sender), id, Bytes.of(isUnrestricted ? "all" : "some")));
+        }
+    }
+
+    record Ack(Outcome outcome, String sender, Bytes id) implements TagMessage {
+
+        Bytes encoded() {
+            return encode(Request.of("ACK"), List.of(Bytes.of(outcome.name()), Bytes.of(sender), id));
+        }
+    }
+
+    private static Bytes encode(Request head, List<Bytes> fields) {
+        WireBuffer message = new WireBuffer();
+        RequestEncoder.encode(head, message);
+        RequestEncoder.encode(Request.of(fields), message);
+        return Bytes.owning(message.takeAll());
+    }
+
+    /// Returns empty if the message is malformed.
+    static Optional<TagMessage> decode(Bytes message) {
+        ByteBuffer input = ByteBuffer.wrap(message.toArray());
+        return next(input).flatMap(head -> {
+            if (head.size() == 1) {
+                return next(input).filter(fields -> fields.size() >= 3).flatMap(TagMessage::ack);
+            }
+            return input.hasRemaining() ? next(input).map(fields -> forward(head, fields))
+                    : Optional.of(new Forward(head, Bytes.EMPTY, true, "", Bytes.EMPTY));
+        });
+    }
+
+    private static Optional<TagMessage> ack(Request fields) {
+        return Stream.of(Outcome.values()).filter(outcome -> fields.word(0).equalsIgnoreCase(outcome.name())).findFirst()
+                .map(outcome -> new Ack(outcome, fields.word(1).toLatin1(), fields.word(2)));
+    }
+
+    private static TagMessage forward(Request request, Request fields) {
+        return fields.size() < 4 ? new Forward(request, fields.word(0), false, "", Bytes.EMPTY)
+                : new Forward(request, fields.word(0), fields.word(3).equalsIgnoreCase("all"), fields.word(1).toLatin1(),
+                        fields.word(2));
+    }
+
+    private static Optional<Request> next(ByteBuffer input) {
+        return new RequestDecoder().decode(input, RequestLimits.DEFAULT) instanceof Decoded.Complete<Request>(Request next)
+                ? Optional.of(next) : Optional.empty();
+    }
+}
