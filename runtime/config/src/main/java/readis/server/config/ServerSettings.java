@@ -28,15 +28,19 @@ public record ServerSettings(Directive<String> bind, Directive<Long> port, Direc
     private static final long MEGABYTE = 1L << 20;
     private static final long UNSIGNED_INT = 0xffff_ffffL;
 
+    /// Set by the container image, where even the host's clients arrive from another address.
+    private static final boolean IN_CONTAINER = Boolean.getBoolean("readis.container");
+
     public static ServerSettings defaults() {
         return new ServerSettings(
-                Directive.words("bind", "127.0.0.1", (text, _) -> notTooMany(text), Function.identity()),
+                Directive.words("bind", IN_CONTAINER ? "* -::*" : "127.0.0.1", (text, _) -> notTooMany(text),
+                        Function.identity()),
                 Directive.integer("port", 6379, 0, 65535),
                 Directive.integer("tcp-backlog", 511, 0, Integer.MAX_VALUE).immutable(),
                 Directive.form("unixsocket", "", ServerSettings::inFolder,
                         Function.identity()).quoted().immutable().absentWhenEmpty(),
                 Directive.form("unixsocketperm", 0, ServerSettings::octal, Integer::toOctalString).immutable(),
-                Directive.yesOrNo("protected-mode", true),
+                Directive.yesOrNo("protected-mode", !IN_CONTAINER),
                 Directive.integer("maxclients", 10_000, 1, UNSIGNED_INT),
                 Directive.integer("timeout", 0, 0, Integer.MAX_VALUE),
                 Directive.integer("tcp-keepalive", 300, 0, Integer.MAX_VALUE),
