@@ -39,6 +39,22 @@ public final class RedisPrograms {
         return (program.equals("redis-server") ? server : server.resolveSibling(program)).toString();
     }
 
+    /// A server of Redis 8 or Valkey, whose `--version` starts with `banner`. It is searched in the folders listed in
+    /// `NEWER_ORACLES`, then on the PATH. Without one the test is skipped with a message, or fails like [#path].
+    public static String newer(String program, String banner) {
+        TestSelection.checkThatCiRunsThisTest();
+        String folders = System.getenv().getOrDefault("NEWER_ORACLES", "") + File.pathSeparator + System.getenv("PATH");
+        Optional<Path> server = find(program, folders, banner);
+        String missing = "No %sx found in NEWER_ORACLES (docs/CONTRIBUTING.md says how to install it)".formatted(banner);
+        if (server.isEmpty() && REQUIRED) {
+            throw new IllegalStateException(missing + ", and this build requires it.");
+        }
+        if (server.isEmpty()) {
+            System.out.println(missing + ": a comparison is skipped.");
+        }
+        return server.map(Path::toString).orElseGet(() -> Assumptions.abort(missing));
+    }
+
     static boolean areComparisonsSkipped() {
         return SERVER.isEmpty() && !REQUIRED;
     }
@@ -53,17 +69,21 @@ public final class RedisPrograms {
 
     /// The first `program` of the right version. As in a shell, a name with a folder is not looked up in `searchPath`.
     static Optional<Path> find(String program, String searchPath) {
+        return find(program, searchPath, BANNER);
+    }
+
+    private static Optional<Path> find(String program, String searchPath, String banner) {
         File named = new File(program);
         Stream<File> candidates = named.getParent() != null ? Stream.of(named)
                 : Stream.of(searchPath.split(File.pathSeparator)).map(folder -> new File(folder, program));
         return candidates.filter(File::canExecute).map(file -> file.toPath().toAbsolutePath())
-                .filter(RedisPrograms::isOracle).findFirst();
+                .filter(candidate -> hasBanner(candidate, banner)).findFirst();
     }
 
-    private static boolean isOracle(Path program) {
+    private static boolean hasBanner(Path program, String banner) {
         try {
             Process process = new ProcessBuilder(program.toString(), "--version").start();
-            return new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).startsWith(BANNER);
+            return new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).startsWith(banner);
         } catch (IOException notRunnable) {
             return false;
         }

@@ -80,6 +80,8 @@ final class SentinelStatements {
         option("auth-user", (master, word) -> master.user = word, master -> master.user);
         option("master-reboot-down-after-period", (master, word) -> master.rebootDownAfter = notNegative(word),
                 master -> unless(0, master.rebootDownAfter));
+        // Valkey's spelling is read, and a rewrite replaces it with Redis's.
+        option("primary-reboot-down-after-period", (master, word) -> master.rebootDownAfter = notNegative(word), _ -> "");
         perMaster("rename-command", AFTER_MONITOR, 3, this::rename, master -> master.renamedCommands.entrySet().stream()
                 .map(names -> quote(names.getKey()) + " " + quote(names.getValue())).toList());
     }

@@ -36,8 +36,13 @@ public final class Oracle implements AutoCloseable {
 
     /// Starts a redis-server that keeps nothing, with these directives beside: `"--requirepass", "secret"`.
     public static Oracle start(String... directives) {
+        return startProgram(binary(), directives);
+    }
+
+    /// The same with another server's executable.
+    public static Oracle startProgram(String program, String... directives) {
         try {
-            return launch(List.of(directives));
+            return launch(program, List.of(directives));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -65,11 +70,11 @@ public final class Oracle implements AutoCloseable {
         return RedisPrograms.path("redis-server");
     }
 
-    private static Oracle launch(List<String> directives) throws IOException {
+    private static Oracle launch(String program, List<String> directives) throws IOException {
         int port = freePort();
         Path directory = Files.createTempDirectory("oracle");
         directory.toFile().deleteOnExit();
-        List<String> command = new ArrayList<>(List.of(binary(), "--port", String.valueOf(port), "--save", "",
+        List<String> command = new ArrayList<>(List.of(program, "--port", String.valueOf(port), "--save", "",
                 "--appendonly", "no", "--dir", directory.toString(), "--enable-debug-command", "yes"));
         command.addAll(directives);
         Process process = new ProcessBuilder(command).redirectErrorStream(true)

@@ -53,7 +53,7 @@ class ReplicationOracleTest {
             replica.call("REPLICAOF 127.0.0.1 " + master.port());
             await(() -> ReplicaServer.info(replica, "master_link_status").equals("up"));
             master.call("HSET h f 1");
-            assertThat(master.call("HEXPIRE h 100 FIELDS 1 f").toString()).contains("no Readis");
+            assertThat(master.call("HEXPIRE h 100 FIELDS 1 f").toString()).contains("repl-assume-field-ttls");
             replica.call("REPLICAOF NO ONE");
             await(() -> master.info("connected_slaves").equals("0"));
             assertThat(master.call("HEXPIRE h 100 FIELDS 1 f").toString()).contains("Int[value=1]");
