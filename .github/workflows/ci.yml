@@ -27,7 +27,8 @@ jobs:
           "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/oracle" \
             --override-channels --channel conda-forge redis-server=7.2
           echo "$RUNNER_TEMP/oracle/bin" >>"$GITHUB_PATH"
-      - run: bash .ci/run
+      # It installs Redis 8 and Valkey with the runner's conda.
+      - run: CONDA_EXE="$CONDA/bin/conda" bash .ci/run
 
   macos:
     if: ${{ !github.event.repository.fork }}

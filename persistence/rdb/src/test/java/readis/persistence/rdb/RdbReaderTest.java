@@ -57,6 +57,12 @@ class RdbReaderTest {
         return reader;
     }
 
+    @Test
+    void skippedModuleDataIsReported() throws IOException {
+        assertThat(load("\"REDIS0014\" f7 01 02 02 00 ff 00 00 00 00 00 00 00 00").warnings())
+                .containsExactly("Skipped auxiliary data of module AAAAAAAAA, which Readis lacks");
+    }
+
     private String ask(String line) {
         return text(house.ask(line));
     }
