@@ -170,6 +170,24 @@
         <gates.tries>0</gates.tries>
       </properties>
     </profile>
+    <!-- PIT's command line, for MutationAnalysis. -->
+    <profile>
+      <id>exercise-pit</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-command-line</artifactId>
+          <version>${pit.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-junit5-plugin</artifactId>
+          <version>${pit-junit.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 
   <build>

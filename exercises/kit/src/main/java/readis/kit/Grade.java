@@ -32,7 +32,8 @@ public final class Grade implements Callable<Integer> {
             "--all", List.of("--seed", "--min", "--overlay", "--submission", "--results", "--handout"),
             "--class", List.of("--seed", "--overlay", "--results"),
             "--gradescope", List.of("--seed", "--overlay"),
-            "--handout", List.of("--all"), "--serve", List.of(), "--starter", List.of(), "--check", List.of());
+            "--handout", List.of("--all"),
+            "--serve", List.of(), "--upgrade", List.of(), "--starter", List.of(), "--check", List.of());
 
     @Spec
     private CommandSpec command;
@@ -84,6 +85,9 @@ public final class Grade implements Callable<Integer> {
 
     @Option(names = "--starter", description = "regenerate the starter, overwriting your work on the exercise")
     private boolean starter;
+
+    @Option(names = "--upgrade", description = "adapt work from an earlier release, so that Maven and IDEs compile it")
+    private boolean upgrade;
 
     @Option(names = "--check", description = "validate the starter, solution and mutants (for exercise authors)")
     private boolean check;
@@ -161,6 +165,11 @@ public final class Grade implements Callable<Integer> {
         if (starter) {
             Starter.write(course, exercise);
             out.println("written: " + String.join(", ", Starter.files(course, exercise).keySet()));
+            return 0;
+        }
+        if (upgrade) {
+            List<Path> files = Bridges.upgrade(exercise);
+            out.println(files.isEmpty() ? "nothing to upgrade" : "upgraded, with the originals kept as .orig: " + files);
             return 0;
         }
         if (check) {

@@ -31,7 +31,7 @@ record SourceFile(String text, List<Declared> methods) {
     record Declared(String path, int begin, int body, int end) {
     }
 
-    /// Parses `text`, which must be correct Java.
+    /// Parses `text`, ignoring syntax errors.
     static SourceFile parse(String text) {
         JavaFileObject file = new SimpleJavaFileObject(URI.create("string:///Source.java"), JavaFileObject.Kind.SOURCE) {
             @Override
@@ -40,7 +40,7 @@ record SourceFile(String text, List<Declared> methods) {
             }
         };
         JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
-                .getTask(null, null, null, List.of("-proc:none"), null, List.of(file));
+                .getTask(null, null, _ -> { }, List.of("-proc:none"), null, List.of(file));
         try {
             Reader reader = new Reader(Trees.instance(task).getSourcePositions());
             task.parse().forEach(unit -> reader.read(unit));

@@ -4,14 +4,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// The book shows some methods that exercises ask students to write. Each is collapsed under a spoiler warning, and a
 /// handout keeps only the warning.
 final class Spoilers {
 
     private static final String WARNING =
-            "<details><summary>Spoiler. Exercise %s asks you to write <code>%s</code></summary>";
+            "<details><summary>Spoiler. Exercise %s asks you to %s <code>%s</code></summary>";
     private static final Pattern FOLDED = Pattern.compile(
             "(?ms)^<details><summary>Spoiler\\. ([^\\n]*)</summary>$.*?^</details>$");
 
@@ -25,14 +24,14 @@ final class Spoilers {
 
     /// The methods of `exercise` that the book shows without a spoiler warning.
     static List<String> complaints(Course course, Exercise exercise) {
-        List<String> methods = exercise.tasks().stream().flatMap(task -> Stream.concat(task.blank().stream(),
-                task.remove().stream())).map(method -> Method.parse(method).path()).toList();
+        List<String> methods = Starter.solvedMethods(course, exercise);
+        String verb = exercise.kind() == Exercise.Kind.REPAIR ? "repair" : "write";
         List<String> complaints = new ArrayList<>();
         for (Path page : Sources.below(course.root().resolve("docs"), ".md")) {
             String open = leftOut(Sources.read(page));
             methods.stream().filter(method -> open.contains("```java " + method + "\n"))
                     .forEach(method -> complaints.add("%s shows %s: fold it away, between\n%s\nand </details>".formatted(
-                            course.root().relativize(page), method, WARNING.formatted(exercise.id(), method))));
+                            course.root().relativize(page), method, WARNING.formatted(exercise.id(), verb, method))));
         }
         return complaints;
     }

@@ -69,6 +69,15 @@ final class Starter {
         return files;
     }
 
+    /// The methods that the student writes or repairs, as `Dict.rehash`: those of the solution that the starter lacks.
+    static List<String> solvedMethods(Course course, Exercise exercise) {
+        Map<String, String> starter = files(course, exercise);
+        return solution(course, exercise).entrySet().stream().flatMap(file -> SourceFile.parse(file.getValue()).methods()
+                .stream().filter(method ->
+                        !starter.get(file.getKey()).contains(file.getValue().substring(method.begin(), method.end()))))
+                .map(SourceFile.Declared::path).distinct().toList();
+    }
+
     private String source(String type) {
         Map<String, String> messages = new HashMap<>();
         Set<String> removed = new HashSet<>();

@@ -1,0 +1,120 @@
+package readis.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.reflect.AccessFlag;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Work that began from the starters of release b4a7184 keeps its score. The zip holds that release's reference solutions.
+/// If a change to a module fails this test, add a rule to the class's file in [Bridges].
+class ReleasedSolutionsTest {
+
+    private static final Course COURSE = Course.here();
+    private static final Path SOLUTIONS = COURSE.folder().resolve("kit/src/test/resources/solutions-b4a7184.zip");
+    /// `ReplicationBacklog.capacity` returned an `int`. The server does not call it.
+    private static final String UNUSED = "capacity()J";
+
+    @TempDir
+    private static Path released;
+    @TempDir
+    private Path work;
+
+    @BeforeAll
+    static void unpack() throws IOException {
+        Upload.read(SOLUTIONS).forEach((name, text) -> Sources.write(released.resolve(name.split("\\.zip/", 2)[1]), text));
+    }
+
+    static Stream<String> exercises() {
+        return Sources.children(released).stream().map(folder -> folder.getFileName().toString());
+    }
+
+    /// The graded tests do not reach every method that a whole server calls.
+    @Test
+    void theirClassesCompileAndHaveEveryMethodOfTheReference() throws IOException {
+        List<Path> sources = Sources.children(released).stream()
+                .flatMap(folder -> Sources.below(folder.resolve(Sources.MAIN), ".java").stream()).toList();
+        assertThat(sources).hasSizeGreaterThan(20);
+        assertThat(Compilation.compile(sources, ClassPath.current().all(), work)).isEmpty();
+        for (Path compiled : Sources.below(work, ".class")) {
+            String name = work.relativize(compiled).toString();
+            try (InputStream reference = ClassLoader.getSystemResourceAsStream(name)) {
+                if (reference != null && !name.contains("$")) {
+                    assertThat(methods(reference.readAllBytes())).as(name).isSubsetOf(methods(Files.readAllBytes(compiled)));
+                }
+            }
+        }
+    }
+
+    private static List<String> methods(byte[] classFile) {
+        return ClassFile.of().parse(classFile).methods().stream().filter(method -> !method.flags().has(AccessFlag.PRIVATE))
+                .map(method -> method.methodName().stringValue() + method.methodType().stringValue())
+                .filter(method -> !method.equals(UNUSED) && !method.startsWith("<clinit>")).toList();
+    }
+
+    @Test
+    void aBridgeChangesNeitherACurrentStarterNorAnUpgradedFile() throws IOException {
+        for (Exercise exercise : COURSE.exercises()) {
+            Submission.of(exercise).sources().forEach(file -> assertThat(Bridges.read(file)).isEqualTo(Sources.read(file)));
+        }
+        Exercise toy = ToyCourse.in(work).exercise();
+        Sources.below(released, ".java").forEach(file ->
+                Sources.write(toy.sources().resolve(file.getFileName()), Sources.read(file)));
+        assertThat(Bridges.upgrade(toy)).contains(toy.sources().resolve("SlotRouter.java"));
+        assertThat(toy.sources().resolve("SlotRouter.java.orig")).content().contains("Obstacle");
+        assertThat(Bridges.upgrade(toy)).isEmpty();
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @ValueSource(strings = {"08b", "09a"})
+    void solutionsOfRedesignedClassesGetFullMarks(String exercise) throws IOException {
+        assertLoses(exercise, SOLUTIONS);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("exercises")
+    void everySolutionGetsFullMarks(String exercise) throws IOException {
+        assertLoses(exercise, SOLUTIONS);
+    }
+
+    @Tag("ci")
+    @Test
+    void aVoteThatIsNeverSavedLosesPoints() throws IOException {
+        assertLoses("09b", edited("cluster.changed();", ""), 2, 3);
+    }
+
+    @Tag("long")
+    @Test
+    void aBridgeDoesNotRepairAWrongSolution() throws IOException {
+        assertLoses("08b", edited("valueOf(history.offset() + 1)", "valueOf(readOffset() + 1)"), 2, 3);
+        assertLoses("09a", edited("isComing && (client.isAsking()", "(client.isAsking()"), 2);
+    }
+
+    private Path edited(String right, String wrong) throws IOException {
+        Map<String, String> files = Upload.read(released);
+        files.forEach((name, text) -> Sources.write(work.resolve("edited" + name), text.replace(right, wrong)));
+        return work.resolve("edited");
+    }
+
+    private void assertLoses(String exercise, Path upload, Integer... tasks) throws IOException {
+        Grading grading = new Grading(COURSE, COURSE.exercise(exercise), Optional.empty(), Examination.inheritedSeed());
+        ScoreCard card = grading.grade(upload, work);
+        assertThat(card.lost()).as("%s", grading.text(card).text()).containsExactly(tasks);
+    }
+}
