@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.protocol.Reply;
@@ -14,10 +15,11 @@ class RoundsTest {
     private static final String BIG_REPLY = "$100000 " + "\0".repeat(99_999) + "x";
 
     private final InMemoryServers world = new InMemoryServers(1);
-    private final RawClient client;
-    private final RawClient other;
+    private RawClient client;
+    private RawClient other;
 
-    RoundsTest() throws IOException {
+    @BeforeEach
+    void connect() throws IOException {
         world.start(RawClient.SERVER);
         client = new RawClient(world);
         other = new RawClient(world);
