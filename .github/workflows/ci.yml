@@ -30,6 +30,16 @@ jobs:
       # It installs Redis 8 and Valkey with the runner's conda.
       - run: CONDA_EXE="$CONDA/bin/conda" bash .ci/run
 
+  containers:
+    if: ${{ !github.event.repository.fork }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - run: sudo apt-get update && sudo apt-get install -y redis-tools
+      - name: docker compose up, with failovers and restarts
+        run: bash packaging/checks/with-docker
+
   macos:
     if: ${{ !github.event.repository.fork }}
     runs-on: macos-15

@@ -39,8 +39,8 @@ final class Contents {
         group("Chapters", matching(file -> file.matches("docs/\\d\\d-.*\\.md")));
         group("Practice", List.of("exercises/" + README), "exercises");
         group("Practice", List.of("docs/codecrafters.md"), "docs/stages");
-        group("Guides", List.of("docs/use-as-your-redis.md", "docs/admin.md", "docs/testing.md", "docs/modules.md",
-                "docs/newer-servers.md", "docs/viewer.md"));
+        group("Guides", List.of("docs/use-as-your-redis.md", "docs/containers.md", "docs/admin.md", "docs/testing.md",
+                "docs/modules.md", "docs/newer-servers.md", "docs/viewer.md"));
         group("Reference", List.of("docs/commands.md", "docs/settings.md", "docs/differences.md", "docs/laws.md",
                 "docs/glossary.md", "docs/redis-source-map.md", "docs/benchmarks.md", "docs/test-strength.md",
                 "docs/promises.md"));
