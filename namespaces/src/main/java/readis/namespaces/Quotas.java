@@ -66,7 +66,9 @@ record Quotas(ModuleContext server) {
 
     private static boolean onlyUpdates(Command command, Request request) {
         return switch (command.fullName()) {
-            case "set" -> request.size() > 3 && request.word(3).equalsIgnoreCase("xx");
+            case "set" -> request.words().stream().skip(3).map(word -> word.toLowerCase().toLatin1())
+                    .takeWhile(option -> !option.equals("ifne") && !option.equals("ifdne"))
+                    .anyMatch(Set.of("xx", "ifeq", "ifdeq")::contains);
             case "zadd", "geoadd" -> request.word(2).equalsIgnoreCase("xx");
             case "xadd" -> request.word(2).equalsIgnoreCase("nomkstream");
             default -> NEVER_CREATE.contains(command.fullName());

@@ -41,7 +41,8 @@ class NamespaceModelProperties {
     @Provide
     static Arbitrary<List<String>> keyCommands() {
         return lines("SET @ 1", "SET @ 2 XX", "SET @ 2 NX", "GET @", "DEL @", "INCR @", "RENAME @ d", "LPUSHX @ x",
-                "RPUSH @ x", "LSET @ 0 y", "ZADD @ XX 1 m", "ZADD @ 1 m", "XADD @ NOMKSTREAM 1-1 f v", "DBSIZE");
+                "RPUSH @ x", "LSET @ 0 y", "ZADD @ XX 1 m", "ZADD @ 1 m", "XADD @ NOMKSTREAM 1-1 f v", "DBSIZE",
+                "SET @ 2 EX 9 XX", "SET @ 2 IFEQ 1", "SET @ 2 IFNE xx");
     }
 
     @Property(tries = 200)

@@ -7,18 +7,42 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import readis.persistence.FileFailure;
+import readis.protocol.command.Directive;
 import readis.server.process.Log;
+import readis.server.process.LogFormat;
 import readis.server.process.LogOutput;
 
-/// Directs the log to `logfile`. A relative path starts at `dir`.
+/// The settings of the log. A relative `logfile` starts at `dir`.
 ///
-/// The logger reads its settings once, before its first line, so this runs before the server is built and the setting is
+/// The logger reads its settings once, before its first line, so [#apply] runs before the server is built and `logfile` is
 /// immutable. [Log] handles the log level.
 public final class LogSettings {
 
+    /// The names that other logging systems use. Redis has no level above `warning`.
+    private static final Map<String, String> LEVEL_ALIASES = Map.of("info", "notice", "warn", "warning", "error", "warning");
+
     private LogSettings() {
+    }
+
+    static Directive<String> level() {
+        return Directive.form("loglevel", "notice", LogSettings::levelName, name -> name).onChange(Log::writeFrom);
+    }
+
+    static Directive<String> format() {
+        return Directive.choice("log-format", "legacy", LogFormat.names()).onChange(LogOutput::useFormat);
+    }
+
+    private static String levelName(String text) {
+        String name = text.toLowerCase(Locale.ROOT);
+        if (!Log.Level.names().contains(name) && !LEVEL_ALIASES.containsKey(name)) {
+            throw new IllegalArgumentException(
+                    "argument(s) must be one of the following: " + String.join(", ", Log.Level.names()));
+        }
+        return LEVEL_ALIASES.getOrDefault(name, name);
     }
 
     /// Configures the logger; later lines override earlier ones.
@@ -29,7 +53,7 @@ public final class LogSettings {
         Optional<Path> file = line.map(named -> folder.resolve(named.value()));
         line.filter(_ -> folder.toString().isEmpty() || Files.isDirectory(folder))
                 .ifPresent(named -> checkWritable(named, file.orElseThrow()));
-        System.setOut(new PrintStream(new LogOutput(file, System.out), true, StandardCharsets.UTF_8));
+        System.setOut(new PrintStream(new LogOutput(file, System.out), false, StandardCharsets.UTF_8));
     }
 
     private static Optional<ConfigurationLine> last(String name, List<ConfigurationLine> lines) {

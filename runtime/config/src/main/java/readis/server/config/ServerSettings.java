@@ -10,7 +10,6 @@ import readis.protocol.RequestLimits;
 import readis.protocol.command.Directive;
 import readis.server.client.OutputBufferLimits;
 import readis.server.client.ProtectedAction;
-import readis.server.process.Log;
 
 /// The settings of the server itself.
 ///
@@ -61,7 +60,7 @@ public record ServerSettings(Directive<String> bind, Directive<Long> port, Direc
 
     private static List<Directive<?>> rest() {
         return List.of(
-                Directive.choice("loglevel", "notice", Log.Level.names()).onChange(Log::writeFrom),
+                LogSettings.level(), LogSettings.format(),
                 Directive.form("logfile", "", ServerSettings::inFolder,
                         Function.identity()).quoted().immutable(),
                 Directive.form("supervised", "no", ServerSettings::supervision, Function.identity()).immutable(),

@@ -4,8 +4,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
@@ -32,6 +34,9 @@ final class YamlConfiguration {
     private static final Pattern TYPE = Pattern.compile("!!(str|int|float|bool)[ \t]");
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Zs}\\p{Cf}&&[^ ]]");
     private static final Pattern COMMENT = Pattern.compile("[ \t]*#[^ \t\r\n]");
+
+    /// How deep sections are searched for keys. Aliases can nest without end.
+    private static final int MAX_DEPTH = 2;
 
     private final Path file;
     private final String text;
@@ -88,7 +93,33 @@ final class YamlConfiguration {
         if (!(root instanceof MappingNode map)) {
             return List.of(unreadable(root, "a map of directives is expected, such as port: 7000"));
         }
-        return map.getValue().stream().map(this::directive).toList();
+        return map.getValue().stream().flatMap(this::directives).toList();
+    }
+
+    /// Braces are more likely part of an unquoted value, such as a password, than a section.
+    private Stream<ConfigurationLine> directives(NodeTuple entry) {
+        if (entry.getKeyNode() instanceof ScalarNode key && entry.getValueNode() instanceof MappingNode map
+                && (map.getFlowStyle() == FlowStyle.BLOCK || NestedSettings.SECTIONS.contains(key.getValue()))) {
+            return nested(key.getValue(), map, 1);
+        }
+        return Stream.of(directive(entry));
+    }
+
+    /// One error for each key of a section.
+    private Stream<ConfigurationLine> nested(String section, MappingNode map, int depth) {
+        boolean isEnabled = map.getValue().stream().noneMatch(entry ->
+                shown(entry.getKeyNode()).equals("enabled") && shown(entry.getValueNode()).matches("(?i)false|no|off"));
+        return map.getValue().stream().flatMap(entry -> {
+            String path = section + "." + shown(entry.getKeyNode());
+            Node value = entry.getValueNode();
+            return value instanceof MappingNode inner && !inner.getValue().isEmpty() && depth < MAX_DEPTH
+                    ? nested(path, inner, depth + 1)
+                    : Stream.of(unreadable(entry.getKeyNode(), NestedSettings.advice(path, shown(value), isEnabled)));
+        });
+    }
+
+    private static String shown(Node node) {
+        return node instanceof ScalarNode scalar ? scalar.getValue() : "...";
     }
 
     private ConfigurationLine directive(NodeTuple entry) {

@@ -129,7 +129,7 @@ class ConfigurationLineTest {
         assertThatThrownBy(() -> ConfigurationLine.ofFile(broken)).hasMessageContaining(broken + ", at line 2");
         Path nested = Files.writeString(directory.resolve("nested.yml"), "port: 7000\ntls:\n  port: 1\n");
         assertThatThrownBy(() -> load(nested)).hasMessageContaining(nested + ", at line 3")
-                .hasMessageContaining("flat list");
+                .hasMessageContaining("Write tls.port at the top level");
     }
 
     private static void load(Path file) {

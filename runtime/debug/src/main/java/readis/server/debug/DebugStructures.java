@@ -155,6 +155,7 @@ final class DebugStructures {
             return Reply.error("ERR Not a listpack encoded object.");
         }
         print(pack.get());
+        screen.flush();
         return Reply.simple("Listpack structure printed on stdout");
     }
 
@@ -167,6 +168,7 @@ final class DebugStructures {
         ListValue list = (ListValue) value;
         screen.printf("quicklist: %d elements in %d nodes%n", list.size(), list.nodes().size());
         list.nodes().forEach(node -> print(node, detailed));
+        screen.flush();
         return Reply.simple("Quicklist structure printed on stdout");
     }
 

@@ -19,28 +19,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Formats log lines as Redis does: `pid:role date level text` (Redis: `serverLogRaw`).
+/// Writes log entries in the current [LogFormat] (Redis: `serverLogRaw`).
 ///
-/// The underlying logger sends a level and a text. Lines without a level, such as a stack trace, pass unchanged. The file is
-/// reopened for every line, so that logrotate can move it.
+/// The underlying logger sends a level, a text and perhaps a stack trace, and then flushes. The file is reopened for every
+/// entry, so that logrotate can move it.
 ///
 /// To keep start-up fast, this avoids the APIs that load locale and time zone data: number formats, month names and
 /// [java.time.ZoneId].
 public final class LogOutput extends OutputStream {
 
-    private static final Map<String, Character> LEVELS =
-            Map.of("TRACE", '.', "DEBUG", '-', "INFO", '*', "WARN", '#', "ERROR", '#');
+    private static final Map<String, Log.Level> LEVELS = Map.of("TRACE", Log.Level.DEBUG, "DEBUG", Log.Level.VERBOSE,
+            "INFO", Log.Level.NOTICE, "WARN", Log.Level.WARNING, "ERROR", Log.Level.WARNING);
     private static final DateTimeFormatter DATE = new DateTimeFormatterBuilder().appendPattern("dd ")
             .appendText(ChronoField.MONTH_OF_YEAR, months()).appendPattern(" yyyy HH:mm:ss.SSS").toFormatter(Locale.ROOT);
-    private static final char MASTER = 'M';
+    private static volatile LogFormat format = LogFormat.LEGACY;
+    private static volatile Supplier<LogFormat.Role> role = () -> LogFormat.Role.PRIMARY;
 
     private final Optional<Path> file;
     private final OutputStream console;
     private final long process = ProcessHandle.current().pid();
-    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream entry = new ByteArrayOutputStream();
 
     /// @param file where the log goes; empty for `console`
     public LogOutput(Optional<Path> file, OutputStream console) {
@@ -48,17 +50,28 @@ public final class LogOutput extends OutputStream {
         this.console = console;
     }
 
-    @Override
-    public synchronized void write(int value) throws IOException {
-        line.write(value);
-        if (value == '\n') {
-            finishLine();
-        }
+    /// Sets the format for the whole process.
+    public static void useFormat(String name) {
+        format = LogFormat.valueOf(name.toUpperCase(Locale.ROOT));
     }
 
-    private void finishLine() throws IOException {
-        byte[] written = formatted(line.toString(StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
-        line.reset();
+    /// Sets the source of the role in each entry. It is called by the thread that logs.
+    public static void useRole(Supplier<LogFormat.Role> source) {
+        role = source;
+    }
+
+    @Override
+    public synchronized void write(int value) {
+        entry.write(value);
+    }
+
+    @Override
+    public synchronized void flush() throws IOException {
+        if (entry.size() == 0) {
+            return;
+        }
+        byte[] written = formatted(entry.toString(StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
+        entry.reset();
         if (file.isEmpty()) {
             console.write(written);
             console.flush();
@@ -71,9 +84,12 @@ public final class LogOutput extends OutputStream {
 
     private String formatted(String text) {
         int blank = text.indexOf(' ');
-        Character level = blank < 0 ? null : LEVELS.get(text.substring(0, blank));
-        return level == null ? text
-                : process + ":" + MASTER + " " + DATE.format(now()) + " " + level + " " + text.substring(blank + 1);
+        Optional<Log.Level> level = Optional.ofNullable(LEVELS.get(text.substring(0, Math.max(0, blank))));
+        if (level.isEmpty() && format == LogFormat.LEGACY) {
+            return text;
+        }
+        String message = text.substring(level.isPresent() ? blank + 1 : 0).stripTrailing();
+        return format.entry(process, role.get(), DATE.format(now()), level.orElse(Log.Level.NOTICE), message) + "\n";
     }
 
     private static LocalDateTime now() {
