@@ -26,6 +26,8 @@ import readis.server.config.ServerArguments;
 import readis.server.config.ServerArguments.Flag;
 import readis.server.nodes.NodeGroup;
 import readis.server.process.Log;
+import readis.server.process.LogFormat;
+import readis.server.process.LogOutput;
 import readis.server.process.PidFile;
 import readis.server.process.ServerMode;
 import readis.server.process.SystemRandom;
@@ -149,9 +151,17 @@ class ServeCommand implements Callable<Integer> {
         List<ConfigurationLine> lines = arguments.lines(System.in);
         LogSettings.apply(lines);
         Server server = newServer();
+        LogOutput.useRole(() -> role(server));
         arguments.file().ifPresent(server.configuration()::readFrom);
         load(server, lines);
         return server;
+    }
+
+    private LogFormat.Role role(Server server) {
+        if (isSentinel) {
+            return LogFormat.Role.SENTINEL;
+        }
+        return server.replication().module().isMaster() ? LogFormat.Role.PRIMARY : LogFormat.Role.REPLICA;
     }
 
     private static void loadUsers(Server server) {
