@@ -60,6 +60,7 @@
     <module>tools/nodes</module>
     <module>tools/bench</module>
     <module>tools/demos</module>
+    <module>tools/check</module>
     <module>server</module>
     <module>client-cli</module>
     <module>testing</module>

@@ -49,6 +49,11 @@
     </dependency>
     <dependency>
       <groupId>readis</groupId>
+      <artifactId>tools-check</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
       <artifactId>tools-demos</artifactId>
       <version>${project.version}</version>
     </dependency>
