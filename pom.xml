@@ -47,6 +47,8 @@
     <module>runtime/config</module>
     <module>runtime/dispatch</module>
     <module>runtime/network</module>
+    <module>runtime/certificates</module>
+    <module>runtime/tls</module>
     <module>runtime/modules</module>
     <module>runtime/persistence</module>
     <module>runtime/replication</module>
@@ -81,6 +83,7 @@
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <commonmark.version>0.32.0</commonmark.version>
     <highlightjs.version>11.11.1</highlightjs.version>
     <error-prone.version>2.42.0</error-prone.version>
@@ -104,6 +107,7 @@
     <prometheus.version>1.7.0</prometheus.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <tls-channel.version>0.10.1</tls-channel.version>
 
     <!-- docs/CONTRIBUTING.md says which tests each profile runs. -->
     <test.profile>quick</test.profile>
@@ -152,6 +156,16 @@
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml-engine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.marianobarrios</groupId>
+        <artifactId>tls-channel</artifactId>
+        <version>${tls-channel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jline</groupId>

@@ -44,6 +44,11 @@
     </dependency>
     <dependency>
       <groupId>readis</groupId>
+      <artifactId>runtime-tls</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
       <artifactId>tools-bench</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -80,6 +85,12 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>readis</groupId>

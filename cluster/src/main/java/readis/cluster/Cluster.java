@@ -125,7 +125,7 @@ public final class Cluster implements Subsystem {
             map.myself().promote();
             context.notices().notice("No cluster configuration found, I'm " + map.myself().id());
         } else {
-            NodesReader.read(nodes, map, context.now());
+            NodesReader.read(nodes, map, context.now(), host.isBusTls());
             context.notices().notice("Node configuration loaded, I'm " + map.myself().id());
         }
         if (!settings.announced().ip().value().isEmpty()) {

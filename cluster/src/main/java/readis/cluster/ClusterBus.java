@@ -28,7 +28,7 @@ public final class ClusterBus {
     ClusterBus(ClusterContext cluster, ClusterNetwork network) {
         this.cluster = cluster;
         this.network = network;
-        links = new ClusterLinks(network);
+        links = new ClusterLinks(network, cluster.host());
         members = new Membership(cluster, links);
         manual = new ManualFailover(cluster);
         sender = new MessageSender(cluster, links, members.forgotten(), manual::isActive);
@@ -88,7 +88,8 @@ public final class ClusterBus {
         Optional<MessageType> type = MessageDecoder.type(frame);
         type.ifPresent(links::countReceived);
         try {
-            return type.equals(dropped) ? Optional.empty() : type.flatMap(known -> MessageDecoder.decode(known, frame));
+            return type.equals(dropped) ? Optional.empty()
+                    : type.flatMap(known -> MessageDecoder.decode(known, frame)).map(links::converted);
         } catch (IllegalArgumentException invalid) {
             cluster.notices().warning(invalid.getMessage());
             return Optional.empty();

@@ -9,6 +9,7 @@ import static readis.protocol.command.CommandFlag.NO_ASYNC_LOADING;
 import static readis.protocol.command.CommandFlag.STALE;
 
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -71,12 +72,17 @@ final class ClusterCommands {
 
     /// Completes a row with a handler that runs only in cluster mode.
     private Command runs(Command.Row row, Function<Request, Reply> reply) {
-        return row.runs((_, request) -> {
+        return runs(row, (request, _) -> reply.apply(request));
+    }
+
+    /// The same for a reply with ports, which depend on whether the client uses TLS.
+    private Command runs(Command.Row row, BiFunction<Request, Boolean, Reply> reply) {
+        return row.runs((session, request) -> {
             if (!cluster.isOn()) {
                 return DISABLED;
             }
             cluster.applySettings();
-            return reply.apply(request);
+            return reply.apply(request, cluster.host().isTls(session));
         });
     }
 
@@ -96,7 +102,7 @@ final class ClusterCommands {
                         _ -> reports.info()),
                 runs(query("nodes", "3.0.0", "Returns the cluster configuration for a node.").complexity(EACH_NODE)
                         .tips(CHANGING),
-                        _ -> reports.nodes()),
+                        (_, isTls) -> reports.nodes(isTls)),
                 runs(query("links", "7.0.0", "Returns a list of all TCP links to and from peer nodes.")
                         .complexity(EACH_NODE).tips(CHANGING),
                         _ -> reports.links()),
@@ -106,10 +112,10 @@ final class ClusterCommands {
                         _ -> Reply.bulk(cluster.myself().shardId())),
                 runs(query("replicas", "5.0.0", "Lists the replica nodes of a master node.").complexity(EACH_REPLICA)
                         .syntax("node-id").flags(ADMIN, STALE).tips(CHANGING),
-                        request -> reports.replicasOf(nodes.master(request))),
+                        (request, isTls) -> reports.replicasOf(nodes.master(request), isTls)),
                 runs(query("slaves", "3.0.0", "Lists the replica nodes of a master node.").complexity(EACH_REPLICA)
                         .syntax("node-id").flags(ADMIN, STALE).tips(CHANGING).deprecated("5.0.0", "`CLUSTER REPLICAS`"),
-                        request -> reports.replicasOf(nodes.master(request))),
+                        (request, isTls) -> reports.replicasOf(nodes.master(request), isTls)),
                 runs(query("count-failure-reports", "3.0.0",
                         "Returns the number of active failure reports active for a node.")
                         .complexity("O(N) where N is the number of failure reports").syntax("node-id").flags(ADMIN, STALE)
@@ -126,7 +132,7 @@ final class ClusterCommands {
                         .flags(LOADING, STALE).tips(CHANGING).changed("4.0.0", "Added node IDs.")
                         .changed("7.0.0", "Added additional networking metadata field.")
                         .deprecated("7.0.0", "`CLUSTER SHARDS`"),
-                        _ -> reports.slots()),
+                        (_, isTls) -> reports.slots(isTls)),
                 runs(query("shards", "7.0.0", "Returns the mapping of cluster slots to shards.")
                         .complexity("O(N) where N is the total number of cluster nodes").flags(LOADING, STALE)
                         .tips(CHANGING),

@@ -57,14 +57,14 @@ record ClusterContext(ClusterMap map, ClusterSettings settings, ClusterHealth he
     /// Copies the announced ports and names, and the no-failover flag, from the settings into this node's own entry.
     void applySettings() {
         ClusterSettings.Announced announced = settings.announced();
-        myself().setAddress(myself().ip(), new Ports(port(announced.port(), host.port()), port(announced.tlsPort(), 0),
-                port(announced.busPort(), busPort())));
+        myself().setAddress(myself().ip(), new Ports(port(announced.port(), host.port()),
+                port(announced.tlsPort(), host.tlsPort()), port(announced.busPort(), busPort())));
         myself().setNames(announced.hostName().value(), announced.nickname().value());
         myself().set(NodeFlag.NO_FAILOVER, settings.noFailover().value());
     }
 
     int busPort() {
-        return port(settings.busPort(), host.port() + Ports.BUS_OFFSET);
+        return port(settings.busPort(), (host.isBusTls() ? host.tlsPort() : host.port()) + Ports.BUS_OFFSET);
     }
 
     private static int port(Directive<Long> setting, int fallback) {

@@ -15,8 +15,28 @@ import readis.storage.Value;
 /// What a cluster node needs from the server that hosts it.
 public interface ClusterHost {
 
-    /// The client port.
+    /// The port for plain-text clients; 0 if there is none.
     int port();
+
+    /// The port for TLS clients; 0 if there is none.
+    default int tlsPort() {
+        return 0;
+    }
+
+    /// The `tls-cluster` setting. It makes the TLS port the one by which nodes know each other.
+    default boolean isBusTls() {
+        return false;
+    }
+
+    /// The `tls-replication` setting. It makes a replica connect to its master's TLS port.
+    default boolean isReplicationTls() {
+        return false;
+    }
+
+    /// Whether this client uses TLS, and so must be directed to TLS ports.
+    default boolean isTls(Session session) {
+        return false;
+    }
 
     /// How many times per second the server ticks: the `hz` setting.
     default int ticksPerSecond() {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 final class ClusterLinks {
 
     private final ClusterNetwork network;
+    private final ClusterHost host;
     private final Map<Long, ClusterLink> links = new HashMap<>();
     private final Map<ClusterNode, ClusterLink> outbound = new HashMap<>();
     private final Map<ClusterNode, ClusterLink> inbound = new HashMap<>();
@@ -20,8 +21,9 @@ final class ClusterLinks {
     private long lastNumber;
     private long overLimit;
 
-    ClusterLinks(ClusterNetwork network) {
+    ClusterLinks(ClusterNetwork network, ClusterHost host) {
         this.network = network;
+        this.host = host;
     }
 
     Optional<ClusterLink> link(long number) {
@@ -82,9 +84,14 @@ final class ClusterLinks {
         link.node.ifPresent(node -> (link.isInbound ? inbound : outbound).remove(node, link));
     }
 
+    /// Converts a message to or from its form on these links.
+    ClusterMessage converted(ClusterMessage message) {
+        return host.isBusTls() ? message.withPortsSwapped() : message;
+    }
+
     /// Encodes the message once and queues it on each link.
     void send(List<ClusterLink> targets, ClusterMessage message) {
-        byte[] bytes = MessageEncoder.encode(message);
+        byte[] bytes = MessageEncoder.encode(converted(message));
         targets.forEach(link -> network.send(link.number, bytes));
         sent.merge(message.type(), (long) targets.size(), Long::sum);
     }

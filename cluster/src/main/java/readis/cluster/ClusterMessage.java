@@ -8,6 +8,13 @@ import readis.protocol.Bytes;
 /// A message on the cluster bus (Redis: `clusterMsg`).
 record ClusterMessage(MessageType type, Header header, Content content) {
 
+    /// Converts to and from the form on a TLS bus, where the plain-text port and the TLS port change places.
+    ClusterMessage withPortsSwapped() {
+        return new ClusterMessage(type, header.withPortsSwapped(), content instanceof Gossip gossip
+                ? new Gossip(gossip.entries().stream().map(GossipEntry::withPortsSwapped).toList(), gossip.extensions())
+                : content);
+    }
+
     /// The sender's own state, which every message carries.
     ///
     /// @param configEpoch the version of the claim to `slots`; a replica sends its master's epoch and slots
@@ -19,6 +26,11 @@ record ClusterMessage(MessageType type, Header header, Content content) {
     /// @param isForced whether it requests votes although its master is up
     record Header(String id, long currentEpoch, long configEpoch, long offset, BitSet slots, String master, String ip,
             Ports ports, Set<NodeFlag> flags, boolean isUp, boolean isPaused, boolean isForced) {
+
+        private Header withPortsSwapped() {
+            return new Header(id, currentEpoch, configEpoch, offset, slots, master, ip, ports.swapped(), flags, isUp,
+                    isPaused, isForced);
+        }
     }
 
     /// The body, which depends on the type.
@@ -33,6 +45,10 @@ record ClusterMessage(MessageType type, Header header, Content content) {
     ///
     /// @param pingSent in Unix seconds, as is `lastPong`
     record GossipEntry(String id, long pingSent, long lastPong, String ip, Ports ports, Set<NodeFlag> flags) {
+
+        private GossipEntry withPortsSwapped() {
+            return new GossipEntry(id, pingSent, lastPong, ip, ports.swapped(), flags);
+        }
     }
 
     /// The optional fields of a heartbeat. A string is empty if it was not sent.

@@ -14,8 +14,8 @@ record ClusterRoles(ClusterContext cluster, MessageSender sender, ManualFailover
 
     /// Points replication at the master's current address, if that is known.
     void connectToMaster() {
-        cluster.myself().master().filter(master -> !master.ip().isEmpty())
-                .ifPresent(master -> cluster.host().follow(master.ip(), master.ports().port()));
+        cluster.myself().master().filter(master -> !master.ip().isEmpty()).ifPresent(master ->
+                cluster.host().follow(master.ip(), master.ports().clientPort(cluster.host().isReplicationTls())));
     }
 
     /// Takes over the master's slots and broadcasts the claim (Redis: `clusterFailoverReplaceYourMaster`).

@@ -49,7 +49,8 @@ final class Membership {
             node.setAddress(ip, ports);
             node.set(NodeFlag.NO_ADDRESS, false);
             links.to(node).ifPresent(links::close);
-            cluster.notices().notice("Address updated for node %s, now %s:%d".formatted(node, ip, ports.port()));
+            cluster.notices().notice("Address updated for node %s, now %s:%d".formatted(node, ip,
+                    ports.clientPort(cluster.host().isBusTls())));
         }
     }
 

@@ -140,7 +140,7 @@ final class NodeChanges {
         if (address.isEmpty() || !isPort(port) || !isPort(busPort)) {
             throw SlotChanges.error("Invalid node address specified: %s:%s".formatted(ip, request.word(3)));
         }
-        bus.members().meet(address.get(), new Ports((int) port, 0, (int) busPort));
+        bus.members().meet(address.get(), Ports.of((int) port, cluster.host().isBusTls(), (int) busPort));
         return Reply.OK;
     }
 

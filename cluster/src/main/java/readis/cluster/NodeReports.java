@@ -56,34 +56,34 @@ final class NodeReports {
         return map.nodes().stream().filter(node -> node.is(flag)).mapToInt(ClusterNode::slotCount).sum();
     }
 
-    Reply nodes() {
-        return text(cluster.map().nodes().stream().map(node -> line(node) + "\n").collect(Collectors.joining()));
+    Reply nodes(boolean isTls) {
+        return text(cluster.map().nodes().stream().map(node -> line(node, isTls) + "\n").collect(Collectors.joining()));
     }
 
-    Reply replicasOf(ClusterNode master) {
-        return new Reply.Array(master.replicas().stream().<Reply>map(node -> Reply.bulk(line(node))).toList());
+    Reply replicasOf(ClusterNode master, boolean isTls) {
+        return new Reply.Array(master.replicas().stream().<Reply>map(node -> Reply.bulk(line(node, isTls))).toList());
     }
 
-    private String line(ClusterNode node) {
-        return NodesFile.line(cluster.map(), node, bus.links().isConnected(node));
+    private String line(ClusterNode node, boolean isTls) {
+        return NodesFile.line(cluster.map(), node, bus.links().isConnected(node), isTls);
     }
 
-    Reply slots() {
+    Reply slots(boolean isTls) {
         Map<ClusterMap.Range, ClusterNode> owners = new TreeMap<>(Comparator.comparingInt(ClusterMap.Range::first));
         cluster.map().nodes().forEach(node -> ClusterMap.rangesOf(node).forEach(range -> owners.put(range, node)));
         List<Reply> ranges = new ArrayList<>();
         owners.forEach((range, owner) -> {
             List<Reply> fields = new ArrayList<>(List.of(Reply.integer(range.first()), Reply.integer(range.last()),
-                    address(owner)));
-            owner.replicas().stream().filter(node -> !node.is(NodeFlag.FAIL) && offset(node) != 0).map(this::address)
-                    .forEach(fields::add);
+                    address(owner, isTls)));
+            owner.replicas().stream().filter(node -> !node.is(NodeFlag.FAIL) && offset(node) != 0)
+                    .forEach(node -> fields.add(address(node, isTls)));
             ranges.add(new Reply.Array(fields));
         });
         return new Reply.Array(ranges);
     }
 
     /// The preferred endpoint, followed by the node's other addresses.
-    private Reply address(ClusterNode node) {
+    private Reply address(ClusterNode node, boolean isTls) {
         String kind = cluster.settings().endpoint().value();
         List<Reply.Entry> others = new ArrayList<>();
         if (!kind.equals("ip")) {
@@ -92,9 +92,8 @@ final class NodeReports {
         if (!kind.equals("hostname") && !node.hostName().isEmpty()) {
             others.add(Reply.entry("hostname", Reply.bulk(node.hostName())));
         }
-        return Reply.array(kind.equals("unknown-endpoint") ? Reply.NULL
-                : Reply.bulk(cluster.settings().endpointOf(node)), Reply.integer(node.ports().port()), Reply.bulk(node.id()),
-                new Reply.Map(others));
+        return Reply.array(kind.equals("unknown-endpoint") ? Reply.NULL : Reply.bulk(cluster.settings().endpointOf(node)),
+                Reply.integer(node.ports().clientPort(isTls)), Reply.bulk(node.id()), new Reply.Map(others));
     }
 
     Reply links() {
@@ -140,8 +139,10 @@ final class NodeReports {
     private Reply member(ClusterNode node) {
         long offset = offset(node);
         String health = node.is(NodeFlag.FAIL) ? "fail" : node.isReplica() && offset == 0 ? "loading" : "online";
-        List<Reply.Entry> fields = new ArrayList<>(List.of(
-                Reply.entry("id", Reply.bulk(node.id())), Reply.entry("port", Reply.integer(node.ports().port()))));
+        List<Reply.Entry> fields = new ArrayList<>(List.of(Reply.entry("id", Reply.bulk(node.id()))));
+        if (node.ports().port() != 0) {
+            fields.add(Reply.entry("port", Reply.integer(node.ports().port())));
+        }
         if (node.ports().tlsPort() != 0) {
             fields.add(Reply.entry("tls-port", Reply.integer(node.ports().tlsPort())));
         }

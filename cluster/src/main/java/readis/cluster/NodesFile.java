@@ -20,7 +20,8 @@ final class NodesFile {
     /// The whole file.
     static String text(ClusterMap map, Predicate<ClusterNode> isConnected) {
         return map.nodes().stream().filter(node -> !node.is(NodeFlag.HANDSHAKE))
-                .map(node -> line(map, node, isConnected.test(node), node.hostName() + auxiliaryFields(node)) + "\n")
+                .map(node -> line(map, node, isConnected.test(node), node.ports().port(),
+                        node.hostName() + auxiliaryFields(node)) + "\n")
                 .collect(Collectors.joining())
                 + "vars currentEpoch %d lastVoteEpoch %d\n".formatted(map.epochs().current(), map.epochs().lastVote());
     }
@@ -30,16 +31,16 @@ final class NodesFile {
         return ",tls-port=%d%s,shard-id=%s".formatted(node.ports().tlsPort(), nickname, node.shardId());
     }
 
-    /// One line of CLUSTER NODES.
-    static String line(ClusterMap map, ClusterNode node, boolean isConnected) {
-        return line(map, node, isConnected, node.hostName());
+    /// One line of CLUSTER NODES, with the TLS port for a TLS client.
+    static String line(ClusterMap map, ClusterNode node, boolean isConnected, boolean isTls) {
+        return line(map, node, isConnected, node.ports().clientPort(isTls), node.hostName());
     }
 
-    private static String line(ClusterMap map, ClusterNode node, boolean isConnected, String names) {
+    private static String line(ClusterMap map, ClusterNode node, boolean isConnected, int port, String names) {
         String flags = node.flags().stream().filter(NodeFlag::isShown).map(NodeFlag::toString)
                 .collect(Collectors.joining(","));
         return String.join(" ", List.of(node.id(),
-                "%s:%d@%d".formatted(node.ip(), node.ports().port(), node.ports().busPort())
+                "%s:%d@%d".formatted(node.ip(), port, node.ports().busPort())
                         + (names.isEmpty() ? "" : "," + names),
                 flags.isEmpty() ? "noflags" : flags,
                 node.master().map(ClusterNode::id).orElse("-"),

@@ -14,18 +14,21 @@ final class NodesReader {
 
     private final ClusterMap map;
     private final long now;
+    private final boolean isBusTls;
 
-    private NodesReader(ClusterMap map, long now) {
+    private NodesReader(ClusterMap map, long now, boolean isBusTls) {
         this.map = map;
         this.now = now;
+        this.isBusTls = isBusTls;
     }
 
     /// Fills an empty map from `text`.
     ///
     /// @param now in Unix ms
+    /// @param isBusTls whether the single port in a file of Redis 7.0 or earlier is a TLS port
     /// @throws IllegalArgumentException whose message is the corrupt line
-    static void read(String text, ClusterMap map, long now) {
-        NodesReader reader = new NodesReader(map, now);
+    static void read(String text, ClusterMap map, long now, boolean isBusTls) {
+        NodesReader reader = new NodesReader(map, now, isBusTls);
         text.lines().filter(line -> !line.isBlank()).forEach(line -> {
             try {
                 reader.readLine(Arrays.asList(line.strip().split("\\s+", -1)));
@@ -89,7 +92,7 @@ final class NodesReader {
     }
 
     /// `ip:port@bus-port,host,name=value,...`; older versions write only `ip:port`.
-    private static void readAddress(ClusterNode node, String text) {
+    private void readAddress(ClusterNode node, String text) {
         String[] parts = text.split(",", -1);
         int colon = parts[0].lastIndexOf(':');
         String[] ports = parts[0].substring(colon + 1).split("@", -1);
@@ -101,10 +104,11 @@ final class NodesReader {
         if (!Set.of("shard-id", "nodename", "tcp-port", "tls-port").containsAll(fields.keySet())) {
             throw new IllegalArgumentException(text);
         }
-        // A node with tls-cluster writes its TLS port first, and the plain port as a field.
-        int port = Integer.parseInt(fields.getOrDefault("tcp-port", ports[0]));
-        int tlsPort = Integer.parseInt(fields.getOrDefault("tls-port", fields.containsKey("tcp-port") ? ports[0] : "0"));
-        int busPort = ports.length > 1 ? Integer.parseInt(ports[1]) : port + Ports.BUS_OFFSET;
+        // The port in the address is of the kind that no field names.
+        boolean isTlsFirst = !fields.containsKey("tls-port") && (fields.containsKey("tcp-port") || isBusTls);
+        int port = Integer.parseInt(fields.getOrDefault("tcp-port", isTlsFirst ? "0" : ports[0]));
+        int tlsPort = Integer.parseInt(fields.getOrDefault("tls-port", isTlsFirst ? ports[0] : "0"));
+        int busPort = ports.length > 1 ? Integer.parseInt(ports[1]) : (isBusTls ? tlsPort : port) + Ports.BUS_OFFSET;
         node.setAddress(parts[0].substring(0, colon), new Ports(port, tlsPort, busPort));
         node.setNames(parts.length > 1 ? parts[1] : "", fields.getOrDefault("nodename", ""));
         node.setShardId(fields.getOrDefault("shard-id", node.shardId()));

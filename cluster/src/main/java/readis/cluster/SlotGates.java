@@ -52,7 +52,7 @@ public final class SlotGates {
         }
         Route route = router.route(session, command, request);
         ClusterClient.of(session).setSlot(route.slot());
-        return route.error().isEmpty() ? Gate.Verdict.PASS : new Gate.Verdict.Answer(reply(route));
+        return route.error().isEmpty() ? Gate.Verdict.PASS : new Gate.Verdict.Answer(reply(session, route));
     }
 
     /// Reports a refused request. It uses up a preceding ASKING even if it never reached [#check].
@@ -124,14 +124,15 @@ public final class SlotGates {
         }
         boolean isHere = owner.get() == map.myself() || map.importingFrom(slot).isPresent()
                 || ClusterClient.of(session).isReadOnly() && map.myself().master().equals(owner);
-        return isHere ? Optional.empty() : Optional.of(reply(Route.redirected(slot, RoutingError.MOVED, owner.get())));
+        return isHere ? Optional.empty()
+                : Optional.of(reply(session, Route.redirected(slot, RoutingError.MOVED, owner.get())));
     }
 
-    private Reply.Error reply(Route route) {
+    private Reply.Error reply(Session session, Route route) {
         RoutingError kind = route.error().orElseThrow();
         return Reply.error(!kind.isRedirection() ? kind.text() : "%s %d %s:%d".formatted(kind.text(),
                 route.slot(), cluster.settings().endpointOf(route.node().orElseThrow()),
-                route.node().orElseThrow().ports().port()));
+                route.node().orElseThrow().ports().clientPort(cluster.host().isTls(session))));
     }
 
     /// Whether `error` is a routing error. EXEC returns those unchanged instead of EXECABORT.

@@ -189,7 +189,7 @@ class ClusterProperties {
         scenario.stream().filter(Step::isMove).forEach(step -> advanceMigration(cluster, step));
         for (SimulatedNode node : cluster.nodes()) {
             ClusterMap read = new ClusterMap();
-            NodesReader.read(node.file(), read, 0);
+            NodesReader.read(node.file(), read, 0, false);
             assertThat(Topology.durable(read)).isEqualTo(Topology.durable(node.cluster().context().map()));
             assertThat(read.openSlots()).isEqualTo(node.cluster().context().map().openSlots());
         }

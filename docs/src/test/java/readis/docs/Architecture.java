@@ -50,8 +50,8 @@ final class Architecture {
             new Floor("server", "readis.server", true, "readis.cluster", "readis.sentinel", "readis.replication",
                      "readis.persistence", "readis.observability", "readis.security", "readis.scripting", "readis.pubsub",
                      "readis.transactions", "readis.expiration", "readis.tagging", "readis.namespaces", "readis.storage",
-                     "readis.protocol"),
-            new Floor("client-cli", "readis.client", true, "readis.protocol"));
+                     "readis.tls", "readis.protocol"),
+            new Floor("client-cli", "readis.client", true, "readis.tls", "readis.protocol"));
 
     private static final Set<String> CLOCK_METHODS = Set.of("now", "system", "systemUTC", "systemDefaultZone",
             "currentTimeMillis", "nanoTime", "tick", "tickMillis", "tickSeconds", "tickMinutes");
@@ -148,10 +148,11 @@ final class Architecture {
             .should().haveNameMatching("get[A-Z].*")
             .as("no method has the prefix get");
 
-    /// Whether it overrides a method of a class of the JDK.
+    /// Whether it overrides a method of a class or interface of the JDK.
     private static boolean isNamedByJdk(JavaMethod method) {
         return Stream.<Class<?>>iterate(method.getOwner().reflect(), Objects::nonNull, Class::getSuperclass)
-                .filter(type -> type.getName().startsWith("java.")).flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                .flatMap(type -> Stream.concat(Stream.of(type), Stream.of(type.getInterfaces())))
+                .filter(type -> type.getName().startsWith("java")).flatMap(type -> Stream.of(type.getDeclaredMethods()))
                 .anyMatch(known -> known.getName().equals(method.getName()));
     }
 
@@ -162,7 +163,7 @@ final class Architecture {
     }
 
     private static DescribedPredicate<JavaClass> areNotAtTheDoor() {
-        return describe("are not at the door", type -> FLOORS.stream()
+        return describe("are not at the door", type -> !isIn("readis.tls", type) && FLOORS.stream()
                 .filter(Floor::atTheDoor).noneMatch(floor -> isIn(floor.packageName(), type)));
     }
 }

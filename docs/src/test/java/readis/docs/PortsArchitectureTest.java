@@ -38,6 +38,8 @@ class PortsArchitectureTest {
         assertThat(usersOf("java.lang.System.(nanoTime|currentTimeMillis)", "java.time.\\w+.(now|system\\w*)\\(",
                 ".*LockSupport.park", "java.*\\.sleep\\(", ".*SystemTime.<init>", ".*LoopClock.<init>\\(java.time"))
                 .containsExactlyInAnyOrder("SystemTime", "Environment", "LoopClock",
+                        // certificates for tests
+                        "CertificateAuthority",
                         // the process: start-up, log timestamps and the collector
                         "ServeCommand", "LogOutput", "CollectorControl", "OldGeneration");
     }
@@ -48,6 +50,8 @@ class PortsArchitectureTest {
                 ".*RandomGenerator.(getDefault|of)\\(", ".*Collections.shuffle\\(java.util.List\\)", ".*SystemRandom.open",
                 ".*identityHashCode", ".*IdentityHashMap"))
                 .containsExactlyInAnyOrder("SystemRandom", "ServeCommand", "EmbeddedServer",
+                        // certificates for tests
+                        "CertificateAuthority",
                         // the address in DEBUG OBJECT
                         "DebugStructures");
     }
@@ -72,6 +76,8 @@ class PortsArchitectureTest {
                         // reading and checking the configuration before a server starts
                         "ServeCommand", "Configuration", "ConfigurationFile", "Includes", "FilePattern", "NodeSettings",
                         "ConfigurationLine", "ServerSettings", "LogSettings",
+                        // certificates and keys
+                        "PemFile", "Trust", "Identity", "LocalCertificates",
                         // files of the process
                         "LogOutput", "PidFile", "ProcessReport", "SystemRandom", "UnixListener",
                         // code: module jars and a sentinel's scripts

@@ -1,27 +1,20 @@
 package readis.docs;
 
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import readis.protocol.command.Directive;
 import readis.server.Server;
-import readis.server.config.UnsupportedSettings;
 
-/// The page `docs/settings.md`: every directive of the house, and what becomes of those of Redis that it does not have.
+/// The page `docs/settings.md`: every directive of the server.
 final class SettingReference {
 
     private final List<Directive<?>> directives;
-    private final Map<String, List<String>> coming;
 
     SettingReference(Server house) {
         this.directives = house.directives().stream().sorted(Comparator.<Directive<?>, String>comparing(Directive::name))
                 .toList();
-        this.coming = UnsupportedSettings.byRoom();
     }
 
     String page() {
@@ -44,15 +37,7 @@ final class SettingReference {
 
                 | name | default | while the server runs | why it has no effect |
                 |---|---|---|---|
-                %s
-                ## Not supported
-
-                Only Redis's default value is accepted. With any other, the server refuses to start and names the
-                missing feature, because ignoring the setting would be unsafe.
-
-                | feature | names |
-                |---|---|
-                %s""".formatted(rows(working()), rows(harmless()), coming());
+                %s""".formatted(rows(working()), rows(harmless()));
     }
 
     private Stream<String> working() {
@@ -74,20 +59,5 @@ final class SettingReference {
 
     private static String rows(Stream<String> rows) {
         return rows.map(row -> row + "\n").collect(Collectors.joining());
-    }
-
-    private String coming() {
-        Set<String> here = new HashSet<>();
-        directives.forEach(directive -> {
-            here.add(directive.name());
-            directive.alias().ifPresent(here::add);
-        });
-        return rows(coming.entrySet().stream().filter(room -> !here.containsAll(room.getValue())).map(room ->
-                "| %s | %s |".formatted(room.getKey(), names(room.getValue(), here))));
-    }
-
-    private static String names(Collection<String> names, Set<String> here) {
-        return names.stream().filter(name -> !here.contains(name)).map(name -> "`" + name + "`")
-                .collect(Collectors.joining(" "));
     }
 }

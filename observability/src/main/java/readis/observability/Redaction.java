@@ -14,7 +14,7 @@ final class Redaction {
 
     private static final Bytes REDACTED = Bytes.of("(redacted)");
     private static final Set<String> SECRET_SETTINGS = Set.of("requirepass", "masterauth", "masteruser",
-            "primaryauth", "primaryuser", "admin-token");
+            "primaryauth", "primaryuser", "admin-token", "tls-key-file-pass", "tls-client-key-file-pass");
     private static final int FIRST_HELLO_OPTION = 2;
     private static final int FIRST_MIGRATE_OPTION = 6;
 

@@ -144,6 +144,7 @@ class ServeCommand implements Callable<Integer> {
     private static void load(Server server, List<ConfigurationLine> lines) {
         server.configuration().load(lines);
         loadUsers(server);
+        server.tls().start();
     }
 
     /// The log is set up before anything that may write to it is built.

@@ -90,6 +90,7 @@ import readis.server.statistics.MemoryReport;
 import readis.server.statistics.ServerReport;
 import readis.server.statistics.Statistics;
 import readis.server.statistics.UnusedMechanismsReport;
+import readis.server.tls.ServerTls;
 import readis.storage.Keyspace;
 import readis.storage.SipHash;
 import readis.storage.Storage;
@@ -116,8 +117,9 @@ public class Server {
     private final ServerSettings settings = ServerSettings.defaults();
     private final Statistics statistics = new Statistics(clock::nanoTime);
     private final EventLoop loop = new EventLoop(environment.transport());
-    private final PeerNetwork network = new PeerNetwork(loop, settings);
     private final Clients clients = new Clients();
+    private final ServerTls tls = new ServerTls(settings, () -> files().path(), loop, clients::count);
+    private final PeerNetwork network = new PeerNetwork(loop, settings, tls);
     private final PushSender sender = new PushSender(clients);
     private final ClientPause pause = new ClientPause(clock);
     private final EventsWhileBlocked events = new EventsWhileBlocked(clock);
@@ -168,7 +170,8 @@ public class Server {
     private final ServerReplication replication = new ServerReplication(clients, pause, this::table, runner(MASTER), clock,
             settings, statistics, propagationErrors, environment.random(), network, keyspace, files, lifecycle, unblocker);
     private final ServerCluster cluster = new ServerCluster(environment.disk(), network, settings, files, keyspace,
-            replication.module(), transactions, scripting, pubSub, modules, unblocker, pause, clock, environment.random());
+            replication.module(), transactions, scripting, pubSub, modules, clients, unblocker, pause, clock,
+            environment.random());
     private final Optional<ServerSentinel> sentinel = startMode != ServerMode.SENTINEL ? Optional.empty()
             : Optional.of(new ServerSentinel(clock, settings, pubSub, this::configuration, environment.random(), network));
 
@@ -225,7 +228,7 @@ public class Server {
                 shutdown, new UnusedMechanismsReport(), memory,
                 storage, expiration, eviction, clientEviction, transactions, pubSub, observability,
                 scripting, files.formats(), files, replication.module(), cluster.module(),
-                security, debug, xray, modules,
+                security, tls, debug, xray, modules,
                 new ConnectionCommands(new Authentication(security), pubSub::isListening, lifecycle::reset, mode,
                         replication.module()::isMaster),
                 new ClientCommands(new ClientList(clients, clock, security::user), pubSub.trackingCommands(), pause,
@@ -392,6 +395,10 @@ public class Server {
 
     ServerSettings settings() {
         return settings;
+    }
+
+    ServerTls tls() {
+        return tls;
     }
 
     Security security() {

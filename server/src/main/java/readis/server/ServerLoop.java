@@ -74,6 +74,7 @@ public final class ServerLoop implements Runnable {
     /// @param services lets an [EmbeddedServer] intercept requests
     ServerLoop(Server server, ClientServices services, long lastReplies) throws IOException {
         this.server = server;
+        server.tls().start();
         this.lastReplies = lastReplies;
         housekeeping = server.housekeeping();
         shutdown = server.shutdown();
@@ -90,7 +91,7 @@ public final class ServerLoop implements Runnable {
         server.eventsWhileBlocked().servedBy(this::serveWhileBlocked);
         try {
             OpenFilesLimit.bound(server.settings().maxClients(), transport.descriptorLimit());
-            sockets = ListeningSockets.open(server.settings(), server.files().path(), transport, connections);
+            sockets = ListeningSockets.open(server.settings(), server.files().path(), transport, server.tls(), connections);
             admin = AdminServer.open(
                     new AdminServices(services, server.security(), server.table(), server.keyspace(), adminQueue),
                     transport.descriptorLimit());
@@ -101,7 +102,7 @@ public final class ServerLoop implements Runnable {
         background.start(transport::wakeup);
     }
 
-    /// The port that the server listens on.
+    /// The port that the server listens on: the plain-text one, or else the TLS port.
     public int port() {
         return sockets.port();
     }
@@ -237,12 +238,7 @@ public final class ServerLoop implements Runnable {
     /// Called when the data set has been loaded.
     private void begin() {
         server.cluster().dataLoaded();
-        if (sockets.areOnNetwork()) {
-            LOG.notice("Ready to accept connections tcp");
-        }
-        if (!server.settings().unixSocket().value().isEmpty()) {
-            LOG.notice("Ready to accept connections unix");
-        }
+        sockets.kinds().forEach(kind -> LOG.notice("Ready to accept connections {}", kind));
         server.replication().begin();
     }
 

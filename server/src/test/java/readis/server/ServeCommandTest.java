@@ -210,8 +210,8 @@ class ServeCommandTest {
 
     @Test
     void whatCannotBeServedIsNotSwallowed() throws Exception {
-        assertRefused(start("--tls-port", "1"), "this server can only do '0' so far");
-        assertRefused(start("--tls-cluster", "yes"), "does not have it yet: it belongs to TLS");
+        assertRefused(start("--tls-port", "1"), "No tls-cert-file configured!");
+        assertRefused(start("--syslog-enabled", "yes"), "the log goes to standard output");
     }
 
     /// Two servers that take themselves for the same node would lose data.

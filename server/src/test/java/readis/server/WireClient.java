@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import javax.net.SocketFactory;
 import readis.protocol.Bytes;
 import readis.protocol.Decoded;
 import readis.protocol.InlineWords;
@@ -33,8 +34,13 @@ public final class WireClient implements AutoCloseable {
 
     /// Connects to a server on this machine.
     public static WireClient to(int port) {
+        return to(port, SocketFactory.getDefault());
+    }
+
+    /// The same with other sockets, such as those of an `SSLContext`.
+    public static WireClient to(int port, SocketFactory sockets) {
         try {
-            Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+            Socket socket = sockets.createSocket(InetAddress.getLoopbackAddress(), port);
             socket.setSoTimeout(PATIENCE_MS);
             socket.setTcpNoDelay(true);
             return new WireClient(socket);

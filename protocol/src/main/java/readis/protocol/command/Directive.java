@@ -44,6 +44,7 @@ public final class Directive<T> {
     private boolean onlyInFiles;
     private boolean hidden;
     private boolean absentWhenEmpty;
+    private boolean alwaysApplied;
     private Optional<String> alias = Optional.empty();
     private Function<T, String> spelling;
     private Optional<Function<T, List<Line>>> lines = Optional.empty();
@@ -180,6 +181,12 @@ public final class Directive<T> {
         return this;
     }
 
+    /// Makes CONFIG SET apply even an unchanged value, such as the name of a file to read again (Redis: `VOLATILE_CONFIG`).
+    public Directive<T> alwaysApplied() {
+        alwaysApplied = true;
+        return this;
+    }
+
     /// Makes this a setting that only the start decides.
     public Directive<T> immutable() {
         immutable = true;
@@ -260,6 +267,10 @@ public final class Directive<T> {
 
     public boolean isGathered() {
         return gathered;
+    }
+
+    public boolean isAlwaysApplied() {
+        return alwaysApplied;
     }
 
     public boolean isGuarded() {

@@ -24,6 +24,10 @@ public interface ClientConnection {
         return false;
     }
 
+    default boolean isTls() {
+        return false;
+    }
+
     /// How much memory it takes.
     default ClientBuffers buffers() {
         return ClientBuffers.NONE;

@@ -52,7 +52,7 @@ final class BusSockets implements ClusterNetwork {
     /// Starts to accept connections, once the dataset is loaded.
     void accept() {
         try {
-            listener.accept(this::accept);
+            network.acceptBus(listener, this::accept);
         } catch (IOException broken) {
             LOG.warning("Error accepting cluster nodes: {}", broken.getMessage());
         }
@@ -74,7 +74,7 @@ final class BusSockets implements ClusterNetwork {
         Link link = new Link();
         link.number = number;
         try {
-            connections.put(number, network.connect(ip, port, link));
+            connections.put(number, network.connectBus(ip, port, link));
         } catch (IOException impossible) {
             bus.get().closed(number);
         }

@@ -21,8 +21,11 @@ import readis.pubsub.PubSub;
 import readis.replication.MasterAddress;
 import readis.replication.Replication;
 import readis.scripting.Scripting;
+import readis.server.client.Client;
+import readis.server.client.ClientConnection;
 import readis.server.client.ClientPause;
 import readis.server.client.ClientUnblocker;
+import readis.server.client.Clients;
 import readis.server.config.ConfigurationException;
 import readis.server.config.ConfigurationText;
 import readis.server.config.ServerSettings;
@@ -48,6 +51,7 @@ public final class ServerCluster implements Cluster.Surroundings {
     private final Scripting scripting;
     private final PubSub messages;
     private final Modules modules;
+    private final Clients clients;
     private final ClientUnblocker unblocker;
     private final MigrationLines lines;
     private final NodesFileLock lock;
@@ -58,7 +62,7 @@ public final class ServerCluster implements Cluster.Surroundings {
     /// Creates the adapter. It opens nothing until [#begin] is called.
     public ServerCluster(Disk disk, PeerNetwork network, ServerSettings settings, ServerPersistence files, Keyspace keyspace,
             Replication replication, Transactions transactions, Scripting scripting, PubSub messages, Modules modules,
-            ClientUnblocker unblocker, ClientPause pause, LoopClock clock, RandomGenerator random) {
+            Clients clients, ClientUnblocker unblocker, ClientPause pause, LoopClock clock, RandomGenerator random) {
         this.disk = disk;
         this.settings = settings;
         this.files = files;
@@ -68,6 +72,7 @@ public final class ServerCluster implements Cluster.Surroundings {
         this.scripting = scripting;
         this.messages = messages;
         this.modules = modules;
+        this.clients = clients;
         this.unblocker = unblocker;
         lock = new NodesFileLock(disk);
         lines = new MigrationLines(network, clock);
@@ -182,6 +187,27 @@ public final class ServerCluster implements Cluster.Surroundings {
     @Override
     public int port() {
         return Math.toIntExact(settings.port().value());
+    }
+
+    @Override
+    public int tlsPort() {
+        return Math.toIntExact(settings.tls().port().value());
+    }
+
+    @Override
+    public boolean isBusTls() {
+        return settings.tls().cluster().value();
+    }
+
+    @Override
+    public boolean isReplicationTls() {
+        return settings.tls().replication().value();
+    }
+
+    @Override
+    public boolean isTls(Session session) {
+        return clients.find(session.id()).map(Client::connection).filter(connection -> connection != ClientConnection.NONE)
+                .map(ClientConnection::isTls).orElseGet(this::isBusTls);
     }
 
     @Override

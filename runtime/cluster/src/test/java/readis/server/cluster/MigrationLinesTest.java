@@ -2,6 +2,7 @@ package readis.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -9,6 +10,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import readis.cluster.Courier;
 import readis.server.config.ServerSettings;
+import readis.server.network.Encryption;
 import readis.server.network.EventLoop;
 import readis.server.network.InMemoryNetwork;
 import readis.server.network.PeerNetwork;
@@ -23,7 +25,8 @@ class MigrationLinesTest {
     private final InMemoryNetwork.Host source = network.host("192.0.2.1");
     private final InMemoryNetwork.Host target = network.host(TARGET);
     private final MigrationLines lines = new MigrationLines(
-            new PeerNetwork(new EventLoop(source), ServerSettings.defaults()), () -> Instant.ofEpochMilli(now));
+            new PeerNetwork(new EventLoop(source), ServerSettings.defaults(), mock(Encryption.class)),
+            () -> Instant.ofEpochMilli(now));
 
     private Courier.Line open(int port) throws IOException {
         target.listen(new InetSocketAddress(target.resolve(TARGET), port), 1);

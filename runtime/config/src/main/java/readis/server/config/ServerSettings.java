@@ -20,7 +20,7 @@ public record ServerSettings(Directive<String> bind, Directive<Long> port, Direc
         Directive<Long> bulkLength, Directive<Long> requestLength, Directive<OutputBufferLimits> outputLimits,
         Directive<Long> ticksPerSecond, Directive<String> debugCommand, Directive<String> xrayCommand,
         Directive<String> guardedSettings,
-        Directive<String> pidFile, Directive<String> propagationErrors, AdminSettings admin,
+        Directive<String> pidFile, Directive<String> propagationErrors, AdminSettings admin, TlsSettings tls,
         List<Directive<?>> others) {
 
     private static final int MOST_ADDRESSES = 16;
@@ -55,6 +55,7 @@ public record ServerSettings(Directive<String> bind, Directive<Long> port, Direc
                 Directive.text("pidfile", "").immutable().absentWhenEmpty(),
                 Directive.choice("propagation-error-behavior", "ignore", List.of("ignore", "panic", "panic-on-replicas")),
                 AdminSettings.defaults(),
+                TlsSettings.defaults(),
                 Stream.concat(rest().stream(), IgnoredSettings.directives().stream()).toList());
     }
 
@@ -67,8 +68,7 @@ public record ServerSettings(Directive<String> bind, Directive<Long> port, Direc
                 NewerSettings.clusterDatabases(),
                 Directive.only("syslog-enabled", "no", "the log goes to standard output or to `logfile`").immutable(),
                 Directive.only("oom-score-adj", "no", "the server leaves its standing with the system alone"),
-                Directive.only("socket-mark-id", "0", "Java cannot mark sockets").immutable(),
-                Directive.only("tls-port", "0"));
+                Directive.only("socket-mark-id", "0", "Java cannot mark sockets").immutable());
     }
 
     /// A relative path begins at `dir`, which may not be known yet.
@@ -105,11 +105,21 @@ public record ServerSettings(Directive<String> bind, Directive<Long> port, Direc
         return Integer.parseInt(text, 8);
     }
 
+    /// The port by which INFO and the log name this server: `port`, or else `tls-port`.
+    public long mainPort() {
+        return port.value() != 0 ? port.value() : tls.port().value();
+    }
+
+    /// The port that a replica or a sentinel announces to its peers.
+    public long replicationPort() {
+        return tls.replication().value() && tls.port().value() != 0 ? tls.port().value() : port.value();
+    }
+
     public List<Directive<?>> directives() {
         return Stream.of(
                 List.of(bind, port, backlog, unixSocket, unixSocketMode, protectedMode, maxClients, timeout, keepAlive,
                         bulkLength, requestLength, outputLimits, ticksPerSecond, debugCommand, xrayCommand, guardedSettings,
                         pidFile, propagationErrors, sourceAddress),
-                admin.directives(), others).<Directive<?>>flatMap(List::stream).toList();
+                admin.directives(), tls.directives(), others).<Directive<?>>flatMap(List::stream).toList();
     }
 }

@@ -58,7 +58,8 @@ final class SettingsChange {
 
     private List<Directive<?>> changed() {
         List<Directive<?>> changed = new ArrayList<>(directives);
-        changed.removeIf(directive -> directive.text().equals(before.get(directives.indexOf(directive))));
+        changed.removeIf(directive -> !directive.isAlwaysApplied()
+                && directive.text().equals(before.get(directives.indexOf(directive))));
         return changed;
     }
 

@@ -35,8 +35,7 @@ final class UnknownDirective {
             return accepted.filter(value -> !value.equalsIgnoreCase(line.value())).map(value ->
                     "Readis lacks this setting of Redis 8 or Valkey, and accepts only \"%s\". %s".formatted(value, CAUTION));
         }
-        return UnsupportedSettings.has(name) ? UnsupportedSettings.refusal(line)
-                : Optional.of("%s. %s".formatted(BAD_DIRECTIVE, remedy(name, known)));
+        return Optional.of("%s. %s".formatted(BAD_DIRECTIVE, remedy(name, known)));
     }
 
     /// The message for a line with no value or too many.

@@ -105,7 +105,7 @@ public final class ServerReport implements Subsystem {
         page.add("Server", "process_id", pid);
         page.add("Server", "process_supervised", "no");
         page.add("Server", "run_id", runId);
-        page.add("Server", "tcp_port", settings.port().value());
+        page.add("Server", "tcp_port", settings.mainPort());
         page.add("Server", "server_time_usec", clock.millis() * MS_A_SECOND);
         page.add("Server", "uptime_in_seconds", uptime);
         page.add("Server", "uptime_in_days", uptime / 86_400);
@@ -118,13 +118,16 @@ public final class ServerReport implements Subsystem {
     }
 
     private void reportListeners(InfoPage page) {
+        String addresses = Arrays.stream(settings.bind().value().split(" ")).map(address -> ",bind=" + address)
+                .collect(Collectors.joining());
         if (settings.port().value() != 0) {
-            String addresses = Arrays.stream(settings.bind().value().split(" ")).map(address -> ",bind=" + address)
-                    .collect(Collectors.joining());
             page.add("Server", "listener0", "name=tcp" + addresses + ",port=" + settings.port().value());
         }
         if (!settings.unixSocket().value().isEmpty()) {
             page.add("Server", "listener1", "name=unix,bind=" + settings.unixSocket().value());
+        }
+        if (settings.tls().port().value() != 0) {
+            page.add("Server", "listener2", "name=tls" + addresses + ",port=" + settings.tls().port().value());
         }
     }
 }

@@ -3,6 +3,7 @@ package readis.server.network;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Waits until sockets are ready and calls their handlers, which share one input buffer (Redis: `ae.c`). It knows nothing of
@@ -16,6 +17,7 @@ public final class EventLoop {
     private final Transport transport;
     private ByteBuffer input = ByteBuffer.allocate(INPUT_SIZE);
     private List<Runnable> ready = List.of();
+    private List<Runnable> scheduled = new ArrayList<>();
 
     public EventLoop(Transport transport) {
         this.transport = transport;
@@ -32,7 +34,22 @@ public final class EventLoop {
 
     /// Waits until a socket is ready, for at most `timeoutMillis`; 0 does not wait.
     public void await(long timeoutMillis) throws IOException {
-        ready = transport.poll(timeoutMillis);
+        ready = poll(timeoutMillis);
+    }
+
+    /// Adds an event to the next poll, which then does not wait. TLS reports the input that it has buffered this way.
+    public void schedule(Runnable event) {
+        scheduled.add(event);
+    }
+
+    private List<Runnable> poll(long timeoutMillis) throws IOException {
+        if (scheduled.isEmpty()) {
+            return transport.poll(timeoutMillis);
+        }
+        List<Runnable> events = scheduled;
+        scheduled = new ArrayList<>();
+        events.addAll(transport.poll(0));
+        return events;
     }
 
     /// Calls the handlers of the sockets that [#await] found ready.
@@ -48,7 +65,7 @@ public final class EventLoop {
         ByteBuffer outer = input;
         input = ByteBuffer.allocate(INPUT_SIZE);
         try {
-            transport.poll(0).forEach(Runnable::run);
+            poll(0).forEach(Runnable::run);
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         } finally {

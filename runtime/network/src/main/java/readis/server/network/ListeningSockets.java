@@ -2,12 +2,14 @@ package readis.server.network;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import readis.persistence.FileFailure;
 import readis.server.config.ServerSettings;
 
-/// The sockets on which clients connect: TCP for `bind` and `port`, and a Unix socket for `unixsocket`.
+/// The sockets on which clients connect: TCP for `port`, TLS for `tls-port`, and a Unix socket for `unixsocket`.
 ///
 /// The sockets follow CONFIG SET (Redis: `changeListener`), and a change that cannot be applied is rejected (law SRV-12).
 /// Existing connections stay open.
@@ -15,85 +17,72 @@ import readis.server.config.ServerSettings;
 /// Owned by the command thread.
 public final class ListeningSockets {
 
+    private static final String PORT_REFUSAL = "Unable to listen on this port. Check server logs.";
+
     private final ServerSettings settings;
     private final Transport transport;
     private final Consumer<TransportSocket> acceptor;
-    private TcpListener tcp = TcpListener.NONE;
+    private final ClientPort tcp;
+    private final ClientPort tls;
     private Optional<Transport.Acceptor> unix = Optional.empty();
 
-    private ListeningSockets(ServerSettings settings, Transport transport, Consumer<TransportSocket> acceptor) {
+    private ListeningSockets(ServerSettings settings, Transport transport, Encryption encryption,
+            Consumer<TransportSocket> acceptor) {
         this.settings = settings;
         this.transport = transport;
         this.acceptor = acceptor;
+        tcp = new ClientPort("tcp", settings.port(), settings, transport, acceptor);
+        tls = new ClientPort("tls", settings.tls().port(), settings, transport,
+                socket -> encryption.acceptClient(socket, acceptor));
     }
 
-    /// Listens on the configured addresses and follows later changes. Port 0 picks a free port and stores it in the setting.
+    /// Listens on the configured addresses and follows later changes. With a `tls-port`, `port 0` opens no plain-text port;
+    /// without one, it picks a free port and stores it in the setting.
     ///
     /// @param folder the base of a relative `unixsocket` path
     /// @throws IOException when an address cannot be bound, or there is none
-    public static ListeningSockets open(ServerSettings settings, Path folder, Transport transport,
+    public static ListeningSockets open(ServerSettings settings, Path folder, Transport transport, Encryption encryption,
             ClientConnections connections) throws IOException {
-        ListeningSockets sockets = new ListeningSockets(settings, transport, connections::accept);
+        ListeningSockets sockets = new ListeningSockets(settings, transport, encryption, connections::accept);
         try {
-            sockets.use(sockets.wanted());
-            settings.port().take(String.valueOf(sockets.port()));
-            if (!settings.unixSocket().value().isEmpty()) {
-                sockets.listenAt(folder.resolve(settings.unixSocket().value()));
-            }
-            if (!sockets.areOnNetwork() && sockets.unix.isEmpty()) {
-                throw new IOException("Configured to not listen anywhere");
-            }
+            sockets.listen(folder);
         } catch (IOException taken) {
             sockets.close();
             throw taken;
         }
         settings.bind().onChange(_ -> sockets.follow("Failed to bind to specified addresses."));
-        settings.port().onChange(_ -> sockets.follow("Unable to listen on this port. Check server logs."));
+        settings.port().onChange(_ -> sockets.follow(PORT_REFUSAL));
+        settings.tls().port().onChange(port -> {
+            if (port != 0) {
+                encryption.reload();
+            }
+            sockets.follow(PORT_REFUSAL);
+        });
         return sockets;
     }
 
-    /// Applies the current `bind` and `port`.
+    private void listen(Path folder) throws IOException {
+        if (settings.port().value() != 0 || settings.tls().port().value() == 0) {
+            tcp.open();
+        }
+        tls.follow();
+        if (!settings.unixSocket().value().isEmpty()) {
+            listenAt(folder.resolve(settings.unixSocket().value()));
+        }
+        if (kinds().isEmpty()) {
+            throw new IOException("Configured to not listen anywhere");
+        }
+    }
+
+    /// Applies the current `bind`, `port` and `tls-port`.
     private void follow(String refusal) {
-        String addresses = settings.bind().value();
-        int port = Math.toIntExact(settings.port().value());
         try {
-            if (port == 0) {
-                tcp.close();
-                tcp = TcpListener.NONE;
-            } else if (!tcp.isAt(addresses, port)) {
-                move(port);
-            }
+            tls.yieldTo(tcp);
+            tcp.follow();
+            tls.follow();
         } catch (IOException taken) {
             throw new IllegalArgumentException(refusal, taken);
         }
-    }
-
-    /// For a new port, opens the new sockets before closing the old ones. On the same port they could conflict, so the old
-    /// ones are closed first; if opening then fails, the rollback of the setting reopens them.
-    private void move(int port) throws IOException {
-        TcpListener old = tcp;
-        if (port == old.port()) {
-            tcp = TcpListener.NONE;
-            old.close();
-            use(wanted());
-        } else {
-            use(wanted());
-            old.close();
-        }
-    }
-
-    private TcpListener wanted() throws IOException {
-        int port = Math.toIntExact(settings.port().value());
-        try {
-            return TcpListener.open(transport, settings.bind().value(), port, backlog());
-        } catch (IOException taken) {
-            throw new IOException("Failed listening on port %d (tcp): %s".formatted(port, taken.getMessage()), taken);
-        }
-    }
-
-    private void use(TcpListener opened) throws IOException {
-        opened.accept(acceptor);
-        tcp = opened;
     }
 
     private void listenAt(Path path) throws IOException {
@@ -111,18 +100,20 @@ public final class ListeningSockets {
         return Math.toIntExact(settings.backlog().value());
     }
 
-    /// The TCP port; 0 if there is none.
+    /// The plain-text port, or else the TLS port; 0 if there is neither.
     public int port() {
-        return tcp.port();
+        return tcp.port() != 0 ? tcp.port() : tls.port();
     }
 
-    /// Whether clients can connect over TCP.
-    public boolean areOnNetwork() {
-        return !tcp.sockets().isEmpty();
+    /// Which of `tcp`, `unix` and `tls` clients can use.
+    public List<String> kinds() {
+        return Stream.of(tcp.isListening() ? "tcp" : "", unix.isPresent() ? "unix" : "", tls.isListening() ? "tls" : "")
+                .filter(kind -> !kind.isEmpty()).toList();
     }
 
     public void close() throws IOException {
         tcp.close();
+        tls.close();
         if (unix.isPresent()) {
             unix.get().close();
         }

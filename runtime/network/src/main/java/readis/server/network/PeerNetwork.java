@@ -8,11 +8,12 @@ import java.net.UnknownHostException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import readis.server.config.ServerSettings;
 import readis.server.process.Log;
 
 /// Opens the connections between servers, for replication, Sentinel, the cluster bus and MIGRATE. It resolves the host on
-/// every attempt, and applies `bind-source-addr` and `tcp-keepalive`.
+/// every attempt, and applies `bind-source-addr`, `tcp-keepalive`, `tls-replication` and `tls-cluster`.
 ///
 /// Owned by the command thread.
 public final class PeerNetwork {
@@ -23,19 +24,32 @@ public final class PeerNetwork {
     private final EventLoop loop;
     private final Transport transport;
     private final ServerSettings settings;
+    private final Encryption encryption;
     private final Set<String> warnings = new HashSet<>();
 
-    public PeerNetwork(EventLoop loop, ServerSettings settings) {
+    public PeerNetwork(EventLoop loop, ServerSettings settings, Encryption encryption) {
         this.loop = loop;
         this.transport = loop.transport();
         this.settings = settings;
+        this.encryption = encryption;
     }
 
-    /// Starts to connect; `listener` receives the result in a later round.
+    /// Starts to connect to a master, or for a sentinel; `listener` receives the result in a later round.
     ///
     /// @throws IOException when the address is invalid, unknown or unreachable
     public ServerConnection connect(String host, int port, ServerConnection.Listener listener) throws IOException {
-        return new ServerConnection(keptAlive(connectFromSource(address(host, port))), false, loop, listener);
+        return connect(address(host, port), settings.tls().replication().value(), listener);
+    }
+
+    /// The same for the cluster bus.
+    public ServerConnection connectBus(String host, int port, ServerConnection.Listener listener) throws IOException {
+        return connect(address(host, port), settings.tls().cluster().value(), listener);
+    }
+
+    private ServerConnection connect(InetSocketAddress address, boolean isTls, ServerConnection.Listener listener)
+            throws IOException {
+        TransportSocket socket = keptAlive(connectFromSource(address));
+        return new ServerConnection(isTls ? encryption.connect(socket) : socket, false, loop, listener);
     }
 
     /// As in Redis, the source address is best effort: if it cannot be used, the system picks one.
@@ -51,9 +65,10 @@ public final class PeerNetwork {
         return transport.connect(address, Optional.empty());
     }
 
-    /// Starts to connect a socket that the caller will [block on][TransportSocket#await], outside the event loop.
+    /// Starts to connect a socket that MIGRATE will [block on][TransportSocket#await], outside the event loop.
     public TransportSocket connectBlocking(String host, int port) throws IOException {
-        return transport.connect(address(host, port), Optional.empty());
+        TransportSocket socket = transport.connect(address(host, port), Optional.empty());
+        return settings.tls().cluster().value() ? encryption.connect(socket) : socket;
     }
 
     private InetSocketAddress address(String host, int port) throws IOException {
@@ -72,6 +87,17 @@ public final class PeerNetwork {
     /// Listens on the `bind` addresses at `port`.
     public TcpListener listen(int port) throws IOException {
         return TcpListener.open(transport, settings.bind().value(), port, Math.toIntExact(settings.backlog().value()));
+    }
+
+    /// Starts passing the new connections of the cluster bus to `handler`; with TLS, after their handshake.
+    public void acceptBus(TcpListener listener, Consumer<TransportSocket> handler) throws IOException {
+        listener.accept(socket -> {
+            if (settings.tls().cluster().value()) {
+                encryption.acceptNode(socket, handler);
+            } else {
+                handler.accept(socket);
+            }
+        });
     }
 
     /// Serves a connection that another server has opened.

@@ -49,6 +49,11 @@ public interface TransportSocket extends ByteChannel, GatheringByteChannel {
     /// Sends TCP keepalive probes after `seconds` of silence, to detect a peer that has vanished; 0 sends none.
     void keepAlive(int seconds);
 
+    /// Whether the connection is [encrypted][Encryption].
+    default boolean isTls() {
+        return false;
+    }
+
     /// The address of this end; for an outgoing connection, known once it is established.
     SocketAddress localAddress();
 

@@ -87,7 +87,7 @@ public final class ServerReplication implements Replication.Port {
         this.unblocker = unblocker;
         files = persistence.replicationFiles();
         writeErrors = persistence.writeErrors();
-        module = new Replication(clock, settings.port()::value, random, ServerPersistence.NOTICES, this, keyspace,
+        module = new Replication(clock, settings::replicationPort, random, ServerPersistence.NOTICES, this, keyspace,
                 files.aof());
         replicas = new ReplicaConnections(clients, files, module, this::happen);
         persistence.formats().standsAt(() -> module.position(session.database()));

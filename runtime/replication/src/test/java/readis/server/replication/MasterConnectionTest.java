@@ -1,6 +1,7 @@
 package readis.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import readis.replication.MasterAddress;
 import readis.replication.ReplicationEvent;
 import readis.server.config.ServerSettings;
+import readis.server.network.Encryption;
 import readis.server.network.EventLoop;
 import readis.server.network.InMemoryNetwork;
 import readis.server.network.PeerNetwork;
@@ -31,7 +33,8 @@ class MasterConnectionTest {
     MasterConnectionTest() throws IOException {
         masterHost.listen(new InetSocketAddress(masterHost.resolve("192.0.2.1"), 6379), 1).accept(socket -> master = socket);
         connection = new MasterConnection(new MasterAddress("192.0.2.1", 6379),
-                new PeerNetwork(loop, ServerSettings.defaults()), new Statistics(() -> 0), () -> isBusy, event -> {
+                new PeerNetwork(loop, ServerSettings.defaults(), mock(Encryption.class)),
+                new Statistics(() -> 0), () -> isBusy, event -> {
                     if (event instanceof ReplicationEvent.MasterSent(ByteBuffer bytes)) {
                         delivered.add(StandardCharsets.US_ASCII.decode(bytes).toString());
                     }

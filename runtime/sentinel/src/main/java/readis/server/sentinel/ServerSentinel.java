@@ -207,7 +207,7 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
 
     @Override
     public int port() {
-        return Math.toIntExact(settings.port().value());
+        return Math.toIntExact(settings.replicationPort());
     }
 
     @Override

@@ -1,0 +1,88 @@
+package readis.tls;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+
+/// Which certificates one end of a connection accepts from the other.
+public sealed interface Trust {
+
+    /// Those issued by the public certificate authorities (CAs) that the JDK knows.
+    record PublicAuthorities() implements Trust {
+    }
+
+    /// Those issued by these CAs; none if the list is empty.
+    record Authorities(List<X509Certificate> certificates) implements Trust {
+    }
+
+    /// Any: the connection is encrypted, but the peer is not authenticated.
+    record Insecure() implements Trust {
+    }
+
+    /// Reads CA certificates from a PEM file and from a directory of such files.
+    ///
+    /// @throws IOException with the name of the wrong file and the reason
+    static Trust read(Optional<Path> file, Optional<Path> directory) throws IOException {
+        List<X509Certificate> certificates = new ArrayList<>();
+        if (file.isPresent()) {
+            certificates.addAll(PemFile.read(file.get()).certificates());
+        }
+        if (directory.isPresent()) {
+            filesIn(directory.get()).forEach(entry -> certificates.addAll(certificatesIfAny(entry)));
+            if (certificates.isEmpty()) {
+                throw new IOException(directory.get() + ": contains no readable certificate in PEM format");
+            }
+        }
+        return new Authorities(List.copyOf(certificates));
+    }
+
+    /// OpenSSL reads only the links that `openssl rehash` creates. If there are any, other files must stay untrusted.
+    private static List<Path> filesIn(Path directory) throws IOException {
+        if (!Files.isDirectory(directory) || !Files.isReadable(directory)) {
+            throw new IOException(directory + ": not a readable directory");
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            List<Path> all = entries.sorted().toList();
+            List<Path> hashed = named(all, "[0-9a-f]{8}\\.[0-9]+");
+            return hashed.isEmpty() ? named(all, "(?i).*\\.(pem|crt|cer)") : hashed;
+        }
+    }
+
+    private static List<Path> named(List<Path> files, String pattern) {
+        return files.stream().filter(file -> file.getFileName().toString().matches(pattern)).toList();
+    }
+
+    private static List<X509Certificate> certificatesIfAny(Path file) {
+        try {
+            return PemFile.read(file).certificates();
+        } catch (IOException keyOrDanglingLink) {
+            return List.of();
+        }
+    }
+
+    /// A new context with this trust and an empty session cache, which presents `identity` to its peers.
+    default SSLContext context(Optional<Identity> identity) {
+        List<X509Certificate> issuers = this instanceof Authorities(List<X509Certificate> known) ? known : List.of();
+        try {
+            KeyManager[] keys = identity.isEmpty() ? new KeyManager[0] : identity.get().completedFrom(issuers).keyManagers();
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys, switch (this) {
+                case PublicAuthorities _ -> null;
+                case Authorities _ -> new TrustManager[] {new ChainVerifier(issuers, true)};
+                case Insecure _ -> new TrustManager[] {new ChainVerifier(issuers, false)};
+            }, null);
+            return context;
+        } catch (GeneralSecurityException | IOException unsupported) {
+            throw new IllegalStateException("This JDK cannot set up TLS: " + unsupported.getMessage(), unsupported);
+        }
+    }
+}

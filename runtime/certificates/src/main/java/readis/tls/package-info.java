@@ -1,0 +1,3 @@
+/// Turns what Redis's users give to OpenSSL, PEM files and cipher lists, into what the JDK's TLS implementation takes. The
+/// server, the REPL and the tools share it. It contains no cryptography of its own.
+package readis.tls;

@@ -1,0 +1,99 @@
+package readis.server.tls;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import readis.server.network.AddressText;
+import readis.server.network.TransportSocket;
+import readis.server.network.TransportSocket.Interest;
+import readis.server.process.Log;
+
+/// The accepted connections whose handshake is in progress. Their peers are not authenticated yet, so their number, their
+/// time and their lines in the log are all limited.
+///
+/// Owned by the command thread.
+final class Handshakes {
+
+    private static final Log LOG = Log.of(Handshakes.class);
+    private static final long TIMEOUT_MS = 10_000;
+    private static final long WARNING_PERIOD_MS = 10_000;
+    private static final int MAX_REASON_LENGTH = 1000;
+
+    /// Lets cluster nodes connect, and clients receive their error, when `maxclients` is reached.
+    private static final int MIN_CAPACITY = 8;
+
+    private final LongSupplier capacity;
+
+    /// Oldest first.
+    private final SequencedMap<TransportSocket, Long> deadlines = new LinkedHashMap<>();
+
+    /// Milliseconds, counted in ticks: the time that the server spends in a slow command is not the peer's fault.
+    private long now;
+    private long nextWarning;
+    private long unreported;
+
+    /// @param capacity how many more clients the server may accept
+    Handshakes(LongSupplier capacity) {
+        this.capacity = capacity;
+    }
+
+    /// Makes room by closing the oldest handshake, so that stalled peers cannot lock out new ones.
+    void begin(TransportSocket socket, Consumer<TransportSocket> handler) {
+        while (deadlines.size() >= Math.max(MIN_CAPACITY, capacity.getAsLong())) {
+            closeOldest("too many connections for maxclients");
+        }
+        try {
+            socket.register(Interest.WRITE, _ -> proceed(socket, handler));
+            deadlines.put(socket, now + TIMEOUT_MS);
+        } catch (IOException closed) {
+            socket.close();
+        }
+    }
+
+    private void proceed(TransportSocket socket, Consumer<TransportSocket> handler) {
+        try {
+            if (socket.finishConnect()) {
+                deadlines.remove(socket);
+                handler.accept(socket);
+            }
+        } catch (IOException logged) {
+            deadlines.remove(socket);
+            socket.close();
+        }
+    }
+
+    void advance(long millis) {
+        now += millis;
+        while (!deadlines.isEmpty() && deadlines.firstEntry().getValue() <= now) {
+            closeOldest("timed out");
+        }
+    }
+
+    private void closeOldest(String reason) {
+        TransportSocket socket = deadlines.pollFirstEntry().getKey();
+        logFailure(socket, reason);
+        socket.close();
+    }
+
+    /// Logs the failed handshake of an accepted or outgoing connection: one warning per period, the others as `verbose`.
+    void logFailure(TransportSocket socket, String reason) {
+        String peer = AddressText.of((InetSocketAddress) socket.remoteAddress());
+        if (now < nextWarning) {
+            unreported++;
+            LOG.verbose("TLS handshake with {} failed: {}", peer, printable(reason));
+            return;
+        }
+        LOG.warning("TLS handshake with {} failed: {}{}", peer, printable(reason),
+                unreported == 0 ? "" : " (and " + unreported + " more since the last warning)");
+        unreported = 0;
+        nextWarning = now + WARNING_PERIOD_MS;
+    }
+
+    /// A reason may quote a name that the peer has chosen.
+    static String printable(String reason) {
+        return reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH)).replaceAll("\\p{Cc}", "?");
+    }
+}

@@ -1,0 +1,134 @@
+package readis.server.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import readis.server.config.ConfigurationException;
+import readis.server.network.TransportSocket;
+import readis.server.process.Log;
+
+class ServerTlsTest {
+
+    @Test
+    void usage() throws IOException {
+        TlsHost host = new TlsHost();
+        host.connect().write(bytes("AUTH a-secret"));
+
+        ByteBuffer received = ByteBuffer.allocate(100);
+        host.accepted.getLast().read(received);
+
+        assertThat(received.flip()).isEqualTo(bytes("AUTH a-secret"));
+        assertThat(host.network.trace()).isNotEmpty().noneMatch(segment -> segment.contains("a-secret"));
+    }
+
+    /// Plain text, a record that is too long, a malformed ClientHello, and a cancelled handshake.
+    @ParameterizedTest
+    @ValueSource(strings = {"PING\r\n", "*1\r\n$4\r\nPING\r\n", "\26\3\3\377\377", "\26\3\3\0\5\1\0\0\1\0",
+        "\25\3\3\0\2\1\132\25\3\3\0\2\1\0"})
+    void otherBytesEndOnlyTheirConnection(String text) throws IOException {
+        TlsHost host = new TlsHost();
+        TransportSocket socket = host.connectPlain();
+        socket.write(bytes(text));
+        host.rounds(3);
+
+        assertThat(isClosedByPeer(socket)).isTrue();
+        assertThat(host.accepted).isEmpty();
+        host.connect();
+        assertThat(host.accepted).hasSize(1);
+    }
+
+    @Test
+    void aCorruptRecordFailsAfterTheInputBeforeIt() throws IOException {
+        TlsHost host = new TlsHost();
+        TransportSocket plain = host.connectPlain();
+        host.encrypt(plain).write(bytes("PING"));
+        plain.write(bytes("\27\3\3\0\40" + "x".repeat(32)));
+
+        assertThat(host.accepted.getLast().read(ByteBuffer.allocate(100))).isEqualTo(4);
+        assertThatThrownBy(() -> host.accepted.getLast().read(ByteBuffer.allocate(100))).isInstanceOf(SSLException.class);
+    }
+
+    @Test
+    void aStalledHandshakeEndsAfterTenSeconds() throws IOException {
+        TlsHost host = new TlsHost("--hz", "1");
+        TransportSocket stalled = host.connectPlain();
+        stalled.write(bytes("\26\3\3"));
+        TransportSocket established = host.connect();
+
+        IntStream.range(0, 9).forEach(_ -> host.tls.tick());
+        assertThat(isClosedByPeer(stalled)).isFalse();
+        host.tls.tick();
+
+        assertThat(isClosedByPeer(stalled)).isTrue();
+        assertThat(isClosedByPeer(established)).isFalse();
+    }
+
+    @Test
+    void stalledHandshakesMakeRoomForNewOnes() throws IOException {
+        TlsHost host = new TlsHost("--maxclients", "10");
+        List<TransportSocket> stalled = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            stalled.add(host.connectPlain());
+        }
+        host.connect();
+
+        assertThat(isClosedByPeer(stalled.get(0))).isTrue();
+        assertThat(isClosedByPeer(stalled.get(1))).isFalse();
+    }
+
+    @Test
+    void failuresGiveOneWarningPerTenSeconds() throws IOException {
+        TransportSocket socket = new TlsHost().connectPlain();
+        Handshakes handshakes = new Handshakes(() -> 1);
+        List<String> lines = new ArrayList<>();
+        Log.capture((_, values) -> lines.add(Arrays.toString(values)), () -> IntStream.range(0, 150).forEach(_ -> {
+            handshakes.logFailure(socket, "bad\nname");
+            handshakes.advance(100);
+        }));
+
+        assertThat(lines).hasSize(2).last().asString().contains("bad?name", "99 more");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "tls-cert-file    | ''            | No tls-cert-file configured!",
+        "tls-key-file     | missing.key   | missing.key: No such file or directory",
+        "tls-ca-cert-file | ''            | Either tls-ca-cert-file or tls-ca-cert-dir",
+        "tls-ca-cert-dir  | missing       | missing: not a readable directory",
+        "tls-ciphers      | AES128-SHA256 | tls-ciphers allows nothing that the JDK enables"})
+    void aWrongSettingIsNamedAtStartUp(String name, String value, String message) {
+        assertThatThrownBy(() -> new TlsHost("--" + name, value)).isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void theSessionCacheHasTheConfiguredLimits() throws IOException {
+        SSLContext context = new TlsHost("--tls-session-cache-size", "7", "--tls-session-cache-timeout", "8").tls.current()
+                .orElseThrow().serverContext();
+
+        assertThat(context.getServerSessionContext().getSessionCacheSize()).isEqualTo(7);
+        assertThat(context.getServerSessionContext().getSessionTimeout()).isEqualTo(8);
+    }
+
+    private static boolean isClosedByPeer(TransportSocket socket) throws IOException {
+        socket.read(ByteBuffer.allocate(100));
+        return socket.read(ByteBuffer.allocate(100)) < 0;
+    }
+
+    private static ByteBuffer bytes(String text) {
+        return StandardCharsets.ISO_8859_1.encode(text);
+    }
+}
