@@ -20,6 +20,11 @@
     </dependency>
     <dependency>
       <groupId>readis</groupId>
+      <artifactId>runtime-certificates</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
       <artifactId>runtime-config</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -43,6 +43,7 @@ final class Arguments {
         Arguments arguments = new Arguments(commandLine, commandLine.parseArgs(words), environmentPassword);
         arguments.target();
         arguments.checkStandardInput();
+        arguments.checkTls();
         return arguments;
     }
 
@@ -58,6 +59,16 @@ final class Arguments {
         }
     }
 
+    /// Ignoring these options would send the password in plain text.
+    private void checkTls() {
+        tlsOptions().stream().map(OptionSpec::longestName).filter(name -> has(name) && !usesTls()).forEach(name -> {
+            throw new ParameterException(commandLine, "Option " + name + " needs --tls or a rediss:// URI.");
+        });
+        if (has("--key") && !has("--cert")) {
+            throw new ParameterException(commandLine, "Option --key needs --cert.");
+        }
+    }
+
     private static CommandSpec specification() {
         CommandSpec spec = withHelp(CommandSpec.create().name("readis cli"))
                 .addOption(option("HOST", "Server hostname (default: 127.0.0.1).", "-h"))
@@ -66,7 +77,7 @@ final class Arguments {
                 .addOption(option("SOCKET", "Server socket (overrides hostname and port).", "-s"))
                 .addOption(option("PASSWORD", "Password. Setting REDISCLI_AUTH is safer.", "-a", "--pass"))
                 .addOption(option("NAME", "ACL username. Requires -a.", "--user"))
-                .addOption(option("URI", "Server URI: redis://user:password@host:port/database.", "-u"))
+                .addOption(option("URI", "Server URI: redis[s]://user:password@host:port/database.", "-u"))
                 .addOption(OptionSpec.builder("-n").paramLabel("DB").type(Integer.class)
                         .description("Database number.").build())
                 .addOption(flag("Cluster mode: follow -ASK and -MOVED redirections.", "-c"))
@@ -83,8 +94,21 @@ final class Arguments {
                         .description("Leaving the REPL stops the server, so Ctrl-C asks first.").build())
                 .addPositional(PositionalParamSpec.builder().paramLabel("COMMAND").arity("0..*").type(List.class)
                         .auxiliaryTypes(String.class).description("One command; without it the REPL opens.").build());
+        tlsOptions().forEach(spec::addOption);
         spec.usageMessage().description("Command-line client for Redis and Readis.");
         return spec;
+    }
+
+    private static List<OptionSpec> tlsOptions() {
+        return List.of(flag("Connect with TLS.", "--tls"),
+                option("HOST", "Server name for TLS (default: the hostname).", "--sni"),
+                option("FILE", "CA certificates that verify the server (default: the public CAs).", "--cacert"),
+                option("DIR", "A directory of such certificates.", "--cacertdir"),
+                flag("Do not verify the server's certificate.", "--insecure"),
+                option("FILE", "Client certificate.", "--cert"),
+                option("FILE", "Its private key (default: in the certificate's file).", "--key"),
+                option("LIST", "Ciphers for TLS 1.2, in OpenSSL's syntax.", "--tls-ciphers"),
+                option("LIST", "Cipher suites for TLS 1.3, separated by colons.", "--tls-ciphersuites"));
     }
 
     private static CommandSpec withHelp(CommandSpec spec) {
@@ -118,6 +142,10 @@ final class Arguments {
     /// Whether a password stands on the command line, where others can see it.
     boolean showPassword() {
         return (has("-a") || result.matchedOptionValue("-u", "").contains("@")) && !has("--no-auth-warning");
+    }
+
+    boolean usesTls() {
+        return has("--tls") || value("-u").filter(uri -> uri.matches("(?is)rediss://.*")).isPresent();
     }
 
     boolean followsRedirections() {
@@ -193,11 +221,11 @@ final class Arguments {
         return has("-3") || has("--json") && !has("-2") ? RespVersion.RESP3 : RespVersion.RESP2;
     }
 
-    private boolean has(String option) {
+    boolean has(String option) {
         return result.hasMatchedOption(option);
     }
 
-    private Optional<String> value(String option) {
+    Optional<String> value(String option) {
         return Optional.ofNullable(result.matchedOptionValue(option, null));
     }
 }

@@ -69,7 +69,8 @@ public final class Main {
         ReplyFormatter form = form(arguments);
         boolean isRepl = arguments.command().isEmpty() && isTerminal(0) && isTerminal(1);
         News news = new News(form, isTerminal(1), isRepl, screen);
-        try (Dialogue dialogue = new Dialogue(arguments.target(), SocketConnection::open, news,
+        try (Dialogue dialogue = new Dialogue(arguments.target(),
+                arguments.usesTls() ? TlsOptions.read(arguments)::open : SocketConnection::open, news,
                 arguments.followsRedirections())) {
             Documentation documentation = new Documentation(dialogue);
             Shell shell = new Shell(dialogue, form, screen, documentation, System::nanoTime);

@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.channels.GatheringByteChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.InvalidPathException;
 import java.util.List;
@@ -22,11 +23,18 @@ import readis.protocol.RespClient;
 final class SocketConnection implements Connection {
 
     private final SocketChannel channel;
+    private final GatheringByteChannel output;
     private final RespClient client;
 
     private SocketConnection(SocketChannel channel) {
+        this(channel, channel::read, channel);
+    }
+
+    /// A connection whose bytes pass through a layer above `channel`, such as TLS. Closing `output` closes the channel.
+    SocketConnection(SocketChannel channel, RespClient.Input input, GatheringByteChannel output) {
         this.channel = channel;
-        this.client = new RespClient(channel::read, pending -> pending.writeTo(channel));
+        this.output = output;
+        this.client = new RespClient(input, pending -> pending.writeTo(output));
     }
 
     /// Connects to `address`.
@@ -39,7 +47,7 @@ final class SocketConnection implements Connection {
         });
     }
 
-    private static SocketChannel openTcp(String host, int port) throws IOException {
+    static SocketChannel openTcp(String host, int port) throws IOException {
         IOException failure = new IOException("Name or service not known");
         for (InetAddress place : places(host)) {
             try {
@@ -93,7 +101,7 @@ final class SocketConnection implements Connection {
     @Override
     public void close() {
         try {
-            channel.close();
+            output.close();
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

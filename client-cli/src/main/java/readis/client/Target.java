@@ -23,7 +23,7 @@ record Target(Address address, Optional<Login> login, int database, RespVersion 
             new Target(new Address.Tcp("127.0.0.1", DEFAULT_PORT), Optional.empty(), 0, RespVersion.RESP2);
 
     private static final Pattern URI = Pattern.compile(
-            "redis://(?:(?:(?<user>[^:@]*):)?(?<password>[^@]*)@)?"
+            "rediss?://(?:(?:(?<user>[^:@]*):)?(?<password>[^@]*)@)?"
             + "(?:\\[(?<six>[^]]*)]|(?<host>[^:/]*))(?::(?<port>[0-9]{1,5}))?(?:/(?<database>[0-9]{0,9}))?",
             Pattern.CASE_INSENSITIVE);
 
@@ -55,8 +55,7 @@ record Target(Address address, Optional<Login> login, int database, RespVersion 
     Target at(String uri) {
         Matcher matcher = URI.matcher(uri);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException(uri.regionMatches(true, 0, "redis://", 0, 8)
-                    ? "Invalid URI" : "Invalid URI scheme");
+            throw new IllegalArgumentException(uri.matches("(?is)rediss?://.*") ? "Invalid URI" : "Invalid URI scheme");
         }
         Address.Tcp old = address instanceof Address.Tcp tcp ? tcp : (Address.Tcp) DEFAULT.address();
         String host = part(matcher, "six").or(() -> part(matcher, "host")).orElse(old.host());

@@ -31,5 +31,5 @@
 ///
 /// ## What is not here
 ///
-/// TLS, following redirections of a cluster, and redis-cli's tools (`--scan`, `--stat`, `--latency`, `--pipe`, ...).
+/// redis-cli's tools (`--scan`, `--stat`, `--latency`, `--pipe`, ...).
 package readis.client;

@@ -34,7 +34,7 @@ class TargetTest {
 
     @Test
     void otherSchemesAreRefused() {
-        assertThatThrownBy(() -> Target.DEFAULT.at("rediss://h")).hasMessage("Invalid URI scheme");
+        assertThatThrownBy(() -> Target.DEFAULT.at("http://h")).hasMessage("Invalid URI scheme");
         assertThatThrownBy(() -> Target.DEFAULT.at("redis://h:port")).hasMessage("Invalid URI");
     }
 

@@ -24,9 +24,10 @@ import readis.persistence.FileDisk;
 ///       - port: 7000
 ///       - {port: 7001, role: replica}
 ///
-/// If each node has `shard: NAME`, they form a cluster with one master per shard.
+/// If each node has `shard: NAME`, they form a cluster with one master per shard. A node with a `tls-port` and no `port`
+/// uses TLS on all of its links.
 ///
-/// @param port its client port
+/// @param port its `port`, or else its `tls-port`
 /// @param isReplica whether its initial role is replica
 /// @param shard its shard; empty outside a cluster
 /// @param lines its settings, the shared ones first
@@ -35,6 +36,10 @@ public record NodeSettings(int port, boolean isReplica, String shard, List<Confi
     private static final String NODES = "nodes";
     private static final String ROLE = "role";
     private static final String SHARD = "shard";
+    private static final List<ConfigurationLine> TLS_ONLY =
+            ConfigurationLine.ofArguments(List.of("--port", "0", "--tls-replication", "yes", "--tls-cluster", "yes"));
+    private static final List<String> INPUT_FILES = List.of("aclfile", "loadmodule", "tls-cert-file", "tls-key-file",
+            "tls-client-cert-file", "tls-client-key-file", "tls-ca-cert-file");
 
     /// The nodes in `file`; empty if it configures a single server.
     ///
@@ -91,9 +96,13 @@ public record NodeSettings(int port, boolean isReplica, String shard, List<Confi
         if (!role.equals("master") && !role.equals("replica")) {
             throw refusal(file, node, "a role is 'master' or 'replica', and not '%s'".formatted(role));
         }
-        String port = value(own, "port").filter(text -> text.matches("[0-9]{1,5}"))
+        boolean isTlsOnly = value(own, "port").orElse("0").equals("0") && value(own, "tls-port").isPresent();
+        String port = value(own, isTlsOnly ? "tls-port" : "port").filter(text -> text.matches("[0-9]{1,5}"))
                 .orElseThrow(() -> refusal(file, node, "each node needs a port of its own, such as port: 7000"));
         List<ConfigurationLine> lines = new ArrayList<>(forAll);
+        if (isTlsOnly) {
+            lines.addAll(TLS_ONLY);
+        }
         own.stream().filter(line -> !line.name().equals(ROLE) && !line.name().equals(SHARD)).forEach(lines::add);
         return new NodeSettings(Integer.parseInt(port), role.equals("replica"), value(own, SHARD).orElse(""),
                 Includes.expand(lines));
@@ -101,12 +110,34 @@ public record NodeSettings(int port, boolean isReplica, String shard, List<Confi
 
     /// This node with additional settings, which take precedence.
     public NodeSettings with(List<ConfigurationLine> further) {
-        further.stream().filter(line -> line.sets("port")).findFirst().ifPresent(line -> {
+        further.stream().filter(line -> line.sets("port") || line.sets("tls-port")).findFirst().ifPresent(line -> {
             throw new ConfigurationException(line, "Each node needs its own port: set it in the YAML file.");
         });
         List<ConfigurationLine> all = new ArrayList<>(lines);
         all.addAll(further);
         return new NodeSettings(port, isReplica, shard, Includes.expand(all));
+    }
+
+    /// Whether the node has no plain-text port.
+    public boolean isTlsOnly() {
+        return tlsPort() == port;
+    }
+
+    /// 0 if there is none.
+    public int tlsPort() {
+        return Integer.parseInt(value("tls-port").orElse("0"));
+    }
+
+    /// The port at which this node reaches `peer`.
+    ///
+    /// @param tlsSetting `tls-replication` or `tls-cluster`, depending on the link
+    public int portOf(NodeSettings peer, String tlsSetting) {
+        return value(tlsSetting).orElse("no").equalsIgnoreCase("yes") && peer.tlsPort() != 0 ? peer.tlsPort() : peer.port;
+    }
+
+    /// The file that a setting names, as the node will find it.
+    public Optional<Path> file(String name) {
+        return value(resolvedLines(), name).filter(text -> !text.isEmpty()).map(folder()::resolve);
     }
 
     /// Where the node keeps its files: a folder named after its port, inside `dir`.
@@ -121,12 +152,13 @@ public record NodeSettings(int port, boolean isReplica, String shard, List<Confi
     }
 
     private ConfigurationLine resolved(ConfigurationLine line) {
-        if (line.value().isEmpty() || Stream.of("aclfile", "loadmodule", "module-dir").noneMatch(line::sets)) {
+        boolean isDirectory = line.sets("module-dir") || line.sets("tls-ca-cert-dir");
+        if (line.value().isEmpty() || !(isDirectory || INPUT_FILES.stream().anyMatch(line::sets))) {
             return line;
         }
         List<String> values = new ArrayList<>(line.values());
         Stream.of(folder(), folder().getParent()).map(base -> base.resolve(values.getFirst()))
-                .filter(path -> line.sets("module-dir") ? Files.isDirectory(path) : Files.isRegularFile(path))
+                .filter(path -> isDirectory ? Files.isDirectory(path) : Files.isRegularFile(path))
                 .findFirst().ifPresent(path -> values.set(0, path.toString()));
         return new ConfigurationLine(line.place(), line.text(), line.name(), List.copyOf(values));
     }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import readis.server.nodes.Interruption;
 import readis.server.nodes.LocalServer;
 import readis.server.nodes.TemporaryFolder;
 import readis.server.process.ServerCommandLine;
+import readis.tls.LocalCertificates;
 
 /// `./readis bench`: Readis and redis-server side by side, on this machine, in this minute.
 ///
@@ -24,8 +26,6 @@ import readis.server.process.ServerCommandLine;
         footer = {"", "Needs redis-server and redis-benchmark (Debian: apt-get install redis-server)."})
 public final class BenchCommand implements Callable<Integer> {
 
-    private static final int WARM_UP_ROUNDS = 1;
-    private static final int WARM_UP_REQUESTS = 2_000_000;
     private static final int STRINGS = 1_000_000;
     private static final int SMALL_SOAK = 50_000;
     private static final int LARGE_SOAK = 1_000_000;
@@ -65,6 +65,9 @@ public final class BenchCommand implements Callable<Integer> {
 
     @CommandLine.Option(names = "--appendonly", description = "Enable the AOF on both, with appendfsync everysec.")
     private boolean appendonly;
+
+    @CommandLine.Option(names = "--tls", description = "Run the --tests over mutual TLS, with generated certificates.")
+    private boolean tls;
 
     @CommandLine.Option(names = "--disk",
             description = "Also time saving and loading a million strings, and a write to a large set during BGSAVE.")
@@ -149,35 +152,14 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private void speed(Path folder) throws IOException, InterruptedException {
+        if (tls && tests.contains(FanOut.NAME)) {
+            throw new IOException(FanOut.NAME + " has its own client, which cannot use --tls");
+        }
         List<String> settings = appendonly ? LOG_KEPT : NOTHING_KEPT;
         try (LocalServer redis = redis(folder, settings); LocalServer readis = readis(folder, settings)) {
-            warmUp(redis);
-            warmUp(readis);
-            List<Comparison> comparisons = new ArrayList<>();
-            System.out.print(Comparison.HEADER);
-            try {
-                compareAll(redis, readis, comparisons);
-            } finally {
-                System.out.print(Comparison.lastRow(comparisons));
-            }
+            new SpeedTrial(workloads(), rounds, requests,
+                    tls ? Optional.of(LocalCertificates.generate(folder)) : Optional.empty()).run(redis, readis);
         }
-    }
-
-    private void compareAll(LocalServer redis, LocalServer readis, List<Comparison> comparisons)
-            throws IOException, InterruptedException {
-        List<Workload> workloads = workloads();
-        RemainingTime rest = new RemainingTime(workloads.size() * (WARM_UP_ROUNDS + rounds), System::nanoTime);
-        for (Workload workload : workloads) {
-            Comparison comparison = compare(workload, redis, readis, rest);
-            comparisons.add(comparison);
-            System.out.print(comparison.row());
-        }
-    }
-
-    /// A JVM compiles what it runs, and is at its full speed after some seconds of work.
-    private static void warmUp(LocalServer fresh) throws IOException, InterruptedException {
-        System.err.println("warming up " + fresh.name());
-        Workload.named("set", 16).run(fresh.port(), WARM_UP_REQUESTS);
     }
 
     private LocalServer redis(Path folder, List<String> settings) throws IOException {
@@ -317,25 +299,5 @@ public final class BenchCommand implements Callable<Integer> {
     private List<Workload> workloads() {
         return pipelines.stream()
                 .flatMap(pipeline -> tests.stream().map(test -> Workload.named(test, pipeline))).toList();
-    }
-
-    /// A JVM compiles what has been called often, so the round to warm up is as long for long replies as for short ones.
-    private Comparison compare(Workload workload, LocalServer redis, LocalServer readis, RemainingTime rest)
-            throws IOException, InterruptedException {
-        Comparison comparison = new Comparison(workload, new ArrayList<>(), new ArrayList<>());
-        int load = Math.max(1, Math.multiplyExact(requests, workload.pipeline()) / workload.weight());
-        for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
-            System.err.printf("%s -P %d: %s; %s%n", workload.test(), workload.pipeline(),
-                    round < 0 ? "warming up" : "round %d of %d".formatted(round + 1, rounds), rest);
-            int turn = round < 0 ? Math.max(load, workload.warmUpRequests(requests)) : load;
-            Turn redisTurn = workload.run(redis.port(), turn);
-            Turn readisTurn = workload.run(readis.port(), turn);
-            rest.finishRound();
-            if (round >= 0) {
-                comparison.redis().add(redisTurn);
-                comparison.readis().add(readisTurn);
-            }
-        }
-        return comparison;
     }
 }

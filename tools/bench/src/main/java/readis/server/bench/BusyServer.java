@@ -51,11 +51,11 @@ record BusyServer(String test, int pipeline, Work work) implements Workload {
     }
 
     @Override
-    public Turn run(int port, int requests) throws IOException, InterruptedException {
-        try (BlockingClient client = new BlockingClient(port)) {
+    public Turn run(Endpoint server, int requests) throws IOException, InterruptedException {
+        try (BlockingClient client = new BlockingClient(server.port())) {
             client.ask("FLUSHALL");
             work.begin(client);
         }
-        return RedisBenchmark.named("get", pipeline).run(port, requests);
+        return RedisBenchmark.named("get", pipeline).run(server, requests);
     }
 }

@@ -53,7 +53,7 @@ final class ClusterTrial implements AutoCloseable {
 
     private double serve(String test, int requests) throws IOException, InterruptedException {
         return new RedisBenchmark(test, PIPELINE, List.of("-t", test, "--cluster"))
-                .run(cluster.ports().getFirst(), requests * PIPELINE).rate();
+                .run(Endpoint.plain(cluster.ports().getFirst()), requests * PIPELINE).rate();
     }
 
     /// Migrates 100 keys per command, as redis-cli does. The slot ends up empty and with its original owner.

@@ -44,7 +44,8 @@ record FanOut(int pipeline) implements Workload {
     }
 
     @Override
-    public Turn run(int port, int requests) throws IOException, InterruptedException {
+    public Turn run(Endpoint server, int requests) throws IOException, InterruptedException {
+        int port = server.port();
         int batches = Math.max(1, requests / pipeline);
         long expected = (long) batches * pipeline * LISTENERS * MESSAGE.length;
         try (Selector selector = listeners(port); Socket publisher = new Socket(InetAddress.getLoopbackAddress(), port)) {

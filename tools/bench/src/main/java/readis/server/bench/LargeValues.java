@@ -28,12 +28,12 @@ record LargeValues(String test, int pipeline, String command, int bytes) impleme
 
     /// Flushes the server afterwards, because the other tests use the same key names.
     @Override
-    public Turn run(int port, int requests) throws IOException, InterruptedException {
+    public Turn run(Endpoint server, int requests) throws IOException, InterruptedException {
         String value = "x".repeat(bytes);
-        try (BlockingClient client = new BlockingClient(port)) {
+        try (BlockingClient client = new BlockingClient(server.port())) {
             new Filling(test, KEYS, number -> Request.of("SET", "key:%012d".formatted(number), value)).into(client);
             Turn turn = new RedisBenchmark(test, pipeline, List.of("-t", command, "-d", String.valueOf(bytes),
-                    "-c", String.valueOf(CLIENTS), "-r", String.valueOf(KEYS))).run(port, requests);
+                    "-c", String.valueOf(CLIENTS), "-r", String.valueOf(KEYS))).run(server, requests);
             client.ask("FLUSHALL");
             return turn;
         }

@@ -38,20 +38,21 @@ record RedisBenchmark(String test, int pipeline, List<String> load) implements W
     }
 
     @Override
-    public Turn run(int port, int requests) throws IOException, InterruptedException {
+    public Turn run(Endpoint server, int requests) throws IOException, InterruptedException {
         if (test.equals(GET_TTL)) {
-            try (BlockingClient client = new BlockingClient(port)) {
+            try (BlockingClient client = new BlockingClient(server.port())) {
                 Filling.mortals(KEYS, System.currentTimeMillis() + TimeUnit.HOURS.toMillis(1)).into(client);
             }
         }
-        return turn(port, requests);
+        return turn(server, requests);
     }
 
     /// Some tests need another one to prepare their data; the figure is that of the last.
-    private Turn turn(int port, int requests) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of("redis-benchmark", "-p", String.valueOf(port), "--csv",
+    private Turn turn(Endpoint server, int requests) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("redis-benchmark", "--csv",
                 "-n", String.valueOf(requests), "-r", String.valueOf(KEYS),
                 "-c", String.valueOf(CLIENTS), "-P", String.valueOf(pipeline)));
+        command.addAll(server.arguments());
         command.addAll(load);
         Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
         List<String> lines;

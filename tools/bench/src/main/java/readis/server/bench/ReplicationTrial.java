@@ -37,7 +37,7 @@ final class ReplicationTrial implements AutoCloseable {
         synchronize();
         List<Double> probes = new ArrayList<>();
         Thread probing = Thread.ofPlatform().start(() -> probe(probes));
-        rates.add(Workload.named("set", PIPELINE).run(master.port(), requests * PIPELINE).rate());
+        rates.add(Workload.named("set", PIPELINE).run(Endpoint.plain(master.port()), requests * PIPELINE).rate());
         probing.interrupt();
         probing.join();
         if (probes.isEmpty()) {

@@ -34,8 +34,8 @@ interface Workload {
         return requests;
     }
 
-    /// Runs `requests` requests against the server at `port`.
+    /// Runs `requests` requests against `server`.
     ///
     /// @throws IOException when it cannot be finished
-    Turn run(int port, int requests) throws IOException, InterruptedException;
+    Turn run(Endpoint server, int requests) throws IOException, InterruptedException;
 }

@@ -25,11 +25,11 @@ public final class BlockingClient implements AutoCloseable {
     ///
     /// @param timeoutMillis 0 for none
     public BlockingClient(int port, int timeoutMillis) throws IOException {
-        this(InetAddress.getLoopbackAddress(), port, timeoutMillis);
+        this(new Socket(InetAddress.getLoopbackAddress(), port), timeoutMillis);
     }
 
-    BlockingClient(InetAddress host, int port, int timeoutMillis) throws IOException {
-        socket = new Socket(host, port);
+    BlockingClient(Socket connected, int timeoutMillis) throws IOException {
+        socket = connected;
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(timeoutMillis);
     }

@@ -87,7 +87,9 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
 
     private void awaitListening(int port) throws IOException, InterruptedException {
         while (true) {
-            try (BlockingClient _ = endpoint(port).connect()) {
+            try (BlockingClient client = endpoint(port).connect()) {
+                // A connection that ends before its TLS handshake would cause a warning in the node's log.
+                client.ask("QUIT");
                 return;
             } catch (ConnectException notYet) {
                 pause();
@@ -115,7 +117,7 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
             int other = port == ports.getFirst() ? ports.getLast() : ports.getFirst();
             if (other != port) {
                 NodeEndpoint node = endpoint(port);
-                ask(other, "CLUSTER", "MEET", node.host(), String.valueOf(port), String.valueOf(node.busPort()));
+                ask(other, "CLUSTER", "MEET", node.host(), String.valueOf(node.peerPort()), String.valueOf(node.busPort()));
             }
         }
         for (int port : alone.isEmpty() ? alone : ports) {

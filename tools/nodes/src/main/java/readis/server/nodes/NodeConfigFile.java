@@ -105,13 +105,14 @@ final class NodeConfigFile {
                 .map(text -> List.of(text.split(" ", -1))).orElse(List.of());
     }
 
-    private static List<String> address(NodeSettings member) throws IOException {
-        return List.of(NodeEndpoint.of(member).host(), String.valueOf(member.port()));
+    private List<String> address(NodeSettings member) throws IOException {
+        return List.of(NodeEndpoint.host(member), String.valueOf(node.portOf(member, "tls-replication")));
     }
 
     /// The node that a host and port refer to. Any local host matches, because `bind` may have changed.
     private Optional<NodeSettings> memberAt(List<String> address) {
-        return group.stream().filter(member -> address.contains(String.valueOf(member.port())))
+        return group.stream().filter(member -> address.contains(String.valueOf(member.port()))
+                        || address.contains(String.valueOf(member.tlsPort())))
                 .filter(_ -> isLocal(address.getFirst())).findFirst();
     }
 
@@ -143,7 +144,7 @@ final class NodeConfigFile {
         List<ConfigurationLine> lines = new ArrayList<>();
         memberAt(master).orElseGet(this::declaredMaster).value("requirepass")
                 .ifPresent(password -> lines.add(line("masterauth", password)));
-        String host = NodeEndpoint.of(node).host();
+        String host = NodeEndpoint.host(node);
         if (!host.equals(NodeEndpoint.LOOPBACK)) {
             // Peers would otherwise use the source address of its connections, on which it may not listen.
             lines.add(line(node.shard().isEmpty() ? "replica-announce-ip" : "cluster-announce-ip", host));
@@ -155,7 +156,7 @@ final class NodeConfigFile {
         if (!node.shard().isEmpty()) {
             lines.add(line("cluster-enabled", "yes"));
         }
-        lines.add(line("port", String.valueOf(node.port())));
+        lines.add(line("port", String.valueOf(node.isTlsOnly() ? 0 : node.port())));
         lines.add(line("dir", node.folder().toString()));
         return lines;
     }

@@ -1,0 +1,87 @@
+package readis.client;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import readis.tls.Identity;
+import readis.tls.MissingPasswordException;
+import readis.tls.TlsPolicy;
+import readis.tls.Trust;
+
+/// redis-cli's TLS options, and the connections that they describe.
+///
+/// The server's certificate must come from a trusted CA. With the JDK's public CAs it must also name the host, because they
+/// issue certificates to anyone. With `--cacert` or `--cacertdir`, any name is accepted, as in redis-cli.
+final class TlsOptions {
+
+    private final SSLContext context;
+    private final TlsPolicy policy;
+    private final Optional<SNIHostName> serverName;
+    private final boolean verifiesName;
+
+    private TlsOptions(Arguments arguments) throws IOException {
+        Trust trust = trust(arguments);
+        context = trust.context(identity(arguments));
+        policy = TlsPolicy.parse("", arguments.value("--tls-ciphers").orElse(""),
+                arguments.value("--tls-ciphersuites").orElse(""));
+        serverName = arguments.value("--sni").map(SNIHostName::new);
+        verifiesName = trust instanceof Trust.PublicAuthorities;
+    }
+
+    /// Reads the files that `arguments` name.
+    ///
+    /// @throws IOException naming the wrong file or option
+    static TlsOptions read(Arguments arguments) throws IOException {
+        try {
+            return new TlsOptions(arguments);
+        } catch (IllegalArgumentException wrong) {
+            throw new IOException("Invalid TLS option: " + wrong.getMessage(), wrong);
+        }
+    }
+
+    private static Trust trust(Arguments arguments) throws IOException {
+        Optional<Path> file = arguments.value("--cacert").map(Path::of);
+        Optional<Path> directory = arguments.value("--cacertdir").map(Path::of);
+        if (arguments.has("--insecure")) {
+            return new Trust.Insecure();
+        }
+        return file.isEmpty() && directory.isEmpty() ? new Trust.PublicAuthorities() : Trust.read(file, directory);
+    }
+
+    /// Asks for the password of an encrypted key at the terminal.
+    private static Optional<Identity> identity(Arguments arguments) throws IOException {
+        if (!arguments.has("--cert")) {
+            return Optional.empty();
+        }
+        Path certificate = Path.of(arguments.value("--cert").orElseThrow());
+        Path key = arguments.value("--key").map(Path::of).orElse(certificate);
+        try {
+            return Optional.of(Identity.read(certificate, key, ""));
+        } catch (MissingPasswordException encrypted) {
+            char[] password = Optional.ofNullable(System.console())
+                    .map(console -> console.readPassword("Enter PEM pass phrase: ")).orElseThrow(() -> encrypted);
+            return Optional.of(Identity.read(certificate, key, new String(password)));
+        }
+    }
+
+    /// Connects and completes the handshake.
+    Connection open(Address address) throws IOException {
+        if (!(address instanceof Address.Tcp(String host, int port))) {
+            throw new IOException("TLS needs a host and a port, not a Unix socket");
+        }
+        SSLEngine engine = context.createSSLEngine(host, port);
+        engine.setUseClientMode(true);
+        SSLParameters parameters = policy.parameters();
+        serverName.ifPresent(name -> parameters.setServerNames(List.of(name)));
+        if (verifiesName) {
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        }
+        engine.setSSLParameters(parameters);
+        return TlsHandshake.complete(SocketConnection.openTcp(host, port), engine);
+    }
+}
