@@ -62,7 +62,10 @@ class TlsPortTest {
         assertThat(admin.call("CONFIG GET port")).isEqualTo(Reply.array(Reply.bulk("port"), Reply.bulk("0")));
         assertThat(((Reply.Bulk) admin.call("INFO server")).value().toString()).doesNotContain("name=tcp")
                 .contains("tcp_port:" + port, "listener2:name=tls,bind=127.0.0.1,port=" + port);
-        assertThat(answers(SocketFactory.getDefault())).isFalse();
+        try (WireClient plain = WireClient.to(port)) {
+            plain.send("PING\r\n");
+            assertThat(plain.untilClosed()).isEmpty();
+        }
     }
 
     @Test

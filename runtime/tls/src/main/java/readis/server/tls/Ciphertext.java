@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.util.Deque;
+import java.util.OptionalInt;
 import tlschannel.BufferAllocator;
 
 /// The encrypted side of a [TlsStream], as tls-channel sees it: the socket, and buffers for records in transit.
@@ -16,11 +17,13 @@ final class Ciphertext implements ByteChannel, BufferAllocator {
     private static final int BUFFER_SIZE = 17 * 1024;
     private static final int READS_PER_TURN = 8;
     private static final int MAX_SPARE_BUFFERS = 16;
+    private static final byte HANDSHAKE_RECORD = 22;
 
     private final ByteChannel socket;
     private final Deque<ByteBuffer> spare;
     private int readsLeft;
     private int borrowed;
+    private OptionalInt firstByte = OptionalInt.empty();
 
     Ciphertext(ByteChannel socket, Deque<ByteBuffer> spare) {
         this.socket = socket;
@@ -36,6 +39,11 @@ final class Ciphertext implements ByteChannel, BufferAllocator {
         return readsLeft == 0 && borrowed == 0;
     }
 
+    /// Whether the peer began with a handshake, and so can understand an alert.
+    boolean isPeerTls() {
+        return firstByte.orElse(0) == HANDSHAKE_RECORD;
+    }
+
     /// A read that does not fill the buffer has emptied the socket. Ending the turn there saves a system call per request.
     @Override
     public int read(ByteBuffer target) throws IOException {
@@ -43,6 +51,9 @@ final class Ciphertext implements ByteChannel, BufferAllocator {
             return 0;
         }
         int count = socket.read(target);
+        if (count > 0 && firstByte.isEmpty()) {
+            firstByte = OptionalInt.of(target.get(target.position() - count));
+        }
         readsLeft = target.hasRemaining() ? 0 : readsLeft - 1;
         return count;
     }

@@ -123,7 +123,7 @@ final class TlsSocket implements TransportSocket {
 
     @Override
     public void close() {
-        if (state != State.CONNECTING && isOpen()) {
+        if (isOpen()) {
             stream.closeOutput();
         }
         socket.close();

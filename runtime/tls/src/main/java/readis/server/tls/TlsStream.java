@@ -173,7 +173,7 @@ final class TlsStream {
     /// Sends the closing alert if the socket takes it: `close_notify`, or why the handshake failed. The library's own
     /// shutdown would omit that reason, and forbid further reads.
     void closeOutput() {
-        if (isByteWithheld || needsWrite) {
+        if (isByteWithheld || needsWrite || !ciphertext.isPeerTls()) {
             return;
         }
         ByteBuffer alert = ciphertext.allocate(engine.getSession().getPacketBufferSize());

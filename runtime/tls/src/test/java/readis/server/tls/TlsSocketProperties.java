@@ -40,11 +40,10 @@ class TlsSocketProperties {
         TlsHost host = new TlsHost("--tls-protocols", isTls12 ? "TLSv1.2" : "TLSv1.3");
         Reader reader = new Reader(host.connect(), readSize);
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
-        ByteBuffer[] chunks = writes.stream().map(ByteBuffer::allocate).toArray(ByteBuffer[]::new);
-        for (ByteBuffer chunk : chunks) {
-            Seed.random().nextBytes(chunk.array());
-            sent.writeBytes(chunk.array());
-        }
+        List<byte[]> data = writes.stream().map(byte[]::new).toList();
+        data.forEach(Seed.random()::nextBytes);
+        data.forEach(sent::writeBytes);
+        ByteBuffer[] chunks = data.stream().map(ByteBuffer::wrap).toArray(ByteBuffer[]::new);
         TransportSocket writer = host.accepted.getLast();
         writer.register(Interest.WRITE, _ -> write(writer, chunks, closes));
 
@@ -87,7 +86,7 @@ class TlsSocketProperties {
                 if (socket.read(buffer) < 0) {
                     socket.close();
                 }
-                received.write(buffer.array(), 0, buffer.position());
+                received.write(buffer.array(), buffer.arrayOffset(), buffer.position());
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
             }
