@@ -301,6 +301,8 @@ public final class AppendOnlyLog implements Effects.Listener {
         }
         boolean isFresh = !rewrite.lastSucceeded() && writer.written() == 0;
         if (state == State.ON && !isFresh) {
+            // Only the last file may be torn, so this one must be durable before the manifest names its successor.
+            writer.syncNow();
             Disk.Output output = files.openNext();
             sizeBefore += writer.written();
             writer.writeTo(output, 0);

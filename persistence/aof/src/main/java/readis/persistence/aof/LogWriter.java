@@ -117,6 +117,15 @@ final class LogWriter {
         return postponed;
     }
 
+    /// Syncs the current file on this thread, whatever `appendfsync` says.
+    void syncNow() throws IOException {
+        Optional<IOException> failure = Background.failureOf(file.orElseThrow()::sync);
+        if (failure.isPresent()) {
+            noteSync(failure.filter(_ -> settings.syncsEverySecond()));
+            throw failure.get();
+        }
+    }
+
     /// From now on writes to `next`, which has `size` bytes that are safe. The file before is synced and closed; only under
     /// `everysec` has somebody counted on that sync.
     void writeTo(Disk.Output next, long size) {

@@ -72,6 +72,13 @@ class SyncTest {
     }
 
     @Test
+    void aPowerFailureAfterARewriteBeginsCannotTearThePreviousIncrement() {
+        LogHouse house = LogHouse.in(NO_SYNC_ENDS, disk);
+        house.say("SET a x", "BGREWRITEAOF");
+        assertThat(LogHouse.on(machine.crash(unsynced -> unsynced - 1)).contents()).isEqualTo(house.contents());
+    }
+
+    @Test
     void halfACommandThatCannotBeTakenBackIsCompletedLater() {
         LogHouse house = LogHouse.on(disk);
         house.say("SET a x");

@@ -265,12 +265,20 @@ public final class DatasetLoader {
         try {
             boolean keepsExpired = !keyspace.mayBury();
             SnapshotLoading all = snapshot(saves, keepsExpired, merges);
+            all.reader().tellExpired(this::propagateExpired);
             while (!all.step()) {
                 clock.refresh();
             }
             return true;
         } catch (UnrecoverableException logged) {
             return false;
+        }
+    }
+
+    /// Replicas and the AOF still have the key, and would apply later writes to its old value.
+    private void propagateExpired(Database database, Bytes key) {
+        if (database.contents().value(key).isEmpty()) {
+            keyspace.effects().also(database.index(), Request.of(List.of(Bytes.of("DEL"), key)));
         }
     }
 
