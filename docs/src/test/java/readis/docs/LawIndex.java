@@ -108,7 +108,7 @@ final class LawIndex {
 
     /// All pages and all sources of the rooms.
     private List<Path> places() {
-        Stream<Path> sources = repository.rooms().stream()
+        Stream<Path> sources = repository.lawOwners().stream()
                 .flatMap(room -> Stream.concat(room.mainSources().stream(), room.testSources().stream()));
         return Stream.concat(repository.pages().stream(), sources).toList();
     }

@@ -52,7 +52,7 @@ record Laws(List<Law> laws, List<Citation> proofs, List<Citation> rejections) {
     /// Reads all laws and citations of the project.
     static Laws of(Repository repository) {
         Laws laws = new Laws(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        for (Repository.Room room : repository.rooms()) {
+        for (Repository.Room room : repository.lawOwners()) {
             laws.addStatements(repository, room, room.readme());
             JavaFile.parse(room.testSources()).forEach(file -> laws.addCitations(room, file));
         }

@@ -66,6 +66,12 @@ record Repository(Path root) {
                 .map(found -> room(root.resolve(found.group(1)))).flatMap(Optional::stream).toList();
     }
 
+    /// The modules whose READMEs state laws: the rooms, and the simulator, which has a chapter but is no part of the server.
+    List<Room> lawOwners() {
+        Stream<Room> simulator = Stream.of(new Room(root.resolve("testing/simulation"), "16", "Simulation"));
+        return Stream.concat(rooms().stream(), simulator.filter(room -> Files.exists(room.readme()))).toList();
+    }
+
     private static Optional<Room> room(Path folder) {
         Matcher name = ROOM.matcher(read(folder.resolve("pom.xml")));
         return name.find() ? Optional.of(new Room(folder, name.group(1), name.group(2))) : Optional.empty();

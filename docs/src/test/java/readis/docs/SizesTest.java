@@ -21,7 +21,7 @@ class SizesTest {
 
     @TestFactory
     Stream<DynamicTest> roomsKeepTheirSizes() {
-        return repository.rooms().stream().map(room -> DynamicTest.dynamicTest(room.title(), () -> {
+        return repository.lawOwners().stream().map(room -> DynamicTest.dynamicTest(room.title(), () -> {
             List<JavaFile> files = JavaFile.parse(room.mainSources());
             assertThat(Sizes.longLines(files)).as("lines over %d characters", Sizes.LONGEST_LINE).isEmpty();
             assertThat(Sizes.unusedImports(files)).as("imports for nothing").isEmpty();
@@ -36,7 +36,7 @@ class SizesTest {
 
     @Test
     void testFilesStaySmallToo() {
-        Stream<Path> sources = repository.rooms().stream().flatMap(room -> room.testSources().stream());
+        Stream<Path> sources = repository.lawOwners().stream().flatMap(room -> room.testSources().stream());
         Stream<Path> ours = Repository.filesUnder(repository.docs(), ".java").stream();
         List<JavaFile> files = JavaFile.parse(Stream.concat(sources, ours).toList());
         assertThat(Sizes.longLines(files)).isEmpty();

@@ -74,6 +74,11 @@ public final class PlantedBug {
     /// not count. A failed [Await], or an exception other than an assertion, counts only if the test passes in the same
     /// setup without the edit.
     public void assertCaughtBy(String test) {
+        failureOf(test);
+    }
+
+    /// Like [#assertCaughtBy(String)], and returns how the test failed.
+    public Throwable failureOf(String test) {
         IsolatedRun run = new IsolatedRun(test);
         Throwable failure = run.firstFailure(replacements())
                 .orElseThrow(() -> new AssertionError("the bug in " + current.getFileName() + " survived " + test));
@@ -81,6 +86,7 @@ public final class PlantedBug {
             assertThat(failure).as("the edit must keep the class's signatures").isNotInstanceOf(LinkageError.class);
             assertThat(run.firstFailure(Map.of())).as("failure of %s without the bug", test).isEmpty();
         }
+        return failure;
     }
 
     private Map<String, byte[]> replacements() {

@@ -6,17 +6,14 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Queue;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import readis.observability.LatencyMonitor;
-import readis.persistence.Background;
 import readis.persistence.LosingDisk;
 import readis.protocol.Bytes;
 import readis.protocol.Decoded;
@@ -30,8 +27,8 @@ import readis.server.network.InMemorySocket;
 import readis.server.network.Transport;
 import readis.server.network.TransportSocket;
 import readis.server.network.TransportSocket.Interest;
-import readis.server.process.BackgroundWorker;
 import readis.server.process.ServerMode;
+import readis.server.process.TimeSource;
 import readis.server.statistics.HeapGuard.Expendable;
 import readis.server.statistics.ProcessMetrics;
 
@@ -47,6 +44,8 @@ public final class InMemoryServer {
     private final InMemoryNetwork.Host host;
     private final LosingDisk disk;
     private final String ip;
+    private final Machine machine;
+    private final ServerInspector inspector;
     private final SeededWorker worker;
     private final ServerLoop loop;
     private final Transport clientHost;
@@ -59,19 +58,23 @@ public final class InMemoryServer {
     private boolean isPaused;
 
     InMemoryServer(InMemoryServers world, RandomGenerator random, ServerMode mode, String ip, LosingDisk disk,
-            List<String> settings) {
+            List<String> settings, Machine machine) {
+        this.machine = machine;
         this.ip = ip;
         this.disk = disk;
         this.world = world;
         host = world.network().host(ip);
-        worker = new SeededWorker(random, new ArrayDeque<>());
-        Server server = new Server(new Environment(world, random, host, disk, worker, metrics), mode);
+        worker = new SeededWorker(random, world, machine);
+        Server server = new Server(
+                new Environment(new SkewedClock(world, machine), random, host, machine.mount(disk), worker, metrics), mode);
+        inspector = new ServerInspector(server);
+        machine.starting(this);
         Stream<String> defaults = Stream.of("dir " + LosingDisk.root(), "bind *", "protected-mode no",
                 "enable-debug-command yes", "repl-diskless-sync-delay 0");
         Stream<String> lines = !disk.exists(CONFIGURATION) ? settings.stream() : disk.contents().get(CONFIGURATION)
                 .toLatin1().lines().filter(line -> !line.isBlank() && !line.startsWith("#"));
         server.configuration().load(Stream.concat(defaults, lines).map(InMemoryServer::line).toList());
-        server.configuration().readFrom(disk, CONFIGURATION);
+        server.configuration().readFrom(server.environment().disk(), CONFIGURATION);
         server.security().start();
         try {
             loop = new ServerLoop(server);
@@ -91,10 +94,12 @@ public final class InMemoryServer {
 
     /// Runs a round if a real server would wake up now. A server that blocks in MIGRATE is skipped while the others run.
     void step() {
-        if (isDown || isPaused || isInRound
-                || (world.millis() < wakeAt && worker.pending().isEmpty() && host.poll(0).isEmpty())) {
-            return;
+        if (!isDown && !isPaused && !isInRound && (world.millis() >= wakeAt || worker.isDue() || host.hasEvents())) {
+            machine.schedule(this::round);
         }
+    }
+
+    private void round() {
         isInRound = true;
         try {
             loop.round(0);
@@ -167,6 +172,15 @@ public final class InMemoryServer {
         return isDown;
     }
 
+    /// Whether the running code would be on the background thread in production.
+    public boolean isInBackground() {
+        return worker.isWorking();
+    }
+
+    public ServerInspector inspector() {
+        return inspector;
+    }
+
     String ip() {
         return ip;
     }
@@ -179,31 +193,21 @@ public final class InMemoryServer {
         return host.openSockets();
     }
 
-    /// Completes work in order, after a random number of rounds.
-    private record SeededWorker(RandomGenerator random, Queue<Runnable> pending) implements BackgroundWorker {
+    private record SkewedClock(TimeSource world, Machine machine) implements TimeSource {
 
         @Override
-        public void start(Runnable wakeLoop) {
-            // Pending work keeps the server awake.
+        public Instant instant() {
+            return Instant.ofEpochMilli(world.millis() + machine.clockSkew());
         }
 
         @Override
-        public void run(Work work, Consumer<Optional<IOException>> done) {
-            pending.add(() -> Background.NONE.run(work, done));
+        public long nanoTime() {
+            return world.nanoTime();
         }
 
         @Override
-        public void deliver() {
-            while (!pending.isEmpty() && random.nextBoolean()) {
-                pending.remove().run();
-            }
-        }
-
-        @Override
-        public void close() {
-            while (!pending.isEmpty()) {
-                pending.remove().run();
-            }
+        public void sleep(long nanos) {
+            world.sleep(nanos);
         }
     }
 

@@ -23,6 +23,7 @@ public final class InMemoryServers implements TimeSource {
     private final SplittableRandom random;
     private final InMemoryNetwork network = new InMemoryNetwork(this::step);
     private final List<InMemoryServer> servers = new ArrayList<>();
+    private Runnable beforeStep = () -> { };
     private long nanos;
     private String running = "";
 
@@ -41,9 +42,13 @@ public final class InMemoryServers implements TimeSource {
 
     /// Starts a server on a used disk. A configuration file on it takes the place of `settings`.
     public InMemoryServer start(ServerMode mode, String ip, LosingDisk disk, List<String> settings) {
+        return start(mode, ip, disk, settings, Machine.RELIABLE);
+    }
+
+    public InMemoryServer start(ServerMode mode, String ip, LosingDisk disk, List<String> settings, Machine machine) {
         running = ip;
         servers.removeIf(InMemoryServer::isDown);
-        InMemoryServer server = new InMemoryServer(this, random.split(), mode, ip, disk, settings);
+        InMemoryServer server = new InMemoryServer(this, random.split(), mode, ip, disk, settings, machine);
         servers.add(server);
         return server;
     }
@@ -67,7 +72,13 @@ public final class InMemoryServers implements TimeSource {
         sleep(duration.toNanos());
     }
 
+    /// Runs `action` before each millisecond, even while a server blocks.
+    public void beforeStep(Runnable action) {
+        beforeStep = action;
+    }
+
     private void step() {
+        beforeStep.run();
         nanos += STEP_NANOS;
         List<InMemoryServer> order = new ArrayList<>(servers);
         Collections.shuffle(order, random);
@@ -88,6 +99,11 @@ public final class InMemoryServers implements TimeSource {
     @Override
     public Instant instant() {
         return START.plusNanos(nanos);
+    }
+
+    @Override
+    public long millis() {
+        return START.toEpochMilli() + nanos / STEP_NANOS;
     }
 
     @Override

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -20,13 +22,13 @@ final class Client {
 
     private final Transport host;
     private final InetSocketAddress address;
-    private final ByteBuffer input = ByteBuffer.allocate(16 * 1024);
+    private final ByteBuffer input = ByteBuffer.allocate(4096);
     private Optional<TransportSocket> socket = Optional.empty();
     private ReplyDecoder decoder = new ReplyDecoder();
     private ByteBuffer output = ByteBuffer.allocate(0);
-    private Consumer<Reply> callback = _ -> { };
+    private Consumer<List<Reply>> callback = _ -> { };
     private int awaited;
-    private String redirection = "";
+    private List<Reply> replies = new ArrayList<>();
 
     Client(Transport host, InetSocketAddress address) {
         this.host = host;
@@ -37,17 +39,17 @@ final class Client {
         return awaited == 0;
     }
 
-    /// Passes the last command's reply to `done`, or an error if the connection ends first.
-    void send(Consumer<Reply> done, String... commands) {
+    /// Passes the replies to `done`. If the connection ends first, the last one is an error for which [#isAborted] holds.
+    void send(Consumer<List<Reply>> done, String... commands) {
         output = StandardCharsets.UTF_8.encode(String.join("\r\n", commands) + "\r\n");
         awaited = commands.length;
         callback = done;
-        redirection = "";
+        replies = new ArrayList<>();
     }
 
-    /// The last MOVED or ASK among the replies to this pipeline, or the empty string.
-    String redirection() {
-        return redirection;
+    /// Whether the outcome of the command is unknown.
+    static boolean isAborted(Reply reply) {
+        return reply instanceof Reply.Error(Bytes text) && text.toLatin1().startsWith("no ");
     }
 
     void poll() {
@@ -62,15 +64,13 @@ final class Client {
                 socket.get().write(output);
             }
             if (socket.get().read(input.clear()) < 0) {
-                abort("connection closed");
+                abort("no reply: connection closed");
             }
             input.flip();
             while (!isIdle() && decoder.decode(input) instanceof Decoded.Complete<Reply>(Reply reply)) {
-                if (reply instanceof Reply.Error(Bytes error) && error.toLatin1().matches("(MOVED|ASK) .*")) {
-                    redirection = error.toLatin1();
-                }
+                replies.add(reply);
                 if (--awaited == 0) {
-                    callback.accept(reply);
+                    callback.accept(replies);
                 }
             }
         } catch (IOException refused) {
@@ -78,14 +78,27 @@ final class Client {
         }
     }
 
+    /// @param cause starts with "no", which no error of a server does
     void abort(String cause) {
         socket.ifPresent(TransportSocket::close);
         socket = Optional.empty();
         decoder = new ReplyDecoder();
         if (!isIdle()) {
             awaited = 0;
-            callback.accept(Reply.error(cause));
+            replies.add(Reply.error(cause));
+            callback.accept(replies);
         }
+    }
+
+    /// Any bytes as one word of an inline command.
+    static String quote(Bytes bytes) {
+        return '"' + HexFormat.of().withPrefix("\\x").formatHex(bytes.toArray()) + '"';
+    }
+
+    /// The value of a field in the text of INFO, or the empty string.
+    static String field(String info, String name) {
+        int start = info.indexOf("\n" + name + ":");
+        return start < 0 ? "" : info.substring(start + name.length() + 2, info.indexOf('\r', start));
     }
 
     static String text(Reply reply) {
@@ -93,6 +106,7 @@ final class Client {
             case Reply.Simple(Bytes text) -> text.toLatin1();
             case Reply.Bulk(Bytes text) -> new String(text.toLatin1().getBytes(StandardCharsets.ISO_8859_1),
                     StandardCharsets.UTF_8);
+            case Reply.Verbatim(_, Bytes text) -> text.toLatin1();
             case Reply.Error(Bytes text) -> "(error) " + text.toLatin1();
             case Reply.Int(long value) -> Long.toString(value);
             case Reply.Array(List<Reply> items) -> items.stream().map(Client::text).collect(Collectors.joining(" "));

@@ -3,77 +3,217 @@ package readis.simulation;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.SplittableRandom;
+import java.util.Optional;
+import java.util.stream.Stream;
+import readis.persistence.Disk;
 import readis.persistence.LosingDisk;
+import readis.persistence.UnrecoverableException;
 import readis.server.InMemoryServer;
-import readis.server.InMemoryServers;
+import readis.server.Machine;
+import readis.server.ServerInspector;
+import readis.server.config.ConfigurationException;
 import readis.server.process.ServerMode;
 
-/// A machine, which outlives the crashes of its server. It is observed only through RESP and its log.
-final class Node {
+/// A machine with a disk and a clock, which outlives the crashes of its server.
+///
+/// A crash can fall inside a round of the event loop. It copies what survives on the disk and closes the sockets. The dead
+/// server then finishes its round on the old disk, where nothing that it does can be seen.
+final class Node implements Machine {
+
+    static final String CLIENT_IP = "192.0.2.200";
 
     final String name;
     final InetAddress address;
     final ServerMode mode;
     final Client console;
-    final Client probe;
-    private final InMemoryServers servers;
+    final Monitor monitor;
+    private final World world;
     private final List<String> settings;
-    private InMemoryServer server;
+    private Optional<InMemoryServer> server = Optional.empty();
     private LosingDisk disk = new LosingDisk();
-    private String info = "";
+    private boolean isUp;
+    private boolean isInRound;
+    private boolean isDiskFull;
+    private boolean hadFullDisk;
+    private long clockSkew;
+    private long diskLatency;
+    private long stalledUntil;
+    private long ioUntilFault;
+    private Runnable fault = () -> { };
 
-    Node(InMemoryServers servers, String name, String ip, ServerMode mode, List<String> settings) {
-        this.servers = servers;
+    Node(World world, String name, String ip, ServerMode mode, List<String> settings) {
+        this.world = world;
         this.name = name;
         this.mode = mode;
         this.settings = settings;
         address = InetAddress.ofLiteral(ip);
         console = connect();
-        probe = connect();
-        server = servers.start(mode, ip, disk, settings);
+        monitor = new Monitor(world, this);
     }
 
     String ip() {
         return address.getHostAddress();
     }
 
+    static String hostname(String name) {
+        return name + ".test";
+    }
+
+    /// How other nodes address this one.
+    String host() {
+        return world.script.usesHostnames() ? hostname(name) : ip();
+    }
+
     Client connect() {
-        return new Client(servers.network().host("192.0.2.200"),
-                new InetSocketAddress(address, mode == ServerMode.SENTINEL ? 26_379 : 6379));
+        return new Client(world.servers.network().host(CLIENT_IP),
+                new InetSocketAddress(address, isSentinel() ? 26_379 : 6379));
     }
 
-    InMemoryServer server() {
-        return server;
+    boolean isSentinel() {
+        return mode == ServerMode.SENTINEL;
     }
 
-    /// A power failure: a random prefix of each file's unsynced bytes survives.
-    void crash(SplittableRandom random) {
-        server.kill();
-        disk = disk.crash(unsynced -> random.nextInt(unsynced + 1));
-    }
-
-    void restart() {
-        if (server.isDown()) {
-            server = servers.start(mode, ip(), disk, settings);
-        }
-    }
-
-    void observed(String fields) {
-        info = fields;
-    }
-
-    /// A field of the latest probe, or the empty string.
-    String field(String field) {
-        int start = info.indexOf("\n" + field + ":");
-        return start < 0 ? "" : info.substring(start + field.length() + 2, info.indexOf('\r', start));
+    boolean isUp() {
+        return isUp;
     }
 
     boolean isMaster() {
-        return field("role").equals("master");
+        return monitor.field("role").equals("master");
     }
 
-    String position() {
-        return field("master_replid") + " at offset " + field("master_repl_offset");
+    InMemoryServer server() {
+        return server.orElseThrow();
+    }
+
+    ServerInspector inspector() {
+        return server().inspector();
+    }
+
+    String report(String... command) {
+        return Client.text(inspector().report(command));
+    }
+
+    /// Starts the server unless it is running.
+    void start() {
+        if (!isUp) {
+            isUp = true;
+            hadFullDisk = isDiskFull;
+            stalledUntil = 0;
+            schedule(() -> world.servers.start(mode, ip(), disk, settings, this));
+        }
+    }
+
+    /// In a power failure, a random prefix of each file's unsynced bytes survives.
+    void stop(boolean losesPower) {
+        if (isUp) {
+            monitor.stopping(losesPower, isInRound);
+            isUp = false;
+            server().kill();
+            disk = losesPower ? disk.crash(unsynced -> world.random.nextInt(unsynced + 1)) : disk.kill();
+        }
+    }
+
+    @Override
+    public void starting(InMemoryServer started) {
+        server = Optional.of(started);
+    }
+
+    @Override
+    public void schedule(Runnable round) {
+        if (world.now() < stalledUntil) {
+            return;
+        }
+        isInRound = true;
+        try {
+            round.run();
+        } catch (RuntimeException thrown) {
+            failed(thrown);
+        }
+        if (server().isDown()) {
+            stop(false);
+        } else {
+            monitor.roundEnded();
+        }
+        isInRound = false;
+    }
+
+    /// Like Redis, a server may exit when a full disk keeps it from saving what it must.
+    private void failed(RuntimeException thrown) {
+        if (thrown instanceof ConfigurationException && world.now() == 0) {
+            throw new IllegalArgumentException(thrown.getMessage(), thrown);
+        } else if (isUp && hadFullDisk && thrown instanceof UnrecoverableException) {
+            world.record(Run.Kind.REPLY, name, "exits: " + thrown.getMessage());
+        } else if (isUp) {
+            world.violate("exception: %s threw %s at %s"
+                    .formatted(name, thrown, Stream.of(thrown.getStackTrace()).limit(3).toList()));
+        }
+        stop(false);
+    }
+
+    /// Runs `action` right after this many more changes to the disk or writes to a socket.
+    void afterIo(long operations, Runnable action) {
+        ioUntilFault = operations;
+        fault = action;
+    }
+
+    void didIo() {
+        if (isUp && --ioUntilFault == 0) {
+            fault.run();
+        }
+    }
+
+    /// The time that an fsync blocks the event loop passes after the round.
+    void didSync() {
+        if (!server().isInBackground()) {
+            stalledUntil = Math.max(stalledUntil, world.now()) + diskLatency;
+        }
+        didIo();
+    }
+
+    @Override
+    public Disk mount(LosingDisk files) {
+        return new FaultyDisk(files, this);
+    }
+
+    void fillDisk() {
+        isDiskFull = true;
+        hadFullDisk = true;
+    }
+
+    boolean isDiskFull() {
+        return isDiskFull;
+    }
+
+    /// Whether the disk has been full since the server started.
+    boolean hadFullDisk() {
+        return hadFullDisk;
+    }
+
+    void slowDisk(long millis) {
+        diskLatency = millis;
+    }
+
+    @Override
+    public long diskLatency() {
+        return diskLatency;
+    }
+
+    void skewClock(long millis) {
+        clockSkew += millis;
+    }
+
+    @Override
+    public long clockSkew() {
+        return clockSkew;
+    }
+
+    /// Ends all faults except clock skew, because correcting a clock would be another jump.
+    void heal() {
+        isDiskFull = false;
+        diskLatency = 0;
+        stalledUntil = 0;
+        ioUntilFault = 0;
+        server().pause(false);
+        start();
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /// @param violation the first failed check, as `check: details`
 public record Run(Script script, List<Event> events, Optional<String> violation, long millis) {
 
-    public enum Kind { STEP, REPLY, LOG, STATE, MESSAGE, HEARTBEAT, FAILOVER, LOST, ABANDONED, VIOLATION }
+    public enum Kind { STEP, REPLY, LOG, STATE, MESSAGE, HEARTBEAT, FAILOVER, LOST, STALE, VIOLATION }
 
     /// Something that happened on `node` at virtual millisecond `time`. Only a message has a sender, `from`.
     public record Event(long time, Kind kind, String node, String from, String text) {

@@ -13,8 +13,9 @@ import picocli.CommandLine;
 @CommandLine.Command(name = "readis simulate", description = "Runs servers on a simulated clock, network and disk.")
 public final class SimulateCommand implements Callable<Integer> {
 
+    private static final int PROGRESS_RUNS = 20;
     private static final Set<Run.Kind> NARRATED =
-            Set.of(Run.Kind.STEP, Run.Kind.REPLY, Run.Kind.FAILOVER, Run.Kind.LOST, Run.Kind.ABANDONED);
+            Set.of(Run.Kind.STEP, Run.Kind.REPLY, Run.Kind.FAILOVER, Run.Kind.LOST, Run.Kind.STALE);
 
     @CommandLine.Parameters(paramLabel = "SCENARIO", description = "standalone, replication, sentinel, cluster or a script")
     String source;
@@ -69,28 +70,23 @@ public final class SimulateCommand implements Callable<Integer> {
         return script.withSeed(seed.orElse(script.seed()) + index);
     }
 
+    /// Returns the first run with a violation, or else the last one, with all its events.
     private Run runSeeds() throws IOException {
-        long failovers = 0;
-        long losses = 0;
-        long abandoned = 0;
-        long millis = 0;
+        if (runs == 1) {
+            Run run = Simulation.run(script(0));
+            run.events().stream().filter(event -> NARRATED.contains(event.kind())).forEach(event ->
+                    System.out.printf(Locale.ROOT, "%7.3f  %-3s %s%n", event.time() / 1000.0, event.node(), event.text()));
+            return run;
+        }
+        Tally tally = new Tally();
         for (int done = 1; ; done++) {
-            Run run = Simulation.run(script(done - 1));
-            failovers += Long.signum(run.count(Run.Kind.FAILOVER));
-            losses += Long.signum(run.count(Run.Kind.LOST));
-            abandoned += run.count(Run.Kind.ABANDONED);
-            millis += run.millis();
-            boolean isLast = done == runs || run.violation().isPresent();
-            if (runs == 1) {
-                run.events().stream().filter(event -> NARRATED.contains(event.kind())).forEach(event -> System.out.printf(
-                        Locale.ROOT, "%7.3f  %-3s %s%n", event.time() / 1000.0, event.node(), event.text()));
-            } else if (isLast || done % 10 == 0) {
-                System.out.printf(
-                        "%d/%d runs, %d s simulated; automatic failover in %d, allowed loss in %d, %d abandoned%n",
-                        done, runs, millis / 1000, failovers, losses, abandoned);
-            }
-            if (isLast) {
-                return run;
+            Run run = Simulation.check(script(done - 1));
+            tally.add(run);
+            if (done == runs || run.violation().isPresent()) {
+                System.out.print(tally.progress(runs) + tally.table());
+                return Simulation.run(run.script());
+            } else if (done % PROGRESS_RUNS == 0) {
+                System.out.print(tally.progress(runs));
             }
         }
     }
@@ -101,9 +97,11 @@ public final class SimulateCommand implements Callable<Integer> {
             return 0;
         }
         System.out.println("Violation with seed " + run.script().seed() + ", " + run.violation().get());
-        Script script = keepsScript ? run.script() : run.script().shrink(candidate -> {
+        // Without the steps before it, an expectation would fail for another reason.
+        boolean isKept = keepsScript || run.check().equals(Optional.of("expect"));
+        Script script = isKept ? run.script() : run.script().shrink(candidate -> {
             System.err.print("\rShrinking: " + candidate.steps().size() + " steps ");
-            return Simulation.run(candidate).check().equals(run.check());
+            return Simulation.check(candidate).check().equals(run.check());
         });
         System.out.print("\nSave this script to replay it:\n\n" + script.text());
         return 1;

@@ -1,26 +1,33 @@
 package readis.simulation;
 
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
-import readis.server.config.ConfigurationException;
-import readis.server.network.InMemoryLink;
+import readis.protocol.Reply;
 import readis.server.process.Log;
 
-/// Runs a [Script] on production servers in the calling thread. The same script gives the same [Run].
+/// Runs a [Script] on production servers in the calling thread. The same script gives the same [Run] (law SIM-1).
 public final class Simulation {
 
     private static final long UNTIL_MS = 5000;
 
     private final World world;
-    private final Deployment deployment;
+    private final Faults faults;
+    private final Resharding resharding;
+    private final Liveness liveness;
 
     /// The node that scripts call `it`.
     private String subject;
+    private String lastReply = "";
+    private int disturbances;
+    private boolean isFlushPending;
 
-    private Simulation(Script script) {
-        world = new World(script);
-        deployment = new Deployment(world);
+    private Simulation(Script script, boolean isTracing) {
+        world = new World(script, isTracing);
+        faults = new Faults(world);
+        resharding = new Resharding(world);
+        liveness = new Liveness(world, resharding);
         subject = script.first().getFirst();
     }
 
@@ -28,150 +35,126 @@ public final class Simulation {
     ///
     /// @throws IllegalArgumentException if the server rejects a `config` line
     public static Run run(Script script) {
-        Simulation simulation = new Simulation(script);
-        World world = simulation.world;
-        try {
-            Log.capture(world::logged, simulation::play);
-        } catch (RuntimeException thrown) {
-            if (world.nodes.isEmpty() && thrown instanceof ConfigurationException) {
-                throw new IllegalArgumentException(thrown.getMessage(), thrown);
-            }
-            simulation.failed(thrown);
-        }
-        return new Run(script, List.copyOf(world.events), world.violation(), world.now());
+        return new Simulation(script, true).run();
     }
 
-    /// A rewrite syncs the previous AOF increment in the background, as in Redis, so a power failure can tear that file.
-    private void failed(RuntimeException thrown) {
-        if (String.valueOf(thrown.getMessage()).contains("the truncated file is not the last file")
-                && !world.script.settings().contains("appendfsync always")) {
-            world.record(Run.Kind.ABANDONED, "", "the run ends early: an older AOF increment is torn and needs repair");
-        } else {
+    /// The same run, but faster, because it omits most messages and states from the events.
+    public static Run check(Script script) {
+        return new Simulation(script, false).run();
+    }
+
+    private Run run() {
+        try {
+            Log.capture(world::logged, this::play);
+        } catch (RuntimeException thrown) {
+            if (thrown instanceof IllegalArgumentException && world.now() == 0) {
+                throw thrown;
+            }
             world.violate("exception: " + thrown + " at " + Stream.of(thrown.getStackTrace()).limit(3).toList());
         }
+        return new Run(world.script, List.copyOf(world.events), world.violation(), world.now());
     }
 
     private void play() {
-        deployment.start();
+        new Deployment(world, liveness).start();
         for (String step : Stream.concat(world.script.steps().stream(), Stream.of("heal")).toList()) {
             if (world.violation().isPresent()) {
                 return;
             }
             apply(step, List.of(step.split(" ")));
         }
-        deployment.checkRecovery();
+        liveness.checkRecovery();
     }
 
     private void apply(String step, List<String> words) {
         String verb = words.getFirst();
         String rest = step.substring(verb.length()).strip();
-        if (verb.endsWith(">")) {
-            command(node(verb.replace(">", "")), rest);
-            return;
-        }
-        world.record(Run.Kind.STEP, "", verb.equals("until") ? step
-                : words.stream().map(this::resolve).collect(Collectors.joining(" ")));
+        disturbances += Faults.isHarmless(words) ? 0 : 1;
         switch (verb) {
-            case "wait" -> world.runFor(millis(rest));
-            case "until" -> until(rest);
-            case "load" -> Stream.of("list0", "list0", "string0", "string1")
-                    .forEach(key -> world.workloads.add(new Workload(world, world.workloads.size() + "-", key)));
-            case "heal" -> heal();
-            case "partition" -> partition(words);
-            case "migrate" -> world.record(Run.Kind.REPLY, resolve(words.get(2)),
-                    deployment.migrate(words.get(1), node(words.get(2))));
-            default -> fault(verb, node(words.get(1)), words.getLast());
+            case "wait" -> narrate(step, () -> world.runFor(Faults.millis(rest)));
+            case "until" -> narrate(step, () -> until(rest));
+            case "expect" -> narrate(step, () -> expect(rest));
+            case "load" -> narrate(step, world.workload::start);
+            case "heal" -> narrate(step, faults::heal);
+            case "migrate" -> migrate(words.get(1), world.node(resolve(words.get(2))));
+            case String prompt when prompt.endsWith(">") -> command(world.node(resolve(prompt.replace(">", ""))), rest);
+            default -> faults.inject(words.stream().map(this::resolve).toList());
         }
     }
 
+    private void narrate(String step, Runnable action) {
+        world.record(Run.Kind.STEP, "", step);
+        action.run();
+    }
+
+    private void reply(String node, String text) {
+        lastReply = text;
+        world.record(Run.Kind.REPLY, node, text);
+    }
+
+    private void migrate(String key, Node target) {
+        narrate("migrate " + key + " " + target.name, () -> reply(target.name, resharding.migrate(key, target)));
+    }
+
+    /// Sends a command, and tells the checkers what it promises or permits.
     private void command(Node node, String command) {
         subject = node.name;
         world.record(Run.Kind.STEP, node.name, node.name + "> " + command);
-        if (command.matches("(?i)(REPLICAOF|SLAVEOF|SHUTDOWN|FLUSH|FAILOVER .*FORCE|CLUSTER FAILOVER .).*")) {
-            world.risk(node.name, "the script ran " + command);
+        String upper = command.toUpperCase(Locale.ROOT);
+        if (upper.matches("(CLUSTER +)?FAILOVER.*")) {
+            world.lineage.expectSafeHandover(!upper.matches(".*(FORCE|TAKEOVER|ABORT).*"));
+        } else if (upper.matches("SENTINEL +FAILOVER .*")) {
+            world.elections.force(node.name);
         }
-        world.record(Run.Kind.REPLY, node.name, world.call(node, command));
-    }
-
-    private void fault(String verb, Node node, String argument) {
-        Stream<InMemoryLink> outbound = world.nodes.stream().map(other -> link(node, other));
-        switch (verb) {
-            case "cut" -> link(node, node(argument)).cut();
-            case "delay" -> outbound.forEach(link -> link.delay(millis(argument)));
-            case "throttle" -> outbound.forEach(link -> link.throttle(Integer.parseInt(argument)));
-            case "reset" -> outbound.forEach(link -> link.resetAfter(Integer.parseInt(argument)));
-            case "pause", "resume" -> node.server().pause(verb.equals("pause"));
-            case "restart" -> node.restart();
-            case "crash", "kill" -> stop(node, verb.equals("crash"));
-            default -> throw new IllegalArgumentException("unknown step " + verb);
+        reply(node.name, Client.text(
+                upper.startsWith("FLUSH") ? flush(node, command) : node.monitor.scriptedWrites.send(command)));
+        if (upper.equals("CLUSTER FAILOVER") && lastReply.equals("OK")) {
+            liveness.expectHandover(node, () -> disturbances == 1);
         }
     }
 
-    private void stop(Node node, boolean losesPower) {
-        List<String> settings = world.script.settings();
-        if (!settings.contains("appendonly yes")) {
-            world.risk(node.name, "it restarted without an AOF");
-        } else if (!settings.contains("appendfsync always")) {
-            world.risk(node.name, "it restarted, and only appendfsync always syncs before the reply");
+    /// A flush that got no reply may still run at any time.
+    private Reply flush(Node node, String command) {
+        world.history.flushedUntil(Long.MAX_VALUE);
+        Reply reply = world.send(node, command);
+        isFlushPending |= node.isUp() && Client.isAborted(reply);
+        world.history.flushedUntil(isFlushPending ? Long.MAX_VALUE : world.now());
+        return reply;
+    }
+
+    private void expect(String text) {
+        if (!lastReply.contains(text)) {
+            world.violate("expect: '" + text + "' is not in the reply: " + lastReply);
         }
-        if (losesPower) {
-            node.crash(world.random);
-        } else {
-            node.server().kill();
-        }
-        world.state(node, "down");
     }
 
     private void until(String text) {
+        boolean wasTracing = world.isTracing;
+        world.isTracing = true;
         long deadline = world.now() + UNTIL_MS;
-        while (world.now() < deadline && world.violation().isEmpty()) {
+        Optional<Run.Event> found = Optional.empty();
+        while (found.isEmpty() && world.now() < deadline && world.violation().isEmpty()) {
             int seen = world.events.size();
             world.runFor(1);
-            for (Run.Event event : world.events.subList(seen, world.events.size())) {
-                if (!event.node().isEmpty() && event.text().contains(text)) {
-                    subject = event.node();
-                    return;
-                }
-            }
+            found = world.events.subList(seen, world.events.size()).stream().filter(event -> !event.node().isEmpty()
+                    && event.kind() != Run.Kind.STATE && event.text().contains(text)).findFirst();
         }
-        world.record(Run.Kind.REPLY, "", "not seen within " + UNTIL_MS / 1000 + " s");
-    }
-
-    private void partition(List<String> words) {
-        int bar = words.indexOf("|");
-        for (String left : words.subList(1, bar)) {
-            for (String right : words.subList(bar + 1, words.size())) {
-                link(node(left), node(right)).cut();
-                link(node(right), node(left)).cut();
-            }
-        }
-    }
-
-    private void heal() {
-        world.servers.network().heal();
-        for (Node node : world.nodes) {
-            node.server().pause(false);
-            node.restart();
-        }
-    }
-
-    private InMemoryLink link(Node from, Node to) {
-        return world.servers.network().link(from.address, to.address);
+        world.isTracing = wasTracing;
+        found.ifPresentOrElse(event -> {
+            subject = event.node();
+            lastReply = event.text();
+        }, () -> reply("", "not seen within " + UNTIL_MS / 1000 + " s"));
     }
 
     private String resolve(String word) {
-        return switch (word) {
+        Node master = world.masters().stream().findFirst().orElse(world.nodes.getFirst());
+        return world.find(word).isPresent() ? word : switch (word) {
             case "it" -> subject;
-            case "master" -> world.nodes.stream().filter(Node::isMaster).findFirst().orElse(world.nodes.getFirst()).name;
+            case "master" -> master.name;
+            case "replica" -> world.nodes.stream()
+                    .filter(node -> world.find(node.monitor.field("master_host")).equals(Optional.of(master)))
+                    .findFirst().orElse(world.dataNodes().getLast()).name;
             default -> word;
         };
-    }
-
-    private Node node(String word) {
-        return world.nodes.stream().filter(node -> node.name.equals(resolve(word))).findFirst().orElseThrow();
-    }
-
-    private static long millis(String time) {
-        return Long.parseLong(time.replaceAll("\\D", "")) * (time.endsWith("ms") ? 1 : 1000);
     }
 }

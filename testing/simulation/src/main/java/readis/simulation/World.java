@@ -1,65 +1,92 @@
 package readis.simulation;
 
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Matcher;
 import readis.protocol.Reply;
 import readis.server.InMemoryServers;
+import readis.server.network.InMemoryNetwork.Segment;
 import readis.server.process.ServerMode;
 
 /// The nodes, clients and checkers of one run, and the loop that advances them a millisecond at a time.
 final class World {
 
-    private static final int PROBE_PERIOD_MS = 100;
+    private static final long REPLY_TIMEOUT_MS = 5000;
 
     final Script script;
     final InMemoryServers servers;
     final SplittableRandom random;
     final List<Node> nodes = new ArrayList<>();
-    final List<Workload> workloads = new ArrayList<>();
     final List<Run.Event> events = new ArrayList<>();
-    final History history = new History(this::violate, (node, text) -> record(Run.Kind.LOST, node, text));
-    private final Safety safety = new Safety(this::violate);
-    private final Map<String, String> names = new HashMap<>();
-    private final Map<String, String> states = new HashMap<>();
+    final Lineage lineage = new Lineage();
+    final History history = new History(lineage, this::violate, this::record);
+    final Datasets datasets = new Datasets(this::violate);
+    final Elections elections;
+    final Workload workload = new Workload(this);
+    private final Map<InetAddress, Node> byAddress = new HashMap<>();
+    private final NavigableMap<Long, List<Runnable>> timers = new TreeMap<>();
     private Optional<String> violation = Optional.empty();
-    private boolean isLoaded = true;
 
-    World(Script script) {
+    /// Whether messages and states are recorded. Nothing else depends on it.
+    boolean isTracing;
+
+    World(Script script, boolean isTracing) {
         this.script = script;
+        this.isTracing = isTracing;
+        elections = new Elections(script.groups().size(), script.second().size(), this::violate);
         random = new SplittableRandom(script.seed()).split();
         servers = new InMemoryServers(random.nextLong());
-        servers.network().tap(segment -> {
-            String from = names.get(segment.from().getAddress().getHostAddress());
-            String to = names.get(segment.to().getAddress().getHostAddress());
-            if (from != null && to != null) {
-                events.add(Messages.describe(now(), from, to, segment.text()));
-            }
-        });
+        servers.network().tap(this::delivered);
+        servers.network().onSend(this::sent);
+        servers.beforeStep(this::step);
     }
 
     long now() {
         return servers.nanoTime() / 1_000_000;
     }
 
-    void start(String name, ServerMode mode, List<String> settings) {
-        String ip = "192.0.2." + (nodes.size() + 1);
-        names.put(ip, name);
-        nodes.add(new Node(servers, name, ip, mode, settings));
+    void add(String name, ServerMode mode, List<String> settings) {
+        Node node = new Node(this, name, "192.0.2." + (nodes.size() + 1), mode, settings);
+        nodes.add(node);
+        byAddress.put(node.address, node);
+        servers.network().name(Node.hostname(name), node.ip());
+        node.start();
+    }
+
+    /// The node with this name, host name or IP address.
+    Optional<Node> find(String word) {
+        return nodes.stream().filter(node -> node.name.equals(word) || node.ip().equals(word)
+                || Node.hostname(node.name).equals(word)).findFirst();
+    }
+
+    Node node(String word) {
+        return find(word).orElseThrow();
     }
 
     List<Node> dataNodes() {
-        return nodes.stream().filter(node -> node.mode != ServerMode.SENTINEL).toList();
+        return nodes.stream().filter(node -> !node.isSentinel()).toList();
     }
 
-    void stopLoad() {
-        isLoaded = false;
+    List<Node> masters() {
+        return nodes.stream().filter(Node::isMaster).toList();
+    }
+
+    boolean isCluster() {
+        return script.scenario() == Scenario.CLUSTER;
+    }
+
+    /// The nodes that share a keyspace: a whole cluster, or each master with its replicas.
+    List<List<Node>> groups() {
+        return isCluster() ? List.of(nodes)
+                : script.groups().stream().map(names -> names.stream().map(this::node).toList()).toList();
     }
 
     void record(Run.Kind kind, String node, String text) {
@@ -77,88 +104,78 @@ final class World {
         return violation;
     }
 
-    void risk(String node, String reason) {
-        history.allow(new History.Risk(node, now(), reason));
+    void logged(String format, Object[] values) {
+        StringBuilder line = new StringBuilder();
+        String[] parts = format.split("\\{}", values.length + 1);
+        for (int i = 0; i <= values.length; i++) {
+            line.append(i < parts.length ? parts[i] : " ").append(i < values.length ? values[i] : "");
+        }
+        find(servers.running()).filter(Node::isUp).ifPresent(node -> node.monitor.logged(line.toString()));
     }
 
-    void logged(String format, Object[] values) {
-        String line = format;
-        for (Object value : values) {
-            line = line.contains("{}") ? line.replaceFirst("\\{}", Matcher.quoteReplacement(String.valueOf(value)))
-                    : line + " " + value;
+    private void sent(Segment segment) {
+        Node from = byAddress.get(segment.from().getAddress());
+        if (from != null) {
+            from.monitor.sent(() -> !byAddress.containsKey(segment.to().getAddress())
+                    || segment.text().contains("\r\nACK\r\n"));
+            from.didIo();
         }
-        String node = names.get(servers.running());
-        boolean isFailover = line.startsWith("+promoted-slave") || line.startsWith("Failover election won");
-        record(isFailover ? Run.Kind.FAILOVER : Run.Kind.LOG, node, line);
-        safety.logged(node, line);
-        if (isFailover || line.startsWith("+selected-slave") || (line.startsWith("Full resync") && !workloads.isEmpty())) {
-            risk(node, "it took its data from another master");
+    }
+
+    private void delivered(Segment segment) {
+        Node from = byAddress.get(segment.from().getAddress());
+        Node to = byAddress.get(segment.to().getAddress());
+        if (isTracing && from != null && to != null && to.isUp()) {
+            events.add(Messages.describe(now(), from.name, to.name, segment.text()));
         }
+    }
+
+    /// Runs `action` later, in the middle of whatever step is running then.
+    void after(long millis, Runnable action) {
+        timers.computeIfAbsent(now() + millis, _ -> new ArrayList<>()).add(action);
+    }
+
+    void cancelTimers() {
+        timers.clear();
+    }
+
+    private void step() {
+        while (!timers.isEmpty() && timers.firstKey() <= now()) {
+            timers.pollFirstEntry().getValue().forEach(Runnable::run);
+        }
+        workload.poll();
     }
 
     /// Runs until the condition holds, the time is up or a check fails, and returns whether the condition holds.
-    boolean runUntil(BooleanSupplier condition, long millis) {
+    boolean runUntil(BooleanSupplier condition, long millis, long period) {
         long deadline = now() + millis;
         while (!condition.getAsBoolean()) {
             if (now() >= deadline || violation.isPresent()) {
                 return false;
             }
-            for (Node node : nodes) {
-                if (now() % PROBE_PERIOD_MS == 0 && node.probe.isIdle()) {
-                    probe(node);
-                }
-                node.probe.poll();
-                node.console.poll();
-            }
-            workloads.forEach(workload -> workload.poll(isLoaded));
-            servers.runFor(Duration.ofMillis(1));
+            servers.runFor(Duration.ofMillis(period));
         }
         return true;
     }
 
     void runFor(long millis) {
-        runUntil(() -> false, millis);
+        runUntil(() -> false, millis, 1);
+    }
+
+    Reply send(Node node, String command) {
+        List<Reply> replies = new ArrayList<>();
+        node.console.send(replies::addAll, command);
+        BooleanSupplier hasReplied = () -> {
+            node.console.poll();
+            return node.console.isIdle();
+        };
+        if (!runUntil(hasReplied, REPLY_TIMEOUT_MS, 1)) {
+            node.console.abort("no reply within " + REPLY_TIMEOUT_MS / 1000 + " s");
+        }
+        return replies.getFirst();
     }
 
     String call(Node node, String command) {
-        List<Reply> replies = new ArrayList<>();
-        node.console.send(replies::add, command);
-        if (!runUntil(node.console::isIdle, 5000)) {
-            node.console.abort("no reply within 5 s");
-        }
-        return Client.text(replies.getFirst());
-    }
-
-    private void probe(Node node) {
-        if (node.mode == ServerMode.SENTINEL) {
-            state(node, "sentinel, epoch " + safety.epoch(node.name));
-            return;
-        }
-        node.probe.send(reply -> observe(node, reply), "MULTI", "INFO replication",
-                script.scenario() == Scenario.CLUSTER ? "CLUSTER INFO" : "PING", "DEBUG DIGEST", "EXEC");
-    }
-
-    private void observe(Node node, Reply reply) {
-        if (!(reply instanceof Reply.Array(List<Reply> parts))) {
-            node.observed("");
-            state(node, "unavailable");
-            return;
-        }
-        node.observed(Client.text(parts.get(0)) + Client.text(parts.get(1)));
-        String epoch = node.field("cluster_my_epoch");
-        state(node, (node.isMaster() ? "master" : "replica of " + names.getOrDefault(node.field("master_host"), "?"))
-                + (epoch.isEmpty() ? "" : ", epoch " + epoch) + ", offset " + node.field("master_repl_offset"));
-        // A master without a backlog does not count its writes, and a replica without a link may be between datasets.
-        if (node.isMaster() ? node.field("repl_backlog_active").equals("1")
-                : node.field("master_link_status").equals("up")) {
-            safety.data(node.position(), Client.text(parts.get(2)));
-        }
-    }
-
-    void state(Node node, String running) {
-        String state = node.server().isDown() ? "down" : running;
-        if (!state.equals(states.put(node.name, state))) {
-            record(Run.Kind.STATE, node.name, state);
-        }
+        return Client.text(send(node, command));
     }
 }

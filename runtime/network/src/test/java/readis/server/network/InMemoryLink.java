@@ -1,10 +1,12 @@
 package readis.server.network;
 
+import java.util.function.LongSupplier;
+
 /// The faults in one direction between two hosts. As in TCP, bytes are held back or the connection ends; none is skipped.
 public final class InMemoryLink {
 
     private boolean isCut;
-    private long delay;
+    private LongSupplier delay = () -> 0;
     private int bytesPerMilli = Integer.MAX_VALUE;
     private long busyUntil;
     private long untilReset = Long.MAX_VALUE;
@@ -18,6 +20,11 @@ public final class InMemoryLink {
     }
 
     public void delay(long millis) {
+        delay(() -> millis);
+    }
+
+    /// Delays each write separately. Connections can then overtake each other, but each stays in order.
+    public void delay(LongSupplier millis) {
         delay = millis;
     }
 
@@ -32,7 +39,8 @@ public final class InMemoryLink {
 
     public void heal() {
         isCut = false;
-        delay = 0;
+        delay(0);
+        busyUntil = 0;
         bytesPerMilli = Integer.MAX_VALUE;
         untilReset = Long.MAX_VALUE;
     }
@@ -47,6 +55,6 @@ public final class InMemoryLink {
     /// Occupies the link and returns the time of arrival.
     long transmit(int bytes, long now) {
         busyUntil = Math.max(busyUntil, now) + bytes / bytesPerMilli;
-        return busyUntil + delay;
+        return busyUntil + delay.getAsLong();
     }
 }

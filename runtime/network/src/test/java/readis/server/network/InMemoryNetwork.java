@@ -5,6 +5,7 @@ import java.net.BindException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,7 @@ public final class InMemoryNetwork {
     private final List<String> trace = new ArrayList<>();
     private final Map<List<InetAddress>, InMemoryLink> links = new HashMap<>();
     private Consumer<Segment> tap = segment -> trace.add(segment.from() + " > " + segment.to() + " " + segment.text());
+    private Consumer<Segment> onSend = _ -> { };
     private int ports;
     private long now;
 
@@ -36,7 +38,7 @@ public final class InMemoryNetwork {
     public record Segment(InetSocketAddress from, InetSocketAddress to, long sent, long due, ByteBuffer bytes) {
 
         public String text() {
-            return StandardCharsets.ISO_8859_1.decode(bytes.duplicate().rewind()).toString();
+            return new String(bytes.array(), bytes.arrayOffset(), bytes.limit(), StandardCharsets.ISO_8859_1);
         }
     }
 
@@ -54,6 +56,11 @@ public final class InMemoryNetwork {
         names.put(name, InetAddress.ofLiteral(ip));
     }
 
+    /// Makes lookups of `name` fail from now on.
+    public void removeName(String name) {
+        names.remove(name);
+    }
+
     /// Every write that has been read so far, in order, with its sender and receiver.
     public List<String> trace() {
         return trace;
@@ -62,6 +69,15 @@ public final class InMemoryNetwork {
     /// Passes each segment to `listener` once it has been read, instead of keeping a [trace][#trace].
     public void tap(Consumer<Segment> listener) {
         tap = listener;
+    }
+
+    /// Passes each segment to `listener` as soon as it is on its way.
+    public void onSend(Consumer<Segment> listener) {
+        onSend = listener;
+    }
+
+    void sent(Segment segment) {
+        onSend.accept(segment);
     }
 
     void delivered(Segment segment) {
@@ -89,9 +105,10 @@ public final class InMemoryNetwork {
     void dial(InMemorySocket socket) {
         Listening acceptor = listening.get(socket.remoteAddress());
         if (acceptor != null) {
-            InMemorySocket accepted = socket.establish();
+            InMemorySocket accepted = socket.establish(acceptor.host);
             acceptor.host.sockets.add(accepted);
             acceptor.backlog.add(accepted);
+            acceptor.host.wakeup();
         }
     }
 
@@ -107,6 +124,8 @@ public final class InMemoryNetwork {
         private final InetAddress ip;
         private final List<Listening> acceptors = new ArrayList<>();
         private final List<InMemorySocket> sockets = new ArrayList<>();
+        private boolean isIdle;
+        private boolean isClosed;
 
         private Host(InetAddress ip) {
             this.ip = ip;
@@ -140,6 +159,9 @@ public final class InMemoryNetwork {
 
         private InetSocketAddress bind(InetAddress address, int port) throws IOException {
             requireIpv4(address);
+            if (isClosed) {
+                throw new SocketException("The process has ended");
+            }
             if (!address.isAnyLocalAddress() && !address.equals(ip)) {
                 throw new BindException("Cannot assign requested address");
             }
@@ -155,7 +177,7 @@ public final class InMemoryNetwork {
         @Override
         public TransportSocket connect(InetSocketAddress address, Optional<InetAddress> source) throws IOException {
             requireIpv4(address.getAddress());
-            InMemorySocket socket = new InMemorySocket(InMemoryNetwork.this, bind(source.orElse(ip), 0), address);
+            InMemorySocket socket = new InMemorySocket(InMemoryNetwork.this, this, bind(source.orElse(ip), 0), address);
             sockets.add(socket);
             socket.handshake();
             return socket;
@@ -167,14 +189,30 @@ public final class InMemoryNetwork {
                 await(() -> !poll(0).isEmpty(), timeoutMillis);
             }
             List<Runnable> events = new ArrayList<>();
-            acceptors.forEach(acceptor -> acceptor.event().ifPresent(events::add));
-            openSockets().forEach(socket -> socket.event().ifPresent(events::add));
+            sockets.removeIf(socket -> !socket.isOpen());
+            isIdle = true;
+            for (Listening acceptor : acceptors) {
+                acceptor.event().ifPresent(events::add);
+                isIdle &= acceptor.backlog.isEmpty();
+            }
+            // A handshake with this host itself adds a socket meanwhile.
+            for (int i = 0; i < sockets.size(); i++) {
+                if (!sockets.get(i).isIdle()) {
+                    isIdle = false;
+                    sockets.get(i).event().ifPresent(events::add);
+                }
+            }
             return events;
+        }
+
+        /// Asked every millisecond, so it skips the sockets of an idle host until one of them calls [#wakeup].
+        public boolean hasEvents() {
+            return !isIdle && !poll(0).isEmpty();
         }
 
         @Override
         public void wakeup() {
-            // There is no other thread that could be polling.
+            isIdle = false;
         }
 
         @Override
@@ -184,6 +222,7 @@ public final class InMemoryNetwork {
 
         @Override
         public void close() {
+            isClosed = true;
             acceptors.forEach(Listening::close);
             sockets.forEach(InMemorySocket::close);
         }

@@ -15,6 +15,7 @@ public final class InMemorySocket implements TransportSocket {
     private static final int WINDOW = 16 * 1024;
 
     private final InMemoryNetwork network;
+    private final Transport host;
     private final InetSocketAddress local;
     private final InetSocketAddress remote;
     private final InMemoryLink outbound;
@@ -32,8 +33,9 @@ public final class InMemorySocket implements TransportSocket {
     private boolean hasEndOfStream;
     private int keepAlive;
 
-    InMemorySocket(InMemoryNetwork network, InetSocketAddress local, InetSocketAddress remote) {
+    InMemorySocket(InMemoryNetwork network, Transport host, InetSocketAddress local, InetSocketAddress remote) {
         this.network = network;
+        this.host = host;
         this.local = local;
         this.remote = remote;
         outbound = network.link(local.getAddress(), remote.getAddress());
@@ -50,12 +52,17 @@ public final class InMemorySocket implements TransportSocket {
     }
 
     /// Creates the other end.
-    InMemorySocket establish() {
-        InMemorySocket other = new InMemorySocket(network, /* local= */ remote, /* remote= */ local);
+    InMemorySocket establish(Transport acceptor) {
+        InMemorySocket other = new InMemorySocket(network, acceptor, /* local= */ remote, /* remote= */ local);
         other.isConnecting = false;
         other.peer = Optional.of(this);
         peer = Optional.of(other);
         return other;
+    }
+
+    /// Whether time alone cannot make this socket ready.
+    boolean isIdle() {
+        return !isConnecting && unread == 0 && !hasEndOfStream && !interest.write();
     }
 
     Optional<Runnable> event() {
@@ -89,13 +96,14 @@ public final class InMemorySocket implements TransportSocket {
 
     @Override
     public void register(Interest wanted, Handler serving) {
-        interest = wanted;
+        watch(wanted);
         handler = Optional.of(serving);
     }
 
     @Override
     public void watch(Interest wanted) {
         interest = wanted;
+        host.wakeup();
     }
 
     @Override
@@ -142,8 +150,11 @@ public final class InMemorySocket implements TransportSocket {
         int count = outbound.admit(fitting);
         if (count > 0) {
             long now = network.now();
-            other.received.add(new Segment(local, remote, now, outbound.transmit(count, now), take(bytes, count)));
+            Segment segment = new Segment(local, remote, now, outbound.transmit(count, now), take(bytes, count));
+            other.received.add(segment);
             other.unread += count;
+            other.host.wakeup();
+            network.sent(segment);
         }
         if (count < fitting) {
             isReset = true;
@@ -171,7 +182,10 @@ public final class InMemorySocket implements TransportSocket {
 
     @Override
     public void shutdownOutput() {
-        peer.ifPresent(other -> other.hasEndOfStream = true);
+        peer.ifPresent(other -> {
+            other.hasEndOfStream = true;
+            other.host.wakeup();
+        });
     }
 
     @Override

@@ -1,0 +1,37 @@
+name: simulate
+
+on:
+  schedule:
+    - cron: '17 3 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  fresh-seeds:
+    # Forks belong to students.
+    if: ${{ !github.event.repository.fork }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        scenario: [standalone, replication, sentinel, cluster]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25.0.3
+          cache: maven
+      # Each run of the workflow has its own seeds, and a re-run repeats them. Naming the shell turns on pipefail.
+      - shell: bash
+        run: ./readis simulate ${{ matrix.scenario }} --seed "${GITHUB_RUN_ID}0000" --runs 2500 --html run.html | tee run.txt
+      - if: ${{ failure() }}
+        uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.scenario }}
+          path: |
+            run.html
+            run.txt

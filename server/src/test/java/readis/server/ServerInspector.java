@@ -1,0 +1,120 @@
+package readis.server;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import readis.persistence.rdb.ReplicationPosition;
+import readis.protocol.Bytes;
+import readis.protocol.Reply;
+import readis.protocol.Request;
+import readis.protocol.command.Directive;
+import readis.protocol.command.InfoPage;
+import readis.protocol.command.Session;
+import readis.server.client.Client;
+import readis.server.client.ClientType;
+import readis.storage.Database;
+import readis.storage.Fingerprint;
+import readis.storage.Value;
+import readis.storage.lists.ListValue;
+import readis.storage.strings.StringValue;
+
+/// Reads a server's state as a debugger would: at any moment, in no time, and without expiring a key.
+public final class ServerInspector {
+
+    /// The size and the configured limit of a buffer, in bytes. A limit of 0 means none.
+    public record Buffer(String name, long size, long limit) {
+    }
+
+    private final Server server;
+    private final Map<String, Directive<?>> settings = new HashMap<>();
+
+    ServerInspector(Server server) {
+        this.server = server;
+        server.directives().forEach(setting -> settings.put(setting.name(), setting));
+    }
+
+    /// Calls the handler of a command that only reports, bypassing the gates.
+    public Reply report(String... words) {
+        Request request = Request.of(words);
+        return server.table().find(request).orElseThrow().handler().orElseThrow().handle(Session.forReplay(), request);
+    }
+
+    public String setting(String name) {
+        return settings.get(name).text();
+    }
+
+    /// The fields of INFO replication.
+    public Map<String, String> replication() {
+        InfoPage page = new InfoPage();
+        server.replication().module().report(page);
+        return page.sections().get("Replication");
+    }
+
+    public long offset() {
+        return server.replication().module().offset();
+    }
+
+    /// The replication ID and offset, if the server would offer or request a partial resync from there.
+    public Optional<ReplicationPosition> position() {
+        return server.replication().module().position(0);
+    }
+
+    /// Grows with every write.
+    public long changes() {
+        return server.keyspace().effects().changes();
+    }
+
+    /// The offset that WAITAOF reports as fsynced; -1 while there is no complete AOF.
+    public long syncedOffset() {
+        return server.files().replicationFiles().aof().safePlace();
+    }
+
+    public boolean hasUnwrittenAof() {
+        return server.files().unwrittenBytes() > 0;
+    }
+
+    /// The length of a list or string in database 0, and otherwise 0.
+    public long length(String key) {
+        return server.keyspace().databases().getFirst().contents().value(Bytes.of(key)).map(value -> switch (value) {
+            case ListValue list -> list.size();
+            case StringValue string -> (long) string.length();
+            default -> 0L;
+        }).orElse(0L);
+    }
+
+    /// A digest for each key, named `database:key`. Unlike DEBUG DIGEST, it includes expiry times and tags.
+    public Map<String, String> digests() {
+        Map<String, String> digests = new HashMap<>();
+        for (Database database : server.keyspace().databases()) {
+            database.forEach((key, value) -> digests.put(database.index() + ":" + key, digest(database, key, value)));
+        }
+        return digests;
+    }
+
+    private String digest(Database database, Bytes key, Value value) {
+        Fingerprint digest = new Fingerprint();
+        value.addTo(digest);
+        server.cluster().dataOfModules(database, key).forEach(request -> request.words().forEach(digest::xor));
+        return digest + " " + database.contents().deadline(key);
+    }
+
+    /// The buffers that a slow peer can make grow.
+    public List<Buffer> buffers() {
+        List<Buffer> buffers = new ArrayList<>();
+        for (Client client : server.clientServices().clients().all()) {
+            if (client.type() != ClientType.REPLICA) {
+                buffers.add(new Buffer("client output", client.connection().buffers().waiting(), limit(client.type())));
+            }
+        }
+        long lag = limit(ClientType.REPLICA);
+        buffers.add(new Buffer("replication backlog", server.replication().module().backlogMemory(),
+                lag == 0 ? 0 : Math.max(lag, server.replication().module().backlogSize())));
+        return buffers;
+    }
+
+    private long limit(ClientType type) {
+        return server.settings().outputLimits().value().of(type).hard();
+    }
+}

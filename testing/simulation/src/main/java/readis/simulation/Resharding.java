@@ -1,0 +1,163 @@
+package readis.simulation;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import readis.protocol.Reply;
+
+/// Moves slots as `redis-cli --cluster reshard` does, and repairs interrupted moves as `--cluster fix` does.
+final class Resharding {
+
+    private static final long AGREEMENT_MS = 2000;
+    private static final Pattern IMPORTING = Pattern.compile("\\[(\\d+)-<-");
+    private static final int FIRST_SLOT_COLUMN = 8;
+
+    private final World world;
+
+    /// The slots whose move has not ended cleanly.
+    private final Map<String, List<History.Migration>> open = new TreeMap<>();
+
+    Resharding(World world) {
+        this.world = world;
+    }
+
+    /// The ID of the owner of each range of slots, as `node` sees it.
+    static Map<String, String> slots(Node node) {
+        Map<String, String> owners = new HashMap<>();
+        node.report("CLUSTER", "NODES").lines().map(line -> List.of(line.split(" "))).forEach(words -> words.stream()
+                .skip(FIRST_SLOT_COLUMN).filter(range -> !range.startsWith("["))
+                .forEach(range -> owners.put(range, words.getFirst())));
+        return owners;
+    }
+
+    boolean allAgree() {
+        return world.nodes.stream().allMatch(Node::isUp)
+                && world.nodes.stream().map(Resharding::slots).distinct().count() == 1;
+    }
+
+    private static String id(Node node) {
+        return node.report("CLUSTER", "MYID");
+    }
+
+    private static boolean claims(Node node, String slot) {
+        int number = Integer.parseInt(slot);
+        return slots(node).entrySet().stream().filter(range -> range.getValue().equals(id(node)))
+                .map(range -> Stream.of(range.getKey().split("-")).map(Integer::valueOf).toList())
+                .anyMatch(ends -> ends.getFirst() <= number && number <= ends.getLast());
+    }
+
+    private Optional<Node> owner(String slot) {
+        return world.masters().stream().filter(master -> claims(master, slot)).findFirst();
+    }
+
+    /// Moves the slot of `key` to the shard of `node`, and returns the last reply. An error leaves the slot open.
+    String migrate(String key, Node node) {
+        Node target = world.find(node.monitor.field("master_host")).orElse(node);
+        if (!target.isMaster()) {
+            return "(error) " + target.name + " is not a running master";
+        }
+        String slot = target.report("CLUSTER", "KEYSLOT", key);
+        Node source = owner(slot).orElse(target);
+        if (source.equals(target) || open.containsKey(slot)) {
+            return "(error) slot " + slot + (open.containsKey(slot) ? " is still open" : " has no other running owner");
+        }
+        markOpen(slot, target);
+        String reply = move(slot, source, target);
+        if (reply.equals("OK") && world.runUntil(this::allAgree, AGREEMENT_MS, 50) && claims(target, slot)) {
+            open.remove(slot).forEach(migration -> migration.end = world.now());
+        }
+        return reply;
+    }
+
+    private void markOpen(String slot, Node node) {
+        open.computeIfAbsent(slot, _ -> Workload.KEYS.stream()
+                .filter(key -> node.report("CLUSTER", "KEYSLOT", key).equals(slot))
+                .map(key -> world.history.migrating(key, world.now())).toList());
+    }
+
+    private String move(String slot, Node source, Node target) {
+        String targetId = id(target);
+        return whileOk(List.of(() -> setSlot(target, slot, "IMPORTING " + id(source)),
+                () -> setSlot(source, slot, "MIGRATING " + targetId), () -> moveKeys(slot, source, target),
+                () -> setSlot(target, slot, "NODE " + targetId), () -> setSlot(source, slot, "NODE " + targetId)));
+    }
+
+    private static String whileOk(List<Supplier<String>> calls) {
+        return calls.stream().map(Supplier::get).filter(reply -> !reply.equals("OK")).findFirst().orElse("OK");
+    }
+
+    private String setSlot(Node node, String slot, String action) {
+        return world.call(node, "CLUSTER SETSLOT " + slot + " " + action);
+    }
+
+    private String moveKeys(String slot, Node source, Node target) {
+        while (true) {
+            Reply reply = world.send(source, "CLUSTER GETKEYSINSLOT " + slot + " 1");
+            if (reply instanceof Reply.Array(List<Reply> keys)) {
+                if (keys.isEmpty()) {
+                    return "OK";
+                }
+                reply = world.send(source, "MIGRATE %s 6379 %s 0 1000 REPLACE"
+                        .formatted(target.host(), Client.quote(((Reply.Bulk) keys.getFirst()).value())));
+            }
+            if (reply instanceof Reply.Error) {
+                return Client.text(reply);
+            }
+            world.runFor(20);
+        }
+    }
+
+    private static List<String> importedBy(Node node) {
+        return IMPORTING.matcher(node.report("CLUSTER", "NODES")).results().map(found -> found.group(1)).toList();
+    }
+
+    /// Tries to close the open slots, and returns whether it could. A restart also opens the slots of stray keys.
+    boolean repair() {
+        List<Node> masters = world.masters();
+        masters.forEach(master -> importedBy(master).forEach(slot -> markOpen(slot, master)));
+        open.keySet().forEach(slot -> announceOwner(slot, masters));
+        if (!open.isEmpty() && open.keySet().stream().allMatch(slot -> close(slot, masters))
+                && world.runUntil(this::allAgree, AGREEMENT_MS, 50)) {
+            open.keySet().removeIf(slot -> owner(slot).isPresent());
+        }
+        return open.isEmpty();
+    }
+
+    /// An importing node ignores gossip about the slot, so it misses a failover of the source.
+    private void announceOwner(String slot, List<Node> masters) {
+        Node owner = owner(slot).orElse(masters.getFirst());
+        masters.stream().filter(master -> !claims(master, slot))
+                .forEach(master -> setSlot(master, slot, "NODE " + id(owner)));
+    }
+
+    /// Gives the slot and all its keys to the master that is importing it, or else to its owner.
+    private boolean close(String slot, List<Node> masters) {
+        Node target = masters.stream().filter(master -> importedBy(master).contains(slot)).findFirst()
+                .or(() -> owner(slot)).orElse(masters.getFirst());
+        world.record(Run.Kind.STEP, target.name, "the operator gives the open slot " + slot + " to " + target.name);
+        List<Node> others = masters.stream().filter(master -> !master.equals(target)).toList();
+        List<Supplier<String>> calls = new ArrayList<>();
+        if (claims(target, slot)) {
+            calls.add(() -> setSlot(target, slot, "STABLE"));
+        }
+        for (Node other : others) {
+            if (claims(other, slot) || !other.report("CLUSTER", "COUNTKEYSINSLOT", slot).equals("0")) {
+                calls.add(() -> setSlot(other, slot, (claims(other, slot) ? "MIGRATING " : "IMPORTING ") + id(target)));
+                calls.add(() -> moveKeys(slot, other, target));
+            }
+        }
+        for (Node master : Stream.concat(Stream.of(target), others.stream()).toList()) {
+            calls.add(() -> setSlot(master, slot, "NODE " + id(target)));
+            calls.add(() -> setSlot(master, slot, "STABLE"));
+        }
+        String reply = whileOk(calls);
+        world.record(Run.Kind.REPLY, target.name, reply);
+        return reply.equals("OK") && !(world.send(target, "CLUSTER BUMPEPOCH") instanceof Reply.Error);
+    }
+}

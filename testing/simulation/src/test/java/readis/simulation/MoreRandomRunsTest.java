@@ -1,0 +1,16 @@
+package readis.simulation;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// About two minutes of random runs, on the seeds after those of [RandomRunsTest].
+@Tag("ci")
+class MoreRandomRunsTest {
+
+    @Test
+    void noScenarioHasAViolation() {
+        for (Scenario scenario : Scenario.values()) {
+            Seeds.check(scenario, RandomRunsTest.SEEDS, 50);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package readis.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import readis.laws.Law;
+
+/// The command, in processes of its own.
+@Tag("ci")
+class SimulateCommandTest {
+
+    @TempDir
+    private Path folder;
+
+    private String simulate(int status, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "-cp",
+                System.getProperty("java.class.path"), SimulateCommand.class.getName()));
+        command.addAll(List.of(arguments));
+        Path output = folder.resolve("output");
+        Process process = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)
+                .redirectOutput(output.toFile()).start();
+        try {
+            assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.exitValue()).as(Files.readString(output)).isEqualTo(status);
+            return Files.readString(output);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
+    @Law("SIM-1")
+    void aTraceDependsNeitherOnTheProcessNorOnEarlierRuns() throws IOException, InterruptedException {
+        for (String scenario : List.of("sentinel", "cluster")) {
+            assertThat(simulate(0, scenario, "--seed", "7", "--trace", "one")).contains("No violation.");
+            assertThat(simulate(0, scenario, "--seed", "6", "--runs", "2", "--trace", "two"))
+                    .contains("2/2 runs", "with a failover");
+            assertThat(Files.mismatch(folder.resolve("one"), folder.resolve("two"))).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aViolationAndABadScriptHaveTheirExitStatus() throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("script"), "standalone a\na> PING\nexpect PANG");
+        assertThat(simulate(1, "script")).contains("'PANG' is not in the reply: PONG");
+        Files.writeString(folder.resolve("script"), "standalone a\nin 5ms wait 1s");
+        assertThat(simulate(2, "script")).contains("line 2: unknown step 'wait'");
+    }
+}
