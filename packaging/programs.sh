@@ -132,21 +132,47 @@ start_child_server() {
     exec 3<&-
 }
 
+socket_folder=
+
 stop_child_server() {
     trap - EXIT
     kill "$server_process" 2>/dev/null || true
     wait "$server_process" || true
+    [ -z "$socket_folder" ] || rm -rf "$socket_folder"
+}
+
+# Prints the last value of option $1 among the arguments after $2, or else $2.
+value_of() {
+    name=$1 value=$2 previous=
+    shift 2
+    for word in "$@"; do
+        [ "$previous" != "$name" ] || value=$word
+        previous=$word
+    done
+    printf '%s\n' "$value"
+}
+
+# Sets socket, the path of a Unix socket for the REPL: the one in these settings, or else a private one.
+choose_socket() {
+    socket=$(value_of --unixsocket '' "$@")
+    case $socket in
+        '') socket_folder=$(mktemp -d) && socket=$socket_folder/readis.sock ;;
+        /*) ;;
+        *) socket=$(readlink -f -- "$(value_of --dir . "$@")")/$socket ;;
+    esac
 }
 
 # Runs a server with these settings until the REPL exits.
 serve_with_repl() {
-    wanted_port=6379
-    previous=
-    for word in "$@"; do
-        [ "$previous" != --port ] || wanted_port=$word
-        previous=$word
-    done
-    log=$logs/readis-$wanted_port.log
+    wanted_port=$(value_of --port 6379 "$@")
+    tls_port=$(value_of --tls-port 0 "$@")
+    socket=
+    # The REPL has no client certificate.
+    if [ "$wanted_port" = 0 ] && [ "$tls_port" != 0 ]; then
+        choose_socket "$@"
+        set -- "$@" --unixsocket "$socket"
+    fi
+    log=$logs/readis-$wanted_port${socket:+-tls-$tls_port}.log
     start_child_server "-XX:AOTCache=$server_cache" "$log" --enable-xray-command local "$@"
     if [ -z "$port" ]; then
         cat "$log" >&2
@@ -158,7 +184,7 @@ serve_with_repl() {
     # A handler is not inherited: the REPL receives Ctrl-C, and this shell survives it.
     trap : INT
     status=0
-    (become_client --stops-server -p "$port") || status=$?
+    (become_client --stops-server -p "$port" ${socket:+-s "$socket"}) || status=$?
     exit "$status"
 }
 

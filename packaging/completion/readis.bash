@@ -9,7 +9,8 @@ _readis() {
     local options=
     case ${COMP_WORDS[1]} in
         server | sentinel) options='--port --dir --appendonly --requirepass --replicaof --check-config --help' ;;
-        cli) options='-h -p -s -a --user -u -n -c -x -3 -e --raw --no-raw --json --version --help' ;;
+        cli) options='-h -p -s -a --user -u -n -c -x -3 -e --raw --no-raw --json --version --help
+            --tls --cacert --cacertdir --cert --key --sni --insecure --tls-ciphers --tls-ciphersuites' ;;
         rdb) options='--json --summary --help' ;;
         aof) options='--fix --help' ;;
         bench | cluster | failover-demo) options=--help ;;

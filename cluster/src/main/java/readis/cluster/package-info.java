@@ -27,7 +27,8 @@
 /// | 9 MODULE | number of the module 8, length 4, kind 1, message |
 ///
 /// A gossip entry has 104 bytes: id 40, last ping 4, last pong 4 (both in Unix seconds), IP address 46, client port 2,
-/// bus port 2, flags 2, TLS port 2, reserved 2.
+/// bus port 2, flags 2, TLS port 2, reserved 2. With `tls-cluster`, the plain-text port and the TLS port change places, here
+/// and in the header.
 ///
 /// An extension has its length (4, these bytes included, a multiple of 8), its kind (2) and 2 reserved bytes; then 0 host
 /// name, 1 node name, 2 forgotten node (id 40, seconds 8) or 3 shard id (40).

@@ -169,6 +169,14 @@ class ClusterCommandsTest {
                 .isInstanceOf(IllegalArgumentException.class).hasMessageContaining(line.charAt(0) + ":6379");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"b:7 | 0 | 7", "b:7@10007,,tls-port=0 | 7 | 0", "b:0@10007,,tls-port=7 | 0 | 7"})
+    void withTlsClusterOnlyAnUnlabelledPortIsATlsPort(String address, int port, int tlsPort) {
+        ClusterMap map = new ClusterMap();
+        NodesReader.read(Topology.SMALL.file("a").replace("b:6379@16379", address), map, 0, true);
+        assertThat(map.nodes()).extracting(ClusterNode::ports).contains(new Ports(port, tlsPort, 10_007));
+    }
+
     @Test
     void filesOfOldAndTlsNodesAreRead() {
         ScriptedNode loaded = new ScriptedNode(Topology.SMALL.file("a").replace("b:6379@16379", "b:7")

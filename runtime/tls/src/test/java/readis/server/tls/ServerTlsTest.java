@@ -115,6 +115,15 @@ class ServerTlsTest {
     }
 
     @Test
+    void dhParametersAreAcceptedWithALogLine() throws IOException {
+        TlsHost host = new TlsHost("--tls-dh-params-file", "redis.dh");
+        List<String> lines = new ArrayList<>();
+        Log.capture((text, _) -> lines.add(text), host.tls::reload);
+
+        assertThat(lines).singleElement().asString().startsWith("tls-dh-params-file is ignored");
+    }
+
+    @Test
     void theSessionCacheHasTheConfiguredLimits() throws IOException {
         SSLContext context = new TlsHost("--tls-session-cache-size", "7", "--tls-session-cache-timeout", "8").tls.current()
                 .orElseThrow().serverContext();

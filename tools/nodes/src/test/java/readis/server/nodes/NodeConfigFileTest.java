@@ -67,6 +67,21 @@ class NodeConfigFileTest {
     }
 
     @Test
+    void aNodeWithOnlyATlsPortUsesTlsOnEveryLink() throws IOException {
+        Path key = Files.createFile(folder.resolve("redis.key"));
+        assertThat(generate(PAIR.replace("port", "tls-port") + "tls-key-file: redis.key").getLast().path()).content()
+                .contains("\nport 0\n", "tls-replication yes", "replicaof 127.0.0.1 7000", key.toString())
+                .doesNotContain("\nport 7001");
+    }
+
+    @Test
+    void aTlsReplicaFollowsTheTlsPortUntilTheYamlChanges() throws IOException {
+        String nodes = "nodes: [{port: 7000, tls-port: 8000}, {port: 7001, tls-port: 8001, role: replica}]\n";
+        assertThat(generate(nodes + "tls-replication: yes").getLast().role()).isEqualTo("replica of 8000");
+        assertThat(generate(nodes).getLast().role()).isEqualTo("replica of 7000");
+    }
+
+    @Test
     void aLocalClusterRefusesTheFoldersOfOtherServers() throws IOException {
         generate(PAIR);
         try (LocalCluster cluster = new LocalCluster(folder, List.of(7000, 7001), 1, List.of())) {
