@@ -25,6 +25,13 @@ class SeriesTest {
             sync_full:2; redis_replica_resyncs_full 2.0
             aof_last_write_status:ok; redis_aof_last_write_status 1.0
             aof_last_write_status:err; redis_aof_last_write_status 0.0
+            latency_histogram_get:1=3,4=5; redis_commands_latencies_usec_bucket{cmd="get",le="4.0"} 5
+            latency_histogram_get:1=3,4=5; redis_commands_latencies_usec_count{cmd="get"} 5
+            latency_spike_command:time=9,millis=250; redis_latency_spike_duration_seconds{event_name="command"} 0.25
+            config_databases:2; redis_db_keys{db="db1"} 0.0
+            cluster_state:fail; redis_cluster_state 0.0
+            cluster_stats_messages_auth-req_sent:2; redis_cluster_stats_messages_auth_req_sent 2.0
+            migrate_cached_sockets:2; redis_migrate_cached_sockets_total 2.0
             errorstat_ERR:count=4; redis_errors_total{err="ERR"} 4.0
             latency_percentiles_usec_get:p50=1.5,p99.9=8; redis_latency_percentiles_usec{cmd="get",quantile="99.9"} 8.0
             """)
@@ -60,6 +67,14 @@ class SeriesTest {
                 "redis_master_sync_in_progress" + master + "0.0", "redis_slave_repl_offset" + master + "70.0",
                 "redis_connected_slave_offset_bytes" + replica + "60.0",
                 "redis_connected_slave_lag_seconds" + replica + "4.0");
+    }
+
+    @Test
+    void aSentinelReportsEachMaster() throws IOException {
+        assertThat(exposed("master0:name=m,status=odown,address=a:1,slaves=2,sentinels=3")).contains(
+                "redis_sentinel_master_status{master_address=\"a:1\",master_name=\"m\",master_status=\"odown\"} 0.0",
+                "redis_sentinel_master_slaves{master_address=\"a:1\",master_name=\"m\"} 2.0",
+                "redis_sentinel_master_sentinels{master_address=\"a:1\",master_name=\"m\"} 3.0");
     }
 
     private static List<String> exposed(String... fields) throws IOException {

@@ -1,19 +1,24 @@
 package readis.observability.metrics;
 
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.prometheus.metrics.model.snapshots.UnknownSnapshot;
 import io.prometheus.metrics.model.snapshots.UnknownSnapshot.UnknownDataPointSnapshot;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /// Converts INFO into Prometheus metric families. A family holds the series of one name, each with its own labels.
 ///
@@ -41,6 +46,7 @@ public final class Metrics {
     }
 
     private final Map<String, Family> families = new LinkedHashMap<>();
+    private final List<HistogramDataPointSnapshot> latencies = new ArrayList<>();
 
     private Metrics() {
     }
@@ -56,7 +62,23 @@ public final class Metrics {
                 .forEach(series -> metrics.add(series.name(), series.kind(), series.help(), Labels.EMPTY,
                         series.value(fields.get(series.field()))));
         new LabelledSeries(metrics, fields).addAll();
-        return new MetricSnapshots(metrics.families.values().stream().map(Family::snapshot).toList());
+        HistogramSnapshot histograms = new HistogramSnapshot(
+                new MetricMetadata(PREFIX + "commands_latencies_usec", "Latencies per command"), metrics.latencies);
+        return new MetricSnapshots(
+                Stream.concat(metrics.families.values().stream().map(Family::snapshot), Stream.of(histograms)).toList());
+    }
+
+    /// @param cumulative the number of calls up to each duration in microseconds, in ascending order
+    void addLatencies(Labels command, Map<String, String> cumulative, double totalMicros) {
+        ClassicHistogramBuckets.Builder buckets = ClassicHistogramBuckets.builder().bucket(Double.POSITIVE_INFINITY, 0);
+        long below = 0;
+        for (Map.Entry<String, String> bucket : cumulative.entrySet()) {
+            long calls = Long.parseLong(bucket.getValue());
+            buckets.bucket(Double.parseDouble(bucket.getKey()), calls - below);
+            below = calls;
+        }
+        latencies.add(HistogramDataPointSnapshot.builder().classicHistogramBuckets(buckets.build()).sum(totalMicros)
+                .labels(command).build());
     }
 
     void add(String name, Series.Kind kind, String help, Labels labels, double value) {

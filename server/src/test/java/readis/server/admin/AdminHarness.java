@@ -40,7 +40,7 @@ final class AdminHarness implements AutoCloseable {
         client = server.connect();
     }
 
-    private static int freePort() {
+    static int freePort() {
         try (ServerSocket socket = new ServerSocket(0)) {
             return socket.getLocalPort();
         } catch (IOException failed) {

@@ -32,7 +32,7 @@ record MetricsScenario(List<String> happens, List<String> moves) {
             of("2> BLPOP queue 0", "blocked_clients total_blocking_keys"),
             of("RPUSH queue job; 2> SUBSCRIBE c; 2> PSUBSCRIBE p*; 2> SSUBSCRIBE s",
                     "pubsub_channels pubsub_patterns pubsubshard_channels"),
-            of("CONFIG SET maxclients 1; 3> PING", "max_clients rejected_connections_total"),
+            of("CONFIG SET maxclients 1; 3> PING", "max_clients config_maxclients rejected_connections_total"),
             of("CONFIG SET maxclients 1000; SET large LARGE; GET large", "memory_used_peak_bytes "
                     + "client_recent_max_input_buffer_bytes "
                     + "allocator_allocated_bytes memory_used_rss_bytes mem_fragmentation_ratio "
@@ -44,7 +44,7 @@ record MetricsScenario(List<String> happens, List<String> moves) {
             of("CONFIG SET maxmemory-clients 1mb; 4> MGET" + " large".repeat(16),
                     "evicted_clients_total client_recent_max_output_buffer_bytes"),
             of("CONFIG SET maxmemory-clients 0 maxmemory-policy allkeys-random maxmemory 1mb; SET k w",
-                    "memory_max_bytes evicted_keys_total"),
+                    "memory_max_bytes config_maxmemory evicted_keys_total"),
             of("CONFIG SET maxmemory 0 slowlog-log-slower-than 0; PING", "slowlog_length slowlog_last_id "
                     + "last_slow_execution_duration_seconds"),
             of("-- 9 s pass --; BGSAVE", "rdb_saves_total rdb_last_save_timestamp_seconds rdb_last_bgsave_duration_sec"),
@@ -55,7 +55,13 @@ record MetricsScenario(List<String> happens, List<String> moves) {
                     + "5> AUTH u; 5> SET k v; 5> GET k; 5> PUBLISH c m; AUTH nobody x",
                     "acl_access_denied_auth_total acl_access_denied_cmd_total acl_access_denied_key_total "
                             + "acl_access_denied_channel_total"),
-            of("CONFIG SET repl-backlog-size 2mb", "replication_backlog_bytes"),
+            of("CONFIG SET repl-backlog-size 2mb", "replication_backlog_bytes config_repl_backlog_size"),
+            of("CONFIG SET client-output-buffer-limit 'pubsub 9mb 5mb 7'",
+                    "config_client_output_buffer_limit_bytes config_client_output_buffer_limit_overcome_seconds"),
+            of("CONFIG SET latency-monitor-threshold 1; DEBUG SLEEP 0.002",
+                    "latency_spike_last latency_spike_duration_seconds latency_percentiles_usec_count "
+                            + "latency_percentiles_usec_sum commands_latencies_usec_bucket commands_latencies_usec_count "
+                            + "commands_latencies_usec_sum"),
             of("-- a replica comes --", "connected_slaves repl_backlog_is_active replica_resyncs_full "
                     + "connected_slave_offset_bytes connected_slave_lag_seconds "
                     + "mem_clients_slaves net_repl_output_bytes_total"),

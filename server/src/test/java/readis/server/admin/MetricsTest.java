@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,7 +27,7 @@ import readis.protocol.Request;
 import readis.server.TestServer;
 import readis.server.WireClient;
 
-/// `/metrics`: each series changes in its scenario, and the dashboard shows only series that exist.
+/// `/metrics`: series change in their scenarios, and the dashboard shows only series that exist.
 class MetricsTest {
 
     private static final Pattern LINE = Pattern.compile("(?m)^redis_(\\w+)(\\{.*})? (\\S+)$");
@@ -36,6 +35,8 @@ class MetricsTest {
     private static final Pattern PASSING = Pattern.compile("-- (\\d+) s pass --");
     private static final Duration MOMENT = Duration.ofMillis(200);
     private static final String LARGE = "x".repeat(1 << 20);
+    /// What redis_exporter 1.45 exports for a master with an AOF, except the series that docs/admin.md lists as omitted.
+    private static final Path EXPORTER_SERIES = Path.of("src/test/resources/exporter-series.txt");
 
     @TempDir
     private Path folder;
@@ -56,19 +57,28 @@ class MetricsTest {
     }
 
     @Test
-    void everySeriesMovesWhenItsThingHappens() {
-        Set<String> moved = new TreeSet<>(Set.of("up", "net_repl_input_bytes_total"));
+    void seriesChangeInTheirScenarios() throws IOException {
         try (AdminHarness pages = new AdminHarness(disk, "--dir", LosingDisk.root().toString(),
                 "--enable-debug-command", "yes", "--repl-diskless-sync-delay", "0")) {
             for (MetricsScenario scenario : MetricsScenario.ALL) {
                 Map<String, String> before = metrics(pages);
                 scenario.happens().forEach(line -> happen(pages, line));
-                moved.addAll(awaitMoves(scenario, before, () -> metricsLater(pages)));
+                awaitMoves(scenario, before, () -> metricsLater(pages));
             }
-            assertThat(names(metrics(pages))).isSubsetOf(moved);
+            assertThat(names(metrics(pages))).containsAll(Files.readAllLines(EXPORTER_SERIES));
         } finally {
             others.values().forEach(WireClient::close);
             replicas.forEach(TestServer::close);
+        }
+    }
+
+    @Test
+    void aClusterNodeReportsItsSlots() {
+        try (AdminHarness pages = new AdminHarness("--dir", folder.toString(), "--cluster-enabled", "yes",
+                "--cluster-port", String.valueOf(AdminHarness.freePort()))) {
+            pages.call("CLUSTER ADDSLOTS 1 2 3");
+            assertThat(metrics(pages)).containsEntry("cluster_slots_ok", "3.0").containsEntry("cluster_state", "0.0");
+            assertThat(pages.get("/databases").getInt("count")).isOne();
         }
     }
 
@@ -126,7 +136,7 @@ class MetricsTest {
         return metrics(pages);
     }
 
-    private static Map<String, String> metrics(AdminHarness pages) {
+    static Map<String, String> metrics(AdminHarness pages) {
         Map<String, String> metrics = new HashMap<>();
         LINE.matcher(pages.send(pages.request("/metrics")).body()).results().forEach(line ->
                 metrics.put(line.group(1) + (line.group(2) == null ? "" : line.group(2)), line.group(3)));
@@ -134,7 +144,7 @@ class MetricsTest {
     }
 
     /// A series that appears or disappears counts as changed, as when its labels carry the information.
-    private static Set<String> awaitMoves(MetricsScenario scenario, Map<String, String> before,
+    private static void awaitMoves(MetricsScenario scenario, Map<String, String> before,
             Supplier<Map<String, String>> look) {
         Set<String> missing = new HashSet<>(scenario.moves());
         await(() -> missing + " move after " + scenario.happens(), () -> {
@@ -142,7 +152,6 @@ class MetricsTest {
             missing.removeIf(series -> !of(series, now).equals(of(series, before)));
             return missing.isEmpty();
         });
-        return scenario.moves().stream().map(MetricsTest::name).collect(Collectors.toSet());
     }
 
     private static Map<String, String> of(String series, Map<String, String> metrics) {
