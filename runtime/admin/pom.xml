@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>runtime-network</artifactId>
+      <artifactId>runtime-tls</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

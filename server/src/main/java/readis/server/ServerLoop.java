@@ -94,7 +94,7 @@ public final class ServerLoop implements Runnable {
             sockets = ListeningSockets.open(server.settings(), server.files().path(), transport, server.tls(), connections);
             admin = AdminServer.open(
                     new AdminServices(services, server.security(), server.table(), server.keyspace(), adminQueue),
-                    transport.descriptorLimit());
+                    server.tls(), transport.descriptorLimit());
         } catch (IOException impossible) {
             transport.close();
             throw impossible;

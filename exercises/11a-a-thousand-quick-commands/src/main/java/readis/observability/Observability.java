@@ -24,6 +24,7 @@ public final class Observability implements Subsystem {
     private final LatencyMonitor latency;
     private final CommandMonitor monitor;
     private final HotKeys hotKeys;
+    private final ClientNames clients;
     private long threshold;
 
     /// @param sender delivers MONITOR's lines
@@ -31,6 +32,7 @@ public final class Observability implements Subsystem {
     /// @param hashing the keyspace's keyed hash function
     public Observability(InstantSource clock, Post sender, ClientNames clients, CommandLatencies commands,
             SipHash hashing) {
+        this.clients = clients;
         slowLog = new SlowLog(clock, clients);
         latency = new LatencyMonitor(clock, commands);
         monitor = new CommandMonitor(clock, sender, clients);
@@ -67,7 +69,9 @@ public final class Observability implements Subsystem {
         latency.bursts().ended(command, nanos);
         if (nanos >= threshold) {
             tookLong(session, command, request, nanos);
-            hotKeys.ran(database, command, request, isRetry);
+            if (!clients.isObserver(session)) {
+                hotKeys.ran(database, command, request, isRetry);
+            }
         }
         if (monitor.isOn() && !isRetry) {
             monitor.ended(session, command, request);

@@ -62,6 +62,37 @@ class ConsoleBrowserTest {
     }
 
     @Test
+    void aMissingPermissionAffectsOnlyItsPanel() {
+        try (AdminHarness pages = new AdminHarness("--databases", "20", "--admin-user", "viewer")) {
+            pages.call("ACL SETUSER viewer on nopass +@all -slowlog ~own*");
+            pages.call("MSET own 1 foreign 2");
+            Page page = browser.open(pages, "overview", WIDE);
+            assertThat(page.locator("#slow")).containsText("NOPERM");
+            assertThat(page.locator("#memory")).containsText("1 key in database 0");
+            assertThat(page.locator("#state")).hasText("live");
+            assertThat(page.locator("#key-database option")).hasCount(20);
+        }
+    }
+
+    @Test
+    void aNamespaceUserBrowsesAndRunsCommands() {
+        try (AdminHarness pages = new AdminHarness("--admin-user", "viewer")) {
+            pages.call("NSCREATE shop DB 3");
+            pages.call("ACL SETUSER viewer on nopass +@all ~* namespace=shop");
+            Page page = browser.open(pages, "command", WIDE);
+            for (int count = 1; count <= 2; count++) {
+                page.locator("#command-line").fill("INCR visits");
+                page.keyboard().press("Enter");
+                assertThat(page.locator("#transcript")).containsText("(integer) " + count);
+            }
+            page.locator("nav a[href='#overview']").click();
+            page.locator("#largest a").click();
+            assertThat(page.locator("#key-list")).containsText("visits");
+            assertThat(page.locator("#key-database option")).hasCount(1);
+        }
+    }
+
+    @Test
     void textsAreShownAndNeverRun() {
         try (AdminHarness pages = new AdminHarness("--slowlog-log-slower-than", "0", "--hotkeys-tracking", "yes")) {
             for (String text : TEXTS) {

@@ -91,7 +91,7 @@ class AdminCommandTest {
         try (AdminHarness pages = new AdminHarness("--enable-debug-command", "yes")) {
             pages.call("DEBUG POPULATE 200000");
             String answer = pages.post("{\"line\": \"KEYS *\"}").body();
-            assertThat(answer).contains("\"length\":200000").hasSizeLessThan(10 << 20);
+            assertThat(answer).contains("\"length\":200000").hasSizeLessThan(Excerpt.LARGEST_ANSWER);
         }
     }
 

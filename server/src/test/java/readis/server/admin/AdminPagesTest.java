@@ -159,7 +159,7 @@ class AdminPagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/keys?count=0", "/keys?count=x", "/keys?cursor=x", "/keys?db=99", "/key", "/key?key=missing",
-        "/tags", "/nothing", "/..%2fpom.xml", "/slowlog?cursor=-1", "/info/x"})
+        "/tags?cursor=x", "/nothing", "/..%2fpom.xml", "/slowlog?cursor=-1", "/info/x"})
     void whatCannotBeAnsweredIsExplained(String path) {
         try (AdminHarness pages = new AdminHarness()) {
             var answer = pages.send(pages.request(path));

@@ -6,12 +6,13 @@ import static readis.server.admin.Excerpt.ordered;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import readis.protocol.Bytes;
 import readis.protocol.Integers;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
-/// `/keys` and `/tags` list keys, `/key` shows one. All paginate with a cursor, as SCAN does.
+/// `/keys` lists keys, `/key` shows one, and `/tags` lists tags or their keys. All paginate with a cursor, as SCAN does.
 final class KeyPages {
 
     private static final int USUAL_COUNT = 100;
@@ -36,15 +37,27 @@ final class KeyPages {
                 "key", excerpt.text(fact.key()), "type", fact.type(), "ttl", fact.ttl(), "memory", fact.memory())));
     }
 
-    /// A page of the keys with a tag, from the tagging module.
+    /// A page of the tags, or of the keys with the given `tag`.
     static Object tagged(AdminClient client, Query query) {
         select(client, query);
-        Reply reply = client.ask("TAGKEYS", query.required("tag"), cursor(query), "COUNT", count(query));
+        boolean hasTag = query.values().containsKey("tag");
+        Bytes pattern = query.text("match").orElse(Bytes.of("*"));
+        Reply reply = hasTag
+                ? client.ask("TAGKEYS", query.required("tag"), cursor(query), "MATCH", pattern, "COUNT", count(query))
+                : client.ask("TAGSCAN", cursor(query), "MATCH", pattern, "COUNT", count(query));
         if (isError(reply, "ERR unknown command")) {
             throw new AdminException(AdminException.NOT_FOUND, "The module for tags is not loaded.");
         }
-        List<Reply> found = items(answer(reply));
-        return page(client, Excerpt.bytes(found.get(0)), items(found.get(1)).stream().map(Excerpt::bytes).toList());
+        Bytes cursor = Excerpt.bytes(items(answer(reply)).get(0));
+        List<Bytes> names = items(items(reply).get(1)).stream().map(Excerpt::bytes).toList();
+        return hasTag ? page(client, cursor, names) : ordered("cursor", cursor, "tags", counted(client, names));
+    }
+
+    private static List<Object> counted(AdminClient client, List<Bytes> tags) {
+        List<Reply> counts = client.ask(tags.stream().map(tag -> request("TAGCOUNT", tag)).toList());
+        Excerpt excerpt = new Excerpt(Excerpt.LARGEST_ANSWER);
+        return excerpt.all(IntStream.range(0, tags.size()).boxed().toList(),
+                i -> ordered("tag", excerpt.text(tags.get(i)), "keys", number(counts.get(i))));
     }
 
     private static Bytes cursor(Query query) {

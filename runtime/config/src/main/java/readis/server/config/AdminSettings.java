@@ -14,7 +14,9 @@ import readis.security.Security;
 /// @param bind one address
 /// @param token the secret that callers must present; empty if none is required
 /// @param user the ACL user whose rules apply to callers
-public record AdminSettings(Directive<Long> port, Directive<String> bind, Directive<String> token, Directive<String> user) {
+/// @param tls whether the pages are served over HTTPS, with the certificate in `tls-cert-file`
+public record AdminSettings(Directive<Long> port, Directive<String> bind, Directive<String> token, Directive<String> user,
+        Directive<Boolean> tls) {
 
     private static final int SHORTEST_TOKEN = 16;
 
@@ -23,7 +25,8 @@ public record AdminSettings(Directive<Long> port, Directive<String> bind, Direct
                 Directive.integer("admin-port", 0, 0, 65535).immutable(),
                 Directive.form("admin-bind", "127.0.0.1", AdminSettings::address, text -> text).immutable(),
                 Directive.form("admin-token", "", AdminSettings::token, text -> text).quoted().immutable().absentWhenEmpty(),
-                Directive.text("admin-user", "default").immutable());
+                Directive.text("admin-user", "default").immutable(),
+                Directive.yesOrNo("admin-tls", false).immutable());
     }
 
     private static String address(String text) {
@@ -42,12 +45,17 @@ public record AdminSettings(Directive<Long> port, Directive<String> bind, Direct
     }
 
     List<Directive<?>> directives() {
-        return List.of(port, bind, token, user);
+        return List.of(port, bind, token, user, tls);
     }
 
     /// Whether the admin pages are enabled.
     public boolean areOn() {
         return port.value() != 0;
+    }
+
+    /// Whether the admin pages need a certificate.
+    public boolean useTls() {
+        return areOn() && tls.value();
     }
 
     private boolean needToken() {

@@ -73,7 +73,7 @@ public final class ServerTls implements Encryption, Subsystem {
     }
 
     private void load() {
-        if (!settings.isEnabled()) {
+        if (!settings.isEnabled() && !server.admin().useTls()) {
             return;
         }
         if (ServerTls.class.getResource("/tlschannel/TlsChannel.class") == null) {

@@ -59,7 +59,7 @@ public final class TlsConfiguration {
         Optional<Path> directory = path(settings.caDirectory(), folder);
         boolean verifiesPeers = !settings.authClients().value().equals("no") || settings.cluster().value()
                 || settings.replication().value();
-        if (verifiesPeers && file.isEmpty() && directory.isEmpty()) {
+        if (settings.isEnabled() && verifiesPeers && file.isEmpty() && directory.isEmpty()) {
             throw new IllegalArgumentException("Either tls-ca-cert-file or tls-ca-cert-dir must be specified when "
                     + "tls-cluster, tls-replication or tls-auth-clients are enabled!");
         }

@@ -1,0 +1,47 @@
+package readis.server.admin;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import readis.laws.PlantedBug;
+import readis.laws.Rejects;
+
+/// Bugs in the admin pages that their properties catch.
+@Tag("ci")
+class AdminMutantsTest {
+
+    @Test
+    @Rejects("SRV-21")
+    void browsingCountsAsHits() {
+        PlantedBug.in("CommandExecutor").replace("!client.isObserver()", "true")
+                .assertCaughtBy("BrowsingMachineProperties");
+    }
+
+    @Test
+    @Rejects("SRV-21")
+    void aForeignKeyFailsTheListing() {
+        PlantedBug.in("KeyPages").replace("isError(answers.get(3 * i), FOREIGN_KEY)", "false")
+                .assertCaughtBy("BrowsingMachineProperties");
+    }
+
+    @Test
+    @Rejects("SRV-21")
+    void aNamespaceRevealsItsDatabaseNumber() {
+        PlantedBug.in("AdminClient").replace("isConfined() ? 0 :", "")
+                .assertCaughtBy("BrowsingMachineProperties");
+    }
+
+    @Test
+    @Rejects("SRV-22")
+    void escapesAreNotCounted() {
+        PlantedBug.in("admin.Json").replace("ESCAPE_LENGTH = 6", "ESCAPE_LENGTH = 1")
+                .assertCaughtBy("AdminLimitsProperties#aLargeStringArrivesWholeInBoundedPages");
+    }
+
+    @Test
+    @Rejects("SRV-22")
+    void theNewestRequestIsRefused() {
+        PlantedBug.in("RequestThreads").replace("running.removeFirst().interrupt();",
+                        "throw new IllegalStateException();")
+                .assertCaughtBy("AdminLimitsProperties#stalledConnectionsDoNotBlockTheHealthCheck");
+    }
+}
