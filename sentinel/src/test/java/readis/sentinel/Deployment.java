@@ -37,19 +37,13 @@ final class Deployment {
     private final Set<String> down = new LinkedHashSet<>();
 
     /// Starts everything and lets the sentinels discover each other.
-    ///
-    /// @param groups each a master followed by its replicas; it is monitored under the name of its first master
-    Deployment(long seed, int sentinelCount, int quorum, List<List<String>> groups) {
+    Deployment(long seed, int sentinelCount, int quorum) {
         Random random = new Random(seed);
         network = new SimulatedNetwork(random);
-        List<String> file = new ArrayList<>();
-        for (List<String> group : groups) {
-            String master = group.getFirst();
-            group.forEach(host -> servers.put(host,
-                    new SimulatedRedis(host, Optional.of(master).filter(_ -> !host.equals(master)), 1, network, this)));
-            file.addAll(List.of("monitor %s %s 6379 %d".formatted(master, master, quorum),
-                    "down-after-milliseconds " + master + " 3000", "failover-timeout " + master + " 10000"));
-        }
+        SERVERS.forEach(host -> servers.put(host,
+                new SimulatedRedis(host, Optional.of("a").filter(_ -> !host.equals("a")), network, this)));
+        List<String> file = List.of("monitor m a 6379 " + quorum, "down-after-milliseconds m 3000",
+                "failover-timeout m 10000");
         for (String host : SENTINELS.subList(0, sentinelCount)) {
             sentinels.put(host, new SimulatedSentinel(host, file, this, new Random(random.nextLong())));
             sentinels.get(host).start();
@@ -57,7 +51,7 @@ final class Deployment {
         network.pass(6000);
     }
 
-    SimulatedRedis redis(String host) {
+    private SimulatedRedis redis(String host) {
         return servers.get(host);
     }
 
@@ -75,10 +69,10 @@ final class Deployment {
         return servers.keySet().stream().filter(host -> redis(host).master().isEmpty() && !down.contains(host)).toList();
     }
 
-    /// The distinct hosts that the running sentinels report as the master of this name.
-    List<String> reportedMasters(String name) {
+    /// The distinct hosts that the running sentinels report as the master.
+    List<String> reportedMasters() {
         return sentinels.keySet().stream().filter(host -> !down.contains(host))
-                .map(host -> sentinels.get(host).process.run(Request.of("SENTINEL", "get-master-addr-by-name", name)))
+                .map(host -> sentinels.get(host).process.run(Request.of("SENTINEL", "get-master-addr-by-name", "m")))
                 .map(reply -> ScriptedSentinel.text(reply).replace(" 6379", "")).distinct().toList();
     }
 
@@ -106,7 +100,7 @@ final class Deployment {
         if (sentinels.containsKey(host)) {
             sentinels.get(host).start();
         } else {
-            servers.put(host, new SimulatedRedis(host, redis(host).master(), redis(host).offset(), network, this));
+            servers.put(host, new SimulatedRedis(host, redis(host).master(), network, this));
         }
     }
 

@@ -66,7 +66,7 @@ record Scenario(long seed, int sentinels, int quorum, List<Step> steps) {
     }
 
     Deployment run() {
-        Deployment deployment = new Deployment(seed, sentinels, quorum, List.of(Deployment.SERVERS));
+        Deployment deployment = new Deployment(seed, sentinels, quorum);
         steps.forEach(deployment::take);
         return deployment;
     }

@@ -3,9 +3,7 @@ package readis.sentinel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Set;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -52,7 +50,7 @@ class SentinelProperties {
 
     private static boolean hasConverged(Deployment deployment) {
         List<String> masters = deployment.masters();
-        return masters.size() == 1 && deployment.reportedMasters("a").equals(masters)
+        return masters.size() == 1 && deployment.reportedMasters().equals(masters)
                 && deployment.replicasOf(masters.getFirst()).size() == 2;
     }
 
@@ -65,30 +63,5 @@ class SentinelProperties {
     @Property(tries = 3)
     void aScenarioIsDeterministic(@ForAll("scenarios") Scenario scenario) {
         assertThat(scenario.run().trace).isEqualTo(scenario.run().trace);
-    }
-
-    /// A split vote can delay any failover until the retry, so this is a statement about most runs.
-    @Property(tries = 20)
-    void mastersThatDieTogetherAreReplacedWithoutARetry(@ForAll long seed) {
-        Deployment deployment = new Deployment(seed, 3, 2, List.of(List.of("a", "b"), List.of("c", "d"), List.of("e", "f")));
-        deployment.take(new Scenario.KillMaster());
-        deployment.network.pass(10_000);
-        Statistics.label("replaced").collect(deployment.masters().size())
-                .coverage(coverage -> coverage.check(3).percentage(share -> share >= 60));
-    }
-
-    @Example
-    void usage() {
-        Deployment deployment = new Deployment(1, 3, 2, List.of(Deployment.SERVERS));
-        deployment.take(new Scenario.Partition(Set.of("b")));
-        deployment.redis("a").write();
-        deployment.network.pass(500);
-        deployment.take(new Scenario.KillMaster());
-        deployment.take(new Scenario.Heal());
-        deployment.network.pass(30_000);
-        assertThat(deployment.reportedMasters("a")).as("only c has the last write").containsExactly("c");
-        deployment.repair();
-        deployment.network.pass(30_000);
-        assertThat(deployment.replicasOf("c")).containsExactly("a", "b");
     }
 }

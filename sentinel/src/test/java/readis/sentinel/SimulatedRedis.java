@@ -14,9 +14,9 @@ import readis.protocol.RequestLimits;
 import readis.simulation.SimulatedConnection;
 import readis.simulation.SimulatedNetwork;
 
-/// A model of a monitored server: it has a role, an offset and the hello channel, and executes SLAVEOF.
+/// A model of a monitored server: it has a role and the hello channel, and executes SLAVEOF.
 ///
-/// Its data is only the offset, which a replica copies on each tick if it can reach its master.
+/// It has no data. Failovers of real servers are tested in `testing/simulation`.
 final class SimulatedRedis {
 
     static final int PORT = 6379;
@@ -28,15 +28,13 @@ final class SimulatedRedis {
     private final Set<Client> subscribers = new LinkedHashSet<>();
     private final String runId;
     private Optional<String> master;
-    private long offset;
     private long linkDownSince;
 
-    SimulatedRedis(String host, Optional<String> master, long offset, SimulatedNetwork network, Deployment deployment) {
+    SimulatedRedis(String host, Optional<String> master, SimulatedNetwork network, Deployment deployment) {
         this.host = host;
         this.network = network;
         this.deployment = deployment;
         this.master = master;
-        this.offset = offset;
         runId = "%040x".formatted(host.hashCode() * 31L + network.now() & Long.MAX_VALUE);
         network.listen(host, Client::new);
         tick();
@@ -46,25 +44,15 @@ final class SimulatedRedis {
         return master;
     }
 
-    long offset() {
-        return offset;
-    }
-
-    /// A client writes.
-    void write() {
-        offset++;
-    }
-
     private void tick() {
         network.schedule(host, TICK, () -> {
-            master.ifPresent(this::replicate);
+            master.ifPresent(this::checkLink);
             tick();
         });
     }
 
-    private void replicate(String other) {
+    private void checkLink(String other) {
         if (deployment.isReachable(host, other)) {
-            offset = deployment.redis(other).offset;
             linkDownSince = 0;
         } else if (linkDownSince == 0) {
             linkDownSince = network.now();
@@ -77,8 +65,8 @@ final class SimulatedRedis {
             text.append("role:master\r\n");
             int number = 0;
             for (String replica : deployment.replicasOf(host)) {
-                text.append("slave%d:ip=%s,port=%d,state=online,offset=%d,lag=0\r\n".formatted(
-                        number++, replica, PORT, offset));
+                text.append("slave%d:ip=%s,port=%d,state=online,offset=1,lag=0\r\n".formatted(
+                        number++, replica, PORT));
             }
             return text.toString();
         }
@@ -87,7 +75,7 @@ final class SimulatedRedis {
         if (linkDownSince != 0) {
             text.append("master_link_down_since_seconds:%d\r\n".formatted((network.now() - linkDownSince) / 1000));
         }
-        return text.append("slave_repl_offset:%d\r\nslave_priority:100\r\n".formatted(offset)).toString();
+        return text.append("slave_repl_offset:1\r\nslave_priority:100\r\n").toString();
     }
 
     /// A sentinel that is connected.
