@@ -70,8 +70,9 @@ function categoryOf({kind, node, text}, before) {
       return CONTROL_MESSAGE.test(text) ? 'decision' : 'traffic';
     case 'LOG': return DECISION_LOG.test(text) ? 'decision' : 'log';
     case 'STATE': return text.split(',')[0] === before.states.get(node)?.split(',')[0] ? 'state' : 'milestone';
-    case 'REPLY': return 'decision';
-    case 'STEP': return /^(wait|until|expect) /.test(text) ? 'decision' : 'milestone';
+    case 'REPLY':
+    case 'STALE': return 'decision';
+    case 'STEP': return /^(wait|until|expect|in) /.test(text) ? 'decision' : 'milestone';
     default: return 'milestone';
   }
 }
@@ -84,6 +85,7 @@ function abbreviator({nodes, events}) {
     if (id) names.set(id[1], node);
   }
   return text => text.replace(/\b([0-9a-f]{40})\b( \(\))?/g, (_, id) => names.get(id) ?? id.slice(0, 6) + '…')
+    .replace(/\b(\w+)\.test[ :]2?6379\b/g, '$1')
     .replace(/\b192\.0\.2\.(\d+)[ :]2?6379\b/g, (address, host) => nodes[host - 1] ?? address);
 }
 
@@ -113,7 +115,7 @@ function markLostWrites(entries) {
   const commands = entries.filter(entry => entry.kind === 'STEP' && entry.text.startsWith(entry.node + '> '));
   for (const loss of entries.filter(entry => entry.kind === 'LOST')) {
     const write = commands.findLast(({index, node, text}) =>
-      index < loss.index && loss.text.includes(text.slice(node.length + 2)));
+      index < loss.index && loss.text.startsWith(`${node} acknowledged ${text.slice(node.length + 2)} and lost it`));
     if (write) write.isLost = true;
   }
 }

@@ -109,7 +109,7 @@ function onKey(press) {
 }
 
 function verdict() {
-  const totals = [['FAILOVER', 'failover'], ['LOST', 'lost write']]
+  const totals = [['FAILOVER', 'failover'], ['LOST', 'loss report']]
     .map(([kind, noun]) => [entries.filter(entry => entry.kind === kind).length, noun])
     .filter(([count]) => count > 0).map(([count, noun]) => counted(count, noun));
   return run.violation ? `Violation · ${run.violation}` : ['No violation', ...totals].join(' · ');

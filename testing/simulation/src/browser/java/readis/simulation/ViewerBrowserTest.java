@@ -1,0 +1,170 @@
+package readis.simulation;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.options.BoundingBox;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The viewer in Chromium, on real runs. Each test leaves a screenshot in `target/screenshots`.
+@Tag("ci")
+class ViewerBrowserTest {
+
+    private static Playwright playwright;
+    private static Browser browser;
+
+    private final Page page = browser.newPage();
+    private final Locator current = page.locator(".current");
+    private final List<String> errors = new ArrayList<>();
+    private final List<String> requests = new ArrayList<>();
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void launch() {
+        Path chromium = Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
+                .flatMap(bin -> Stream.of("chromium", "chromium-browser", "google-chrome").map(name -> Path.of(bin, name)))
+                .filter(Files::isExecutable).findFirst()
+                .orElseThrow(() -> new IllegalStateException("There is no Chromium on the PATH: apt-get install chromium"));
+        playwright = Playwright.create(
+                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+        browser = playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(chromium));
+    }
+
+    @AfterAll
+    static void quit() {
+        playwright.close();
+    }
+
+    @AfterEach
+    void thePageIsSelfContainedAndReportsNoError(TestInfo test) {
+        page.screenshot(new Page.ScreenshotOptions()
+                .setPath(Path.of("target/screenshots", test.getTestMethod().orElseThrow().getName() + ".png")));
+        page.close();
+        assertThat(errors).isEmpty();
+        assertThat(requests).hasSize(1);
+    }
+
+    private void open(String script) throws IOException {
+        page.onPageError(errors::add);
+        page.onConsoleMessage(message -> errors.add(message.text()));
+        page.onRequest(request -> requests.add(request.url()));
+        Path file = Files.writeString(folder.resolve("run.html"), Simulation.run(Script.parse(script)).html());
+        page.navigate(file.toUri().toString());
+    }
+
+    private void find(String text) {
+        page.keyboard().press("/");
+        page.keyboard().insertText(text);
+        press("Enter", text);
+        page.locator("main").focus();
+    }
+
+    private void press(String key, String selected) {
+        page.keyboard().press(key);
+        assertThat(current).containsText(selected);
+        assertThat(current).isInViewport();
+    }
+
+    private static double centre(Locator element) {
+        BoundingBox box = element.boundingBox();
+        return box.x + box.width / 2;
+    }
+
+    @Test
+    void aFailoverShowsTheCrashTheVotesAndTheNewRole() throws IOException {
+        open("cluster a b c | d\na> SET b 1\nwait 200ms\ncrash a\nwait 5s");
+        Locator nodes = page.locator(".node");
+        assertThat(nodes.locator("b")).hasText(new String[] {"a", "b", "c", "d"});
+        assertThat(nodes.last()).containsText("replica of a");
+        find("a is down");
+        assertThat(current.locator(".lane.down")).hasCount(1);
+        assertThat(centre(current.locator(".cross"))).isCloseTo(centre(nodes.first()), within(2.0));
+        find("FAILOVER_AUTH_ACK epoch 5");
+        assertThat(current.locator(".arrow")).hasCount(1);
+        assertThat(centre(nodes.last()) - centre(current.locator(".mark"))).as("the arrowhead").isBetween(1.0, 12.0);
+        find("d is master");
+        assertThat(nodes.last()).containsText(Pattern.compile("master\\s+epoch 5\\s+offset [1-9]"));
+    }
+
+    @Test
+    void aSplitBrainShowsThePartitionAndTheLostWrite() throws IOException {
+        open(Files.readString(Path.of("scripts/split-brain.txt")));
+        assertThat(current.locator(".wall")).hasCount(1);
+        assertThat(centre(current.locator(".isolated"))).isCloseTo(centre(page.locator(".node").first()), within(2.0));
+        find("I voted for s");
+        find("a> SET k 1");
+        assertThat(page.locator(".node.master")).hasCount(2);
+        assertThat(page.locator(".lost .text")).hasText("a> SET k 1");
+        press("ArrowRight", "heal");
+        assertThat(current.locator(".wall, .isolated")).hasCount(0);
+        assertThat(page.locator("#overview .LOST")).hasCount(1);
+    }
+
+    @Test
+    void keysStepAndUnfoldHeartbeats() throws IOException {
+        open("replication a b c\na> ECHO hello\nwait 3s\ncut a c\npause b");
+        assertThat(page.locator(".HEARTBEAT")).hasCount(0);
+        press("ArrowDown", "hello");
+        press("ArrowRight", "cut a c");
+        assertThat(current.locator(".isolated")).hasCount(2);
+        assertThat(page.locator("footer")).containsText("Cut links: a → c");
+        press("ArrowRight", "pause b");
+        assertThat(page.locator(".node.paused b")).hasText("b");
+        press("ArrowLeft", "cut a c");
+        press("ArrowUp", "heartbeats");
+        page.keyboard().press("Enter");
+        assertThat(page.locator(".HEARTBEAT").first()).isVisible();
+    }
+
+    @Test
+    void aLongRunFitsAPhone() throws IOException {
+        page.setViewportSize(380, 800);
+        open("cluster a b c | d e f\nload\nwait 3s\npartition a d | b c e f\nwait 2s");
+        page.getByLabel("heartbeats").check();
+        page.getByLabel("traffic").check();
+        press("End", "");
+        assertThat(page.locator("#rows").boundingBox().height).isGreaterThan(20_000);
+        assertThat(page.locator(".row").count()).isLessThan(50);
+        press("Home", "");
+        page.locator("#overview .STEP").nth(1).click();
+        assertThat(page.locator(".row.STEP").first()).containsText("partition");
+        assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(380);
+    }
+
+    @Test
+    void aViolationIsSelectedAndUserTextStaysText() throws IOException {
+        String markup = "</script><!--<img src=x onerror=console.log(1)>/* CODE */$&";
+        open("replication constructor b\nconfig replica-read-only no\nconstructor> SET j '%s'\nb> SET k 1\nwait 1s"
+                .formatted(markup));
+        assertThat(page.locator("h1")).containsText("Violation · divergence");
+        assertThat(page.locator(".current.VIOLATION")).isInViewport();
+        find("SET j " + markup);
+        assertThat(page.locator("footer")).containsText(markup);
+        page.getByText("Script", new Page.GetByTextOptions().setExact(true)).click();
+        assertThat(page.locator("#script")).isVisible();
+        assertThat(page.locator("#script")).containsText(markup);
+        assertThat(page.locator("img")).hasCount(0);
+    }
+}
