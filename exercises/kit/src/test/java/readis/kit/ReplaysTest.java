@@ -1,0 +1,57 @@
+package readis.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import readis.simulation.Script;
+import readis.simulation.Simulation;
+
+/// The simulator on the starters of the Repair exercises, which contain their bugs.
+@Tag("ci")
+class ReplaysTest {
+
+    private final Course course = Course.here();
+    @TempDir
+    private Path folder;
+
+    @Test
+    void everyScriptPassesOnTheReference() {
+        assertThat(course.exercises()).flatMap(exercise -> Sources.below(exercise.folder().resolve(Replays.SCRIPTS), ".txt"))
+                .isNotEmpty().allSatisfy(script ->
+                        assertThat(Simulation.run(Script.parse(Sources.read(script))).violation()).isEmpty());
+    }
+
+    @Test
+    void aFailedTaskLinksARunOfTheStudentsClasses() throws IOException {
+        Exercise exercise = course.exercise("08b").only(2);
+        new Grading(course, exercise, Optional.empty(), 1).grade(exercise.folder().resolve("src"), folder);
+        Path page = folder.resolve("replay-2.html");
+        assertThat(folder.resolve("card.txt")).content().contains("Replay: " + page.toUri());
+        assertThat(Sources.read(page).contains("\"kind\":\"VIOLATION\"")).as("the page shows a violation").isTrue();
+        Grading.clear(folder);
+        assertThat(page).doesNotExist();
+    }
+
+    @Test
+    void simulateRunsTheStudentsClasses() throws IOException, InterruptedException {
+        assertThat(simulate("09b", 1)).contains("voted twice");
+        assertThat(simulate("99z", 2)).contains("there is no exercise '99z'");
+        assertThat(simulate("08c", 2)).contains("08c has no classes");
+    }
+
+    private String simulate(String id, int status) throws IOException, InterruptedException {
+        Path script = course.exercise("09b").folder().resolve("replays/task-2.txt");
+        Path output = folder.resolve("output.txt");
+        Process process = new StudentClasses(folder)
+                .java(List.of(Simulate.class.getName(), script.toString(), "--exercise", id, "--seed", "1", "--no-shrink"))
+                .redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        assertThat(process.waitFor()).as(() -> Sources.read(output)).isEqualTo(status);
+        return Sources.read(output);
+    }
+}
