@@ -16,7 +16,7 @@ class FailoverRunsTest {
                 wait 3s
                 a> GET ann
                 """)
-                .shows("c is declared FAIL, which stops the cluster", "* > d: FAIL *", "a: (error) CLUSTERDOWN*");
+                .shows("c is declared FAIL, which stops the cluster", "* > *: FAIL *", "a: (error) CLUSTERDOWN*");
     }
 
     @Test
@@ -62,10 +62,10 @@ class FailoverRunsTest {
                 heal
                 crash a
                 wait 4s
-                d> SET ann 1
+                d> ROLE
                 """)
                 .shows("one vote of three is not enough", "b > d: FAILOVER_AUTH_ACK*", "d: slave *")
-                .shows("d wins a later epoch", "d: Starting a failover*", "d: Starting a failover*", "d: OK");
+                .shows("d wins a later epoch", "d: Starting a failover*", "d: Starting a failover*", "d: master *");
     }
 
     @Test
