@@ -218,6 +218,11 @@ final class Connection implements ClientConnection {
     }
 
     @Override
+    public boolean isTls() {
+        return socket.isTls();
+    }
+
+    @Override
     public boolean isOverLimit() {
         pipeline.notePeak();
         pipeline.checkLimit();
