@@ -57,7 +57,8 @@ class FailoverRunsTest {
                 crash a
                 until Start of election delayed
                 partition c | d
-                wait 3500ms
+                until Starting a failover election
+                wait 2200ms
                 d> ROLE
                 heal
                 crash a
