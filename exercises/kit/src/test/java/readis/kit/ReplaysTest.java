@@ -29,7 +29,7 @@ class ReplaysTest {
 
     @Test
     void aFailedTaskLinksARunOfTheStudentsClasses() throws IOException {
-        Exercise exercise = course.exercise("08b").only(2);
+        Exercise exercise = course.exercise("09b").only(2);
         new Grading(course, exercise, Optional.empty(), 1).grade(exercise.folder().resolve("src"), folder);
         Path page = folder.resolve("replay-2.html");
         assertThat(folder.resolve("card.txt")).content().contains("Replay: " + page.toUri());

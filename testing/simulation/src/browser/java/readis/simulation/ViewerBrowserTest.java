@@ -119,7 +119,8 @@ class ViewerBrowserTest {
         assertThat(page.locator(".lost .text")).hasText("a> SET k 1");
         press("ArrowRight", "heal");
         assertThat(current.locator(".wall, .isolated")).hasCount(0);
-        assertThat(page.locator("#overview .LOST")).hasCount(1);
+        page.locator("#overview .LOST").click();
+        assertThat(current).containsText("a acknowledged SET k 1 and lost it");
     }
 
     @Test
@@ -149,7 +150,7 @@ class ViewerBrowserTest {
         assertThat(page.locator(".row").count()).isLessThan(50);
         press("Home", "");
         page.locator("#overview .STEP").nth(1).click();
-        assertThat(page.locator(".row.STEP").first()).containsText("partition");
+        assertThat(current).containsText("partition");
         assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(380);
     }
 

@@ -16,7 +16,6 @@ import readis.protocol.ReplyDecoder;
 final class Messages {
 
     private static final int MAX_LABEL = 200;
-    private static final int MAX_MESSAGES = 12;
     private static final int BUS_LENGTH_OFFSET = 4;
     private static final int BUS_TYPE_OFFSET = 12;
     private static final int BUS_EPOCH_OFFSET = 16;
@@ -44,7 +43,7 @@ final class Messages {
         ByteBuffer input = ByteBuffer.wrap(bytes.getBytes(StandardCharsets.ISO_8859_1));
         List<String> labels = new ArrayList<>();
         ReplyDecoder decoder = new ReplyDecoder();
-        while (input.hasRemaining() && labels.size() < MAX_MESSAGES) {
+        while (input.hasRemaining()) {
             int start = input.position();
             if (bytes.startsWith("RCmb", start) && input.remaining() >= BUS_HEADER) {
                 labels.add(busMessage(input));

@@ -71,8 +71,9 @@ function drawBand(nodes, node, milestones, end) {
 function drawOverview(svg, nodes, entries, end) {
   const milestones = entries.filter(entry => entry.category === 'milestone');
   const bottom = BAND_HEIGHT * (nodes.length + 1);
-  const markers = milestones.filter(({kind}) => kind !== 'STATE').map(({kind, time, label}) =>
-    shape('g', {class: kind}, shape('title', {}, label), glyph(percent(time / end), 1, 'mark', 'M-4 0 h8 l-4 8 z')));
+  const markers = milestones.filter(({kind}) => kind !== 'STATE').map(({kind, index, time, label}) =>
+    shape('g', {class: kind, 'data-index': index}, shape('title', {}, label),
+      glyph(percent(time / end), 1, 'mark', 'M-4 0 h8 l-4 8 z')));
   const tick = 1000 * ([1, 2, 5, 10, 30, 60].find(step => end / 1000 / step <= 8) ?? 300);
   const axis = Array.from({length: Math.floor(end / tick) + 1}, (_, i) =>
     shape('text', {x: percent(i * tick / end), y: bottom + 11, 'text-anchor': 'middle'}, `${i * tick / 1000} s`));

@@ -66,7 +66,8 @@ function categoryOf({kind, node, text}, before) {
   switch (kind) {
     case 'HEARTBEAT': return 'heartbeat';
     case 'MESSAGE':
-      if (text === '+OK' && roleOf(before, node) === 'sentinel') return 'heartbeat';
+      // A sentinel's routine replies: to the setup of a link, and INFO in pieces.
+      if (/^\+OK$|\(fragment/.test(text) && roleOf(before, node) === 'sentinel') return 'heartbeat';
       return CONTROL_MESSAGE.test(text) ? 'decision' : 'traffic';
     case 'LOG': return DECISION_LOG.test(text) ? 'decision' : 'log';
     case 'STATE': return text.split(',')[0] === before.states.get(node)?.split(',')[0] ? 'state' : 'milestone';

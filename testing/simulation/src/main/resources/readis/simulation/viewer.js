@@ -77,6 +77,8 @@ function findNext(wanted) {
 }
 
 function seek(click) {
+  const marker = click.target.closest('[data-index]');
+  if (marker) return refold(entries[marker.dataset.index]);
   const {left, width} = byId('overview').getBoundingClientRect();
   const distance = row => Math.abs(row.time - duration * (click.clientX - left) / width);
   select(rows.reduce((best, row, position) => distance(row) < distance(rows[best]) ? position : best, 0));

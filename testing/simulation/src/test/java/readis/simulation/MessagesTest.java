@@ -23,7 +23,7 @@ class MessagesTest {
     @Test
     void aHeartbeatDoesNotHideTheMessageAfterIt() {
         assertThat(label(PING)).isEqualTo("HEARTBEAT PING");
-        assertThat(label(PING + "*2\r\n$3\r\nDEL\r\n$1\r\nk\r\n")).isEqualTo("MESSAGE DEL k");
+        assertThat(label(PING.repeat(50) + "*2\r\n$3\r\nDEL\r\n$1\r\nk\r\n")).isEqualTo("MESSAGE DEL k");
         assertThat(label(busMessage(1, 7))).isEqualTo("HEARTBEAT PONG");
         assertThat(label(busMessage(1, 7) + busMessage(5, 8))).isEqualTo("MESSAGE FAILOVER_AUTH_REQUEST epoch 8");
     }
