@@ -91,8 +91,15 @@ final class Durability {
                 && node.inspector().setting("no-appendfsync-on-rewrite").equals("no");
     }
 
-    /// The node has sent a reply or a REPLCONF ACK in the middle of a round.
-    void acknowledged() {
+    /// A crash right now would break the promise, so there is no need to wait for one.
+    void acknowledgedUnwritten() {
+        if (syncs("always")) {
+            world.violate("durability: " + node.name + " sent REPLCONF ACK before its AOF, despite appendfsync always");
+        }
+    }
+
+    /// The node has sent a reply in the middle of a round.
+    void replied() {
         if (syncs("always")) {
             changed();
             promise(latest(), "appendfsync always");

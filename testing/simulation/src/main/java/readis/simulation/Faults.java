@@ -8,8 +8,8 @@ import readis.server.network.InMemoryLink;
 /// Injects and heals the faults of a script. None of them takes time.
 record Faults(World world) {
 
-    /// Delays up to this are far below all timeouts.
-    private static final long HARMLESS_DELAY_MS = 200;
+    /// Delays up to this are below all timeouts.
+    private static final long HARMLESS_DELAY_MS = 400;
 
     static long millis(String time) {
         return Long.parseLong(time.replaceAll("[ms]", "")) * (time.endsWith("ms") ? 1 : 1000);

@@ -3,7 +3,8 @@ package readis.simulation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import readis.server.ServerInspector;
 import readis.server.ServerInspector.Buffer;
 import readis.simulation.Lineage.Position;
@@ -11,6 +12,7 @@ import readis.simulation.Lineage.Position;
 /// Watches one node's log and its state after every round, and feeds the checkers.
 final class Monitor {
 
+    private static final Pattern ACK = Pattern.compile("REPLCONF\r\n.3\r\nACK\r\n.\\d+\r\n(\\d{1,18})");
     private static final long PERIOD_MS = 500;
 
     /// Under load, data is compared at multiples of this offset. All nodes therefore pick the same samples.
@@ -79,10 +81,15 @@ final class Monitor {
         }
     }
 
-    /// The node has written to a socket.
-    void sent(BooleanSupplier isAcknowledgement) {
-        if (isLoaded && node.inspector().hasUnwrittenAof() && isAcknowledgement.getAsBoolean()) {
-            durability.acknowledged();
+    /// The node has written to a socket. An ACK that was queued in an earlier round promises nothing new.
+    void sent(Supplier<String> bytes, boolean isReply) {
+        if (!isLoaded || !node.inspector().hasUnwrittenAof()) {
+            return;
+        }
+        if (isReply) {
+            durability.replied();
+        } else if (ACK.matcher(bytes.get()).results().anyMatch(ack -> Long.parseLong(ack.group(1)) > offset)) {
+            durability.acknowledgedUnwritten();
         }
     }
 

@@ -14,6 +14,7 @@ import readis.simulation.Lineage.Position;
 final class RandomClient {
 
     private static final long TIMEOUT_MS = 700;
+    private static final String DUMP = "HINCRBY @h n 1;DUMP @h";
     private static final String PADDING = "x".repeat(3000);
 
     /// `@` is the hash tag, `#` a random digit, `%` the last DUMP, and `;` separates the commands of a pipeline.
@@ -24,7 +25,7 @@ final class RandomClient {
             "GEOADD @g # # m#", "LPUSH @q #", "BLPOP @q 0.0#", "BLMOVE @q @o LEFT RIGHT 0.0#", "COPY @h @c REPLACE",
             "PEXPIRE @s #00", "SORT @s ALPHA STORE @o", "INCR @n;WAIT 1 #0", "INCR @n;WAITAOF 0 1 #0",
             "WATCH @t;MULTI;INCR @n;RENAME @t @c;EXEC", "SELECT 1;INCR @n;SELECT 0", "PUBLISH news " + PADDING,
-            "DUMP @h", "RESTORE @r #00 % REPLACE", "RESTORE @r# #0 %;PERSIST @r#", "TAG @h t#", "UNTAG @h t#",
+            DUMP, "RESTORE @r #00 % REPLACE", "RESTORE @r# #0 %;PERSIST @r#", "TAG @h t#", "UNTAG @h t#",
             "SETTAG @c # PX #00 t#", "INVALIDATE t#",
             "EVAL \"return redis.call('SET', KEYS[1], redis.call('TIME')[2])\" 1 @e");
 
@@ -39,7 +40,7 @@ final class RandomClient {
     private Node master;
     private Client client;
     private Optional<Node> asked = Optional.empty();
-    private String payload = "none";
+    private String payload = "";
     private long sentAt;
     private long nextAt;
     private long lastWrite = -1;
@@ -75,6 +76,8 @@ final class RandomClient {
             operate(asked.orElse(choice < 2 ? anyNode() : master), name + sentAt);
         } else if (choice < 35) {
             operate(anyNode(), "");
+        } else if (payload.isEmpty()) {
+            send(DUMP);
         } else {
             send(choice < 50 ? LEASE : COMMANDS.get(world.random.nextInt(COMMANDS.size())));
         }
@@ -87,7 +90,7 @@ final class RandomClient {
     private void send(String template) {
         client = connections.computeIfAbsent(master, Node::connect);
         client.send(replies -> {
-            if (template.startsWith("DUMP") && replies.getLast() instanceof Reply.Bulk(Bytes dump)) {
+            if (template.equals(DUMP) && replies.getLast() instanceof Reply.Bulk(Bytes dump)) {
                 payload = Client.quote(dump);
             }
             redirect(replies, false);

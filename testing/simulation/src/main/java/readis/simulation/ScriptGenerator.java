@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /// election or a migration, and strikes in the middle of it: uniformly random faults would rarely hit those milliseconds.
 ///
 /// Steps are drawn from a grammar. `{RULE}` is one of the rule's alternatives, `{a/b}` one of two words, `{1-9}` a number.
+/// A PING only serves to make its node `it`.
 final class ScriptGenerator {
 
     private static final Pattern CHOICE = Pattern.compile("\\{([^{}]+)}");
@@ -53,7 +54,7 @@ final class ScriptGenerator {
         }
         if (scenario == Scenario.CLUSTER) {
             lines.add("config cluster-require-full-coverage {yes/no}");
-            lines.add(pick(List.of("", "{MIGRATE}", "jitter a {1-200}ms; d> CLUSTER FAILOVER; wait 3100ms")));
+            lines.add(pick(List.of("{MIGRATE}", "{RESHARD}", "jitter a {200-400}ms; d> CLUSTER FAILOVER; wait 3100ms")));
         }
         int faultRate = random.nextInt(1, 5);
         for (int i = random.nextInt(2, 4); i > 0; i--) {
@@ -97,11 +98,13 @@ final class ScriptGenerator {
         rule("OUTAGE", "{STOP} master", "pause master", "partition master | {ALL}");
         rule("REPLICATION", "{OUTAGE}", "{RESYNC}; wait {0-8}ms; {STRIKE}", "{RESYNC}; wait {0-50}ms; it> REPLICAOF NO ONE",
                 "master> FAILOVER TIMEOUT 1000; {/{STRIKE}}", "master> CLIENT KILL TYPE replica; {STRIKE}",
-                "pause b; master> {ADMIN}; wait {0-500}ms; resume b; b> PING; {CRASH}", "{RESYNC}");
+                "pause b; master> {FLUSHALL/{ADMIN}}; wait {0-500}ms; resume b; b> PING; {CRASH}", "{RESYNC}");
         rule("SENTINEL", "{OUTAGE}; wait 2s", "{OUTAGE}; until {SENTINEL_STAGE}; {STRIKE}", "{MASTERS_DIE}; wait 2s",
                 "{OUTAGE}; until +odown; crash {VOTER} after {1-12}", "{RESYNC}; {OUTAGE}; wait 2s");
         rule("SENTINEL_STAGE", "+vote-for-leader", "+elected-leader", "MASTER MODE", "+promoted-slave");
         rule("MIGRATE", "migrate {" + String.join("/", Workload.KEYS) + "} {VOTER}");
+        rule("RESHARD", "{VOTER}> PING;" + Workload.KEYS.stream().map(key -> "migrate " + key + " it;")
+                .collect(Collectors.joining()) + "{NODE}> PING; {CRASH}");
         rule("CLUSTER", "{OUTAGE}; wait 2s", "{OUTAGE}; until {CLUSTER_STAGE}; {STRIKE}",
                 "{OUTAGE}; until {CLUSTER_STAGE}; {MIGRATE}", "in {0-300}ms {crash/pause} {VOTER}; {MIGRATE}; wait 2s",
                 "replica> CLUSTER FAILOVER{// FORCE}; {{MIGRATE}/{STRIKE}}", "{RESYNC}; {OUTAGE}; wait 2s");

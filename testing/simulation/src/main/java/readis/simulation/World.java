@@ -116,8 +116,7 @@ final class World {
     private void sent(Segment segment) {
         Node from = byAddress.get(segment.from().getAddress());
         if (from != null) {
-            from.monitor.sent(() -> !byAddress.containsKey(segment.to().getAddress())
-                    || segment.text().contains("\r\nACK\r\n"));
+            from.monitor.sent(segment::text, !byAddress.containsKey(segment.to().getAddress()));
             from.didIo();
         }
     }

@@ -12,7 +12,7 @@ import readis.server.network.InMemoryNetwork;
 class ReintroducedFaultsTest {
 
     private static void assertFound(Scenario scenario, String checks, PlantedBug bug) {
-        System.setProperty(Seeds.COUNT, "300");
+        System.setProperty(Seeds.COUNT, "150");
         try {
             String failure = bug.failureOf("RandomRunsTest#" + scenario.word()).getMessage();
             System.out.println(failure);

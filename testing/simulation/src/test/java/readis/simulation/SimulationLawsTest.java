@@ -35,7 +35,8 @@ class SimulationLawsTest {
     @Test
     @Law("SIM-2")
     void aLateReplicaGetsTheSameData() {
-        passing("replication a b; delay a 300ms; load; wait 5s");
+        String dump = "\"\\x00\\xc0\\n\\n\\x00n\\x9fWE\\x0e\\xaec\\xbb\"";
+        passing("replication a b; delay a 300ms; a> RESTORE k 5000 " + dump + "; expect OK; wait 1s");
     }
 
     @Test
