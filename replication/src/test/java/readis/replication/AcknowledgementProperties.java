@@ -78,21 +78,26 @@ class AcknowledgementProperties {
         return isAof ? new Reply.Array(List.of(Reply.integer(0), Reply.integer(count))) : Reply.integer(count);
     }
 
-    /// The stream stops after every possible byte.
+    /// The stream stops after every possible byte. The master's GETACK gets the offset before it, a client's the latest.
     @Property(generation = GenerationMode.EXHAUSTIVE)
     @Law("REP-11")
     void anAckFollowsTheAofAndCoversOnlyWholeUnits(@ForAll @IntRange(max = 112) int arrived, @ForAll boolean hasAof) {
         ScriptedServer replica = new ScriptedServer("appendonly " + (hasAof ? "yes" : "no"), "appendfsync always").synced();
         String getAck = resp("REPLCONF GETACK *");
         replica.masterSends(getAck + resp(STREAM).substring(0, arrived));
+        replica.call("REPLCONF GETACK *");
         assertThat(replica.takeSentToMaster()).as("sent before the AOF was written").isEmpty();
         replica.endRound();
         int commands = IntStream.of(0, 1, 5, 6).filter(end -> resp(STREAM.subList(0, end)).length() <= arrived)
                 .max().orElseThrow();
         long offset = MASTER_OFFSET + getAck.length() + resp(STREAM.subList(0, commands)).length();
         assertThat(replica.applied).isEqualTo(STREAM.subList(0, commands));
-        assertThat(replica.takeSentToMaster()).containsExactly("REPLCONF ACK " + offset + (hasAof ? " FACK " + offset : ""));
+        assertThat(replica.takeSentToMaster()).containsExactly(ack(MASTER_OFFSET, hasAof), ack(offset, hasAof));
         assertThat(replica.info("slave_read_repl_offset")).isEqualTo("" + (MASTER_OFFSET + getAck.length() + arrived));
+    }
+
+    private static String ack(long offset, boolean hasAof) {
+        return "REPLCONF ACK " + offset + (hasAof ? " FACK " + offset : "");
     }
 
     @Provide

@@ -117,7 +117,7 @@ class ReplicationPlantedBugsTest {
     @Test
     @Rejects("REP-11")
     void anAckReportsReceivedBytes() {
-        PlantedBug.in(ReplicaRole.class).replace("String.valueOf(history.offset());", "String.valueOf(readOffset());")
+        PlantedBug.in(ReplicaRole.class).replace("sendAck(history.offset());", "sendAck(readOffset());")
                 .assertCaughtBy(AcknowledgementProperties.class, "anAckFollowsTheAofAndCoversOnlyWholeUnits");
     }
 
