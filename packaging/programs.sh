@@ -4,6 +4,9 @@
 # The launcher defines readis (the command's name), JAVA_HOME, server_jar, client_jar, server_cache, client_cache, logs (a
 # folder), and the function prepare, which builds whatever is missing.
 
+# The launchers replace JAVA_HOME after they have sourced this file.
+user_java_home=${JAVA_HOME:-}
+
 # Why these flags, with figures: docs/decisions/0001-jvm-flags.md.
 # - Compact headers make every object 4 to 8 bytes smaller; a keyspace is millions of small objects.
 # - A mismatched AOT cache, and missing support for huge pages or trimming, are ignored silently: all are optimizations.
@@ -62,6 +65,7 @@ Usage:
   $readis bench [...]                                      benchmark against the redis-server on the PATH
   $readis rdb FILE [--json | --summary]                    inspect an RDB file
   $readis aof FILE [--fix]                                 inspect an AOF file, or truncate its torn end
+  $readis check [--track NAME | ...] -- COMMAND ...        check a Redis server of your own, stage by stage
 USAGE
 }
 
@@ -92,6 +96,14 @@ become_server_program() {
     # shellcheck disable=SC2086 # flags are several words
     exec "$JAVA_HOME/bin/java" $server_flags $growth "-XX:AOTCache=$server_cache" ${READIS_JAVA_OPTS:-} \
         -jar "$server_jar" "$@"
+}
+
+# The checked program inherits the environment. It gets the user's JAVA_HOME, since the bundled runtime has no compiler.
+become_checker() {
+    java=$JAVA_HOME/bin/java
+    if [ -n "$user_java_home" ]; then JAVA_HOME=$user_java_home; else unset JAVA_HOME; fi
+    # shellcheck disable=SC2086 # flags are several words
+    exec "$java" $client_flags -Xms32m -Xmx256m "-XX:AOTCache=$server_cache" ${READIS_JAVA_OPTS:-} -jar "$server_jar" "$@"
 }
 
 become_client() {
@@ -224,6 +236,7 @@ train() (
 run_program() {
     case ${1:-} in
         server | sentinel | failover-demo | cluster | bench | rdb | aof) prepare; become_server_program "$@" ;;
+        check) prepare; become_checker "$@" ;;
         cli) shift; prepare; become_client "$@" ;;
         help | --help | -h) usage ;;
         --version | -v) prepare; become_server_program --version ;;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /// Every conversation that the book, the READMEs and the golden files show: held with Readis and, where no clock is
-/// turned in it, with a real redis-server. Those of the stages are held by [StagesTest].
+/// turned in it, with a real redis-server. Those of the stages are held by `StagesTest`.
 @Tag("oracle")
 class TranscriptsTest {
 
@@ -19,7 +19,7 @@ class TranscriptsTest {
     @TestFactory
     List<DynamicTest> everyTranscriptIsTrue() {
         List<Transcript> transcripts = new ArrayList<>();
-        repository.pages().stream().filter(page -> !page.startsWith(Stage.folder(repository)))
+        repository.pages().stream().filter(page -> !page.startsWith(repository.docs().resolve("stages")))
                 .forEach(page -> transcripts.addAll(inPage(page)));
         Repository.filesUnder(repository.docs().resolve("src/test/resources/transcripts"), ".transcript")
                 .forEach(file -> transcripts.add(inFile(file)));

@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import readis.server.aof.AofCommand;
 import readis.server.bench.BenchCommand;
+import readis.server.check.CheckCommand;
 import readis.server.demo.ClusterCommand;
 import readis.server.demo.FailoverDemo;
 import readis.server.process.Version;
@@ -18,7 +19,7 @@ import readis.server.rdb.RdbCommand;
 @CommandLine.Command(name = "readis", mixinStandardHelpOptions = true,
         description = "Redis, rebuilt in Java so that it can be read.",
         subcommands = {ServeCommand.class, SentinelCommand.class, BenchCommand.class, RdbCommand.class, AofCommand.class,
-            FailoverDemo.class, ClusterCommand.class})
+            FailoverDemo.class, ClusterCommand.class, CheckCommand.class})
 public final class Main implements Callable<Integer> {
 
     @Override

@@ -1,0 +1,92 @@
+package readis.server.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import readis.build.RedisPrograms;
+import readis.seed.Seed;
+import readis.server.process.ServerCommandLine;
+
+/// Every stage accepts Readis and redis-server, and rejects a server with a bug in what that stage teaches.
+class StagesTest {
+
+    private static final Duration GENEROUS = Duration.ofSeconds(30);
+
+    private final long seed = Seed.random().nextLong();
+
+    @TestFactory
+    List<DynamicTest> readisPasses() {
+        return allPass(InProcessReadis.LAUNCHER);
+    }
+
+    /// Only a process can really be killed with SIGKILL.
+    @TestFactory
+    @Tag("long")
+    List<DynamicTest> readisPassesAsAProcess() {
+        return allPass(onLoopback(ServerCommandLine.readis()));
+    }
+
+    @TestFactory
+    @Tag("ci")
+    List<DynamicTest> redisServerPasses() {
+        assumeTrue(RedisPrograms.areInstalled());
+        return allPass(onLoopback(List.of(RedisPrograms.path("redis-server"))));
+    }
+
+    /// Shows that the failures in the next test come from the faults and not from the proxy.
+    @TestFactory
+    @Tag("ci")
+    List<DynamicTest> theProxyPassesWithoutAFault() {
+        return allPass((flags, _) -> new FaultyProxy(Fault.NONE, flags));
+    }
+
+    @TestFactory
+    @Tag("ci")
+    List<DynamicTest> everyStageDetectsItsFault() {
+        return checkAll(stage -> faulty(stage, Duration.ofSeconds(2)), failure -> assertThat(failure).isPresent());
+    }
+
+    @Test
+    void aRandomSequenceShrinksToAFewLines() throws IOException {
+        Stage stage = new Selection().stage("rnd1");
+        assertThat(faulty(stage, GENEROUS).check(stage).orElseThrow())
+                .containsPattern("shrunk from \\d+ commands to [2-6] ").contains("> LPUSH ", "The last reply is wrong");
+    }
+
+    private static Program.Launcher onLoopback(List<String> command) {
+        return ChildProcess.launcher(Stream.concat(command.stream(), Stream.of("--bind", Target.HOST)).toList());
+    }
+
+    private Checker faulty(Stage stage, Duration timeout) {
+        return new Checker((flags, _) -> new FaultyProxy(Fault.of(stage), flags), InProcessReadis.LAUNCHER, seed, timeout);
+    }
+
+    private List<DynamicTest> allPass(Program.Launcher program) {
+        return checkAll(_ -> new Checker(program, InProcessReadis.LAUNCHER, seed, GENEROUS),
+                failure -> assertThat(failure).isEmpty());
+    }
+
+    /// Runs several stages at a time, because they mostly wait.
+    private static List<DynamicTest> checkAll(Function<Stage, Checker> checker, Consumer<Optional<String>> assertion) {
+        try (ExecutorService pool = Executors.newFixedThreadPool(4)) {
+            return Catalog.stages().stream().map(stage -> {
+                Future<Optional<String>> failure = pool.submit(() -> checker.apply(stage).check(stage));
+                return DynamicTest.dynamicTest(stage.name(), () -> assertion.accept(failure.get()));
+            }).toList();
+        }
+    }
+}

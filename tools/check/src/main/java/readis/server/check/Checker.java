@@ -1,0 +1,58 @@
+package readis.server.check;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import readis.server.nodes.TemporaryFolder;
+
+/// Runs a stage against a program.
+///
+/// @param reference starts Readis, for the stages that compare with it
+/// @param timeout for one reply
+record Checker(Program.Launcher program, Program.Launcher reference, long seed, Duration timeout) {
+
+    /// Lets a crashing program print its stack trace and exit.
+    private static final long GRACE_MILLIS = 150;
+
+    /// Returns what went wrong, or nothing if the stage passes.
+    ///
+    /// @throws IOException if the checker itself cannot work, for example without a temporary folder
+    Optional<String> check(Stage stage) throws IOException {
+        RecentOutput output = new RecentOutput();
+        Optional<String> failure;
+        try (TemporaryFolder folder = TemporaryFolder.create();
+                StageRun run = new StageRun(this, new Random(31 * seed + stage.id().hashCode()), output);
+                MasterSteps master = new MasterSteps(run);
+                ReplicaSteps replicas = new ReplicaSteps(run)) {
+            List<Step.Rule> rules = Stream.of(run.rules(), new ClientSteps(run).rules(), master.rules(), replicas.rules(),
+                    new FileSteps(run, folder.path()).rules(), new RandomSequences(run).rules())
+                    .flatMap(List::stream).toList();
+            failure = runSteps(stage.steps(), rules, run);
+            // Otherwise a replica would see its master close first, and print an error that has nothing to do with the stage.
+            run.target().kill();
+        }
+        return failure.map(text -> text + "\n\n" + (output.text().isBlank() ? "The program printed nothing.\n"
+                : "The program's recent output:\n" + output.text().indent(2)));
+    }
+
+    private static Optional<String> runSteps(List<Step> steps, List<Step.Rule> rules, StageRun run) throws IOException {
+        try {
+            if (steps.stream().noneMatch(Step::startsProgram)) {
+                run.start("");
+            }
+            run.perform(steps, rules);
+            return Optional.empty();
+        } catch (StageFailure failure) {
+            Deadline.pause(GRACE_MILLIS);
+            return Optional.of(run.transcript().text().indent(2) + "\n" + failure.getMessage()
+                    + run.target().exit().map(exit -> "\n" + exit).orElse(""));
+        }
+    }
+
+    Duration startTimeout() {
+        return timeout.multipliedBy(2);
+    }
+}

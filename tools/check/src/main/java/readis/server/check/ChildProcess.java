@@ -1,0 +1,104 @@
+package readis.server.check;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import readis.server.nodes.LocalServer;
+
+/// The user's command as a process, together with all the processes that it starts.
+///
+/// Where `setsid` exists, the command gets its own process group and a watchdog. The watchdog kills the group when the pipe
+/// from the checker closes, which happens even if the checker itself is killed with SIGKILL.
+final class ChildProcess implements Program {
+
+    private static final Path SETSID = Path.of("/usr/bin/setsid");
+    private static final String WATCHDOG = """
+            exec 3<&0
+            ( (read -r line <&3; kill -s KILL -- -$$) >/dev/null 2>&1 & )
+            """;
+    private static final String RUN = "exec \"$@\" </dev/null 3<&-";
+    /// A cluster node also listens this far above its port.
+    private static final int BUS_OFFSET = 10_000;
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
+
+    private final int port = freePort();
+    private final Process process;
+    private final Thread copier;
+
+    private ChildProcess(List<String> command, List<String> flags, OutputStream output) throws IOException {
+        List<String> shell = Files.isExecutable(SETSID) ? List.of(SETSID.toString(), "/bin/sh", "-c", WATCHDOG + RUN, "sh")
+                : List.of("/bin/sh", "-c", RUN, "sh");
+        List<String> words = Stream.of(shell, command, List.of("--port", String.valueOf(port)), flags)
+                .flatMap(List::stream).toList();
+        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+        // Python buffers what it prints to a pipe, and SIGKILL would discard it.
+        builder.environment().putIfAbsent("PYTHONUNBUFFERED", "1");
+        process = builder.start();
+        copier = Thread.ofPlatform().daemon().start(() -> copy(output));
+    }
+
+    static Launcher launcher(List<String> command) {
+        return (flags, output) -> new ChildProcess(command, flags, output);
+    }
+
+    /// Stays below the ephemeral range, where an outgoing connection could take the port before the program binds it.
+    static int freePort() throws IOException {
+        for (int port : ThreadLocalRandom.current().ints(100, 12_000, 22_000).toArray()) {
+            try {
+                LocalServer.requireFree(port);
+                LocalServer.requireFree(port + BUS_OFFSET);
+                return port;
+            } catch (IOException taken) {
+                // Try the next one.
+            }
+        }
+        throw new IOException("found no free port on 127.0.0.1");
+    }
+
+    private void copy(OutputStream output) {
+        try (InputStream printed = process.getInputStream()) {
+            printed.transferTo(output);
+        } catch (IOException closed) {
+            // The process has ended.
+        }
+    }
+
+    @Override
+    public int port() {
+        return port;
+    }
+
+    @Override
+    public OptionalInt exitStatus() {
+        return process.isAlive() ? OptionalInt.empty() : OptionalInt.of(process.exitValue());
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (process.isAlive()) {
+            kill(Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList());
+        }
+        process.getOutputStream().close();
+        try {
+            copier.join(EXIT_TIMEOUT);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Sends SIGKILL and waits for it to take effect. A zombie counts as alive in Java, but it has no command.
+    static void kill(List<ProcessHandle> processes) {
+        processes.forEach(ProcessHandle::destroyForcibly);
+        Deadline deadline = Deadline.after(EXIT_TIMEOUT);
+        while (!deadline.isOver() && processes.stream().anyMatch(process -> process.info().command().isPresent())) {
+            Deadline.pause(1);
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package readis.server.check;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// The steps in which the checker is the master, and the program is its replica.
+final class MasterSteps implements Closeable {
+
+    private static final String SUBJECT = "The replica's command to its master";
+    private static final List<Step> HANDSHAKE = Step.parse(List.of(
+            "-- the master receives PING --", "PONG",
+            "-- the master receives REPLCONF listening-port {port} --", "OK",
+            "-- the master receives REPLCONF capa psync2 --", "OK"));
+
+    private final StageRun run;
+    private final ServerSocketChannel listener = ServerSocketChannel.open();
+    /// Null while the replica is not connected.
+    private Link link;
+    private long offset;
+
+    MasterSteps(StageRun run) throws IOException {
+        this.run = run;
+        listener.bind(new InetSocketAddress(Target.HOST, 0)).configureBlocking(false);
+        run.values().bind("peer", listener.socket().getLocalPort());
+    }
+
+    List<Step.Rule> rules() {
+        return List.of(
+                new Step.Rule("-- the master answers PING and REPLCONF --", _ -> run.perform(HANDSHAKE, rules())),
+                new Step.Rule("-- the master receives no replies --", _ -> expectNoReplies()),
+                new Step.Rule("-- the master receives REPLCONF ACK (.*) --", step -> expectAck(step.text(1))),
+                new Step.Rule("-- the master receives (.*) --", step -> answer(step.text(1), step.body())),
+                new Step.Rule("-- the master sends a snapshot --", step -> sendSnapshot(step.body())),
+                new Step.Rule("-- the master sends --", step -> propagate(step.body())),
+                new Step.Rule("-- the master cuts the link --", _ -> cut()));
+    }
+
+    private Link link() throws IOException {
+        Deadline deadline = Deadline.after(run.checker().startTimeout());
+        while (link == null) {
+            SocketChannel accepted = listener.accept();
+            if (accepted != null) {
+                link = new Link(accepted);
+            } else if (!run.target().isRunning() || !deadline.allowsRetry()) {
+                throw new StageFailure("The program did not connect to its master at %s:%s%s.".formatted(
+                        Target.HOST, run.values().of("peer"), deadline.isOver() ? " " + deadline.within() : ""));
+            }
+        }
+        return link;
+    }
+
+    private void answer(String command, List<String> reply) throws IOException {
+        Received received = link().receive(run.deadline());
+        boolean hasMoreCapabilities = command.startsWith("REPLCONF capa") && received.isCommand("REPLCONF", "capa")
+                && Resp.items(received.reply()).contains(Resp.bulk("psync2"));
+        received.require(SUBJECT, hasMoreCapabilities ? actual -> actual : Expectation.command(run.values().words(command)));
+        for (String line : reply) {
+            List<String> words = run.values().words(line);
+            if (words.getFirst().equals("FULLRESYNC")) {
+                offset = Long.parseLong(words.getLast());
+            }
+            run.transcript().add(run.values().show(line));
+            link().send("+" + String.join(" ", words) + "\r\n", run.deadline());
+        }
+    }
+
+    private void sendSnapshot(List<String> entries) throws IOException {
+        String snapshot = Snapshot.of(entries.stream().map(run.values()::words).toList());
+        entries.forEach(entry -> run.transcript().add(run.values().show(entry)));
+        link().send("$" + snapshot.length() + "\r\n" + snapshot, run.deadline());
+    }
+
+    /// Sends the commands in one write. `{offset}` becomes the offset that the replica should report next.
+    private void propagate(List<String> commands) throws IOException {
+        for (String command : commands) {
+            long before = offset;
+            offset += run.encode(command).length();
+            run.values().bind("offset", command.startsWith("REPLCONF GETACK") ? before : offset);
+            run.transcript().add("%-50s (offset %d to %d)".formatted(run.values().show(command), before, offset));
+        }
+        link().send(commands.stream().map(run::encode).collect(Collectors.joining()), run.deadline());
+    }
+
+    /// Redis also sends an ACK every second, so ACKs for earlier offsets may come first.
+    private void expectAck(String template) throws IOException {
+        String wanted = run.values().expand(template);
+        Deadline deadline = run.deadline();
+        Received received = next(deadline);
+        while (isAckBelow(received, Long.parseLong(wanted)) && link().hasInput(deadline)) {
+            received = next(deadline);
+        }
+        received.require(SUBJECT, Expectation.command(List.of("REPLCONF", "ACK", wanted)));
+    }
+
+    private void expectNoReplies() throws IOException {
+        Deadline silence = Deadline.forSilence();
+        for (link().skipKeepAlives(silence); link().hasInput(silence); link().skipKeepAlives(silence)) {
+            Received received = next(run.deadline());
+            if (!received.isCommand("REPLCONF", "ACK")) {
+                throw new StageFailure("A replica must not reply to the commands that its master sends.\n"
+                        + ByteDiff.draw("", received.bytes()));
+            }
+        }
+    }
+
+    private Received next(Deadline deadline) throws IOException {
+        link().skipKeepAlives(deadline);
+        return link().receive(deadline);
+    }
+
+    private static boolean isAckBelow(Received received, long limit) {
+        return received.isCommand("REPLCONF", "ACK") && received.word(2).matches("\\d{1,18}")
+                && Long.parseLong(received.word(2)) < limit;
+    }
+
+    private void cut() throws IOException {
+        if (link != null) {
+            link.close();
+            link = null;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        cut();
+        listener.close();
+    }
+}

@@ -1,0 +1,25 @@
+package readis.server.check;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.OptionalInt;
+
+/// A started server, which may not be listening yet.
+interface Program extends Closeable {
+
+    interface Launcher {
+        /// Starts a server on a free port, with these redis-server flags.
+        Program start(List<String> flags, OutputStream output) throws IOException;
+    }
+
+    int port();
+
+    /// Empty while it runs.
+    OptionalInt exitStatus();
+
+    /// Kills it, without letting it save anything. May be called twice.
+    @Override
+    void close() throws IOException;
+}

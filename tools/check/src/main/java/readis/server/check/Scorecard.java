@@ -1,0 +1,69 @@
+package readis.server.check;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import readis.report.Report;
+
+/// The results of the chosen stages. Each stage is worth one point, and one that has not run earns none.
+final class Scorecard {
+
+    private final Map<String, Report.Item> items = new LinkedHashMap<>();
+    private final Checker checker;
+    private final List<String> command;
+    private String firstFailure = "";
+    private int finished;
+
+    Scorecard(List<Stage> stages, Checker checker, List<String> command) {
+        this.checker = checker;
+        this.command = command;
+        stages.forEach(stage -> put(stage, false, "Not run: the check stopped at an earlier stage.", 0));
+    }
+
+    void pass(Stage stage, long millis) {
+        finished++;
+        put(stage, true, "", millis);
+    }
+
+    /// Returns the explanation: the task, what happened, and what to read.
+    String fail(Stage stage, String failure, long millis) {
+        StringBuilder text = new StringBuilder(stage.specification() + "\n\n" + failure + "\n");
+        text.append("Stage:   %s, or readis check --show %s\n".formatted(stage.track().page(), stage.id()));
+        text.append("Read:    " + String.join(", ", stage.chapters()) + "\n");
+        stage.code().forEach(code -> text.append("Compare: " + code + "\n"));
+        text.append("Repeat:  readis check --stage %s --seed %d -- %s\n".formatted(stage.id(), checker.seed(),
+                command.stream().map(Scorecard::quote).collect(Collectors.joining(" "))));
+        finished++;
+        put(stage, false, text.toString(), millis);
+        if (firstFailure.isEmpty()) {
+            firstFailure = "\n" + stage.name() + "\n\n" + text;
+        }
+        return text.toString();
+    }
+
+    private void put(Stage stage, boolean passed, String output, long millis) {
+        List<String> tags = List.of(stage.track().name());
+        items.put(stage.id(), new Report.Item(stage.id(), stage.title(), 1, passed, tags, output, false, millis));
+    }
+
+    /// Quotes a word for the shell.
+    static String quote(String word) {
+        return word.matches("[\\w./=:,@+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    boolean allPassed() {
+        return items.values().stream().allMatch(Report.Item::passed);
+    }
+
+    String summary() {
+        long passed = items.values().stream().filter(Report.Item::passed).count();
+        return "%d passed, %d failed, %d not run (seed %d).".formatted(
+                passed, finished - passed, items.size() - finished, checker.seed());
+    }
+
+    Report report() {
+        return new Report("readis check", "Build your own Redis", "stage", List.copyOf(items.values()),
+                "\n" + summary() + "\n", firstFailure);
+    }
+}

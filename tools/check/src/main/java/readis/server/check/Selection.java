@@ -1,0 +1,40 @@
+package readis.server.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/// The options that choose stages. Without any, all stages are chosen.
+final class Selection {
+
+    @Option(names = "--track", paramLabel = "NAME", split = ",", description = "Choose the stages of these tracks.")
+    private List<String> tracks = new ArrayList<>();
+
+    @Option(names = "--stage", paramLabel = "ID", split = ",", description = "Choose these stages.")
+    private List<String> ids = new ArrayList<>();
+
+    @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
+    private CommandLine.Model.CommandSpec spec;
+
+    /// The chosen stages, in the order of the book.
+    List<Stage> stages() {
+        List<Stage> all = Catalog.stages();
+        List<String> known = all.stream().map(stage -> stage.track().name()).distinct().toList();
+        for (String track : tracks) {
+            if (!known.contains(track)) {
+                throw new ParameterException(spec.commandLine(),
+                        "There is no track '" + track + "'. The tracks are: " + String.join(", ", known));
+            }
+        }
+        List<Stage> named = ids.stream().map(this::stage).toList();
+        return tracks.isEmpty() && ids.isEmpty() ? all
+                : all.stream().filter(stage -> tracks.contains(stage.track().name()) || named.contains(stage)).toList();
+    }
+
+    Stage stage(String id) {
+        return Catalog.stages().stream().filter(stage -> stage.id().equalsIgnoreCase(id)).findFirst().orElseThrow(() ->
+                new ParameterException(spec.commandLine(), "There is no stage '" + id + "'. --list shows the IDs."));
+    }
+}

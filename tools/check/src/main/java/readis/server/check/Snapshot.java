@@ -1,0 +1,70 @@
+package readis.server.check;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import readis.persistence.rdb.Crc64;
+
+/// RDB files for the stages. Readis's own writer would also use encodings and opcodes that no stage teaches.
+final class Snapshot {
+
+    private static final String HEADER = "REDIS0011";
+    private static final char AUX = 0xFA;
+    private static final char RESIZE_DB = 0xFB;
+    private static final char EXPIRE_MILLIS = 0xFC;
+    private static final char EXPIRE_SECONDS = 0xFD;
+    private static final char SELECT_DB = 0xFE;
+    private static final char EOF = 0xFF;
+    private static final char STRING_TYPE = 0;
+
+    private Snapshot() {
+    }
+
+    /// @param entries each a key and a value, optionally followed by `PXAT` or `EXAT` and a Unix time
+    static String of(List<List<String>> entries) {
+        StringBuilder file = new StringBuilder(HEADER + AUX + string("redis-ver") + string("7.2.0"));
+        if (!entries.isEmpty()) {
+            long expiring = entries.stream().filter(entry -> entry.size() > 2).count();
+            file.append(SELECT_DB + length(0) + RESIZE_DB + length(entries.size()) + length(expiring));
+        }
+        entries.forEach(entry -> file.append(expiry(entry) + STRING_TYPE + string(entry.get(0)) + string(entry.get(1))));
+        byte[] bytes = file.append(EOF).toString().getBytes(StandardCharsets.ISO_8859_1);
+        return file + littleEndian(Crc64.update(0, bytes, 0, bytes.length), Long.BYTES);
+    }
+
+    private static String expiry(List<String> entry) {
+        if (entry.size() == 2) {
+            return "";
+        }
+        long time = Long.parseLong(entry.get(3));
+        return entry.get(2).equals("PXAT") ? EXPIRE_MILLIS + littleEndian(time, Long.BYTES)
+                : EXPIRE_SECONDS + littleEndian(time, Integer.BYTES);
+    }
+
+    private static String string(String bytes) {
+        if (!bytes.matches("-?[1-9]\\d{0,8}")) {
+            return length(bytes.length()) + bytes;
+        }
+        int value = Integer.parseInt(bytes);
+        int format = value == (byte) value ? 0 : value == (short) value ? 1 : 2;
+        return (char) (0xC0 | format) + littleEndian(value, 1 << format);
+    }
+
+    private static String length(long length) {
+        return (length < 64 ? "" : littleEndian(0x40 | length >> 8, 1)) + littleEndian(length, 1);
+    }
+
+    private static String littleEndian(long value, int bytes) {
+        return IntStream.range(0, bytes).mapToObj(i -> Character.toString((int) (value >> 8 * i & 0xFF)))
+                .collect(Collectors.joining());
+    }
+
+    /// Checks the header and the end marker of a snapshot that the program sent.
+    static void requireFraming(String snapshot) {
+        if (!snapshot.matches("(?s)REDIS\\d{4}.*\\xFF.{8}")) {
+            throw new StageFailure("A snapshot begins with REDIS and four digits, and ends with 0xFF and eight bytes.\n"
+                    + ByteDiff.draw(HEADER + EOF + littleEndian(0, Long.BYTES), snapshot));
+        }
+    }
+}

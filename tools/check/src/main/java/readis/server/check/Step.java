@@ -1,0 +1,58 @@
+package readis.server.check;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/// A request (`> GET key`) or an action (`-- kill -9 --`) in a transcript, and the lines below it.
+record Step(String line, List<String> body) {
+
+    private static final Pattern START = Pattern.compile("\\d?> .*|-- .* --");
+
+    /// One kind of step.
+    ///
+    /// @param syntax a regular expression for the step's line
+    record Rule(String syntax, Action action) {
+    }
+
+    interface Action {
+        void run(Arguments arguments) throws IOException;
+    }
+
+    /// The groups that a rule's syntax captured, and the step's body.
+    record Arguments(MatchResult groups, List<String> body) {
+
+        String text(int group) {
+            return groups.group(group);
+        }
+
+        int number(int group) {
+            return Integer.parseInt(text(group));
+        }
+    }
+
+    static List<Step> parse(List<String> lines) {
+        return IntStream.range(0, lines.size()).filter(i -> i == 0 || START.matcher(lines.get(i)).matches())
+                .mapToObj(i -> new Step(lines.get(i),
+                        lines.stream().skip(i + 1L).takeWhile(START.asMatchPredicate().negate()).toList())).toList();
+    }
+
+    boolean startsProgram() {
+        return line.startsWith("-- start with ");
+    }
+
+    /// Runs the first rule that matches.
+    void run(List<Rule> rules) throws IOException {
+        for (Rule rule : rules) {
+            Matcher matcher = Pattern.compile(rule.syntax()).matcher(line);
+            if (matcher.matches()) {
+                rule.action().run(new Arguments(matcher, body));
+                return;
+            }
+        }
+        throw new IllegalArgumentException("unknown step: " + line);
+    }
+}

@@ -1,0 +1,109 @@
+package readis.server.check;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A started program, and the numbered clients that are connected to it.
+///
+/// There is no readiness probe: a client connects when it is first used. A server from the first stages accepts only one
+/// connection, and a probe would use it up.
+final class Target implements Closeable {
+
+    static final String HOST = "127.0.0.1";
+    private static final int SIGNAL_BASE = 128;
+
+    private final Program program;
+    private final Duration startTimeout;
+    private final Map<Integer, Link> clients = new HashMap<>();
+    private boolean hasListened;
+
+    Target(Program program, Duration startTimeout) {
+        this.program = program;
+        this.startTimeout = startTimeout;
+    }
+
+    int port() {
+        return program.port();
+    }
+
+    Link client(int number) throws IOException {
+        if (!clients.containsKey(number)) {
+            clients.put(number, new Link(connect()));
+        }
+        return clients.get(number);
+    }
+
+    private SocketChannel connect() throws IOException {
+        Deadline deadline = Deadline.after(startTimeout);
+        do {
+            SocketChannel channel = SocketChannel.open();
+            try {
+                channel.socket().connect(new InetSocketAddress(HOST, port()), (int) deadline.millisLeft());
+                hasListened = true;
+                return channel;
+            } catch (IOException refused) {
+                channel.close();
+            }
+        } while (isRunning() && deadline.allowsRetry());
+        throw new StageFailure(whyNotConnected(deadline));
+    }
+
+    private String whyNotConnected(Deadline deadline) {
+        String address = HOST + ":" + port();
+        if (hasListened) {
+            return "The program no longer accepts connections on " + address + ".";
+        }
+        return !isRunning() ? "The program ended before it accepted a connection on " + address + "."
+                : "The program did not listen on " + address + " " + deadline.within() + ".\n"
+                        + "It must listen on the port that follows --port, before it waits for anything else.\n"
+                        + "If it only needs longer to start, raise --timeout.";
+    }
+
+    boolean isRunning() {
+        return program.exitStatus().isEmpty();
+    }
+
+    /// How the program ended, if it has.
+    Optional<String> exit() {
+        return program.exitStatus().stream().mapToObj(Target::explain).findFirst();
+    }
+
+    private static String explain(int status) {
+        return "The program exited with status " + status + switch (status) {
+            case 0 -> ". It must keep running, in the foreground.";
+            case 126 -> ": the command is not executable.";
+            case 127 -> ": the command was not found.";
+            default -> status > SIGNAL_BASE && status < SIGNAL_BASE + 32 ? " (signal " + (status - SIGNAL_BASE) + ")." : ".";
+        };
+    }
+
+    void disconnect(int number) throws IOException {
+        if (clients.containsKey(number)) {
+            clients.remove(number).close();
+        }
+    }
+
+    void disconnectAll() throws IOException {
+        for (int number : List.copyOf(clients.keySet())) {
+            disconnect(number);
+        }
+    }
+
+    void kill() throws IOException {
+        program.close();
+    }
+
+    /// Kills first, so that the program's output does not end with complaints about closed connections.
+    @Override
+    public void close() throws IOException {
+        kill();
+        disconnectAll();
+    }
+}

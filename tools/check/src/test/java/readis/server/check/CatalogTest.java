@@ -1,0 +1,61 @@
+package readis.server.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class CatalogTest {
+
+    private static final Pattern CAPITALS = Pattern.compile("\\b[A-Z]{2,}\\b|--[a-z][a-z-]+");
+
+    private final List<Stage> stages = Catalog.stages();
+
+    @Test
+    void theChallengeComesFirstAndIsComplete() {
+        assertThat(stages).extracting(Stage::id).doesNotHaveDuplicates();
+        assertThat(stages.stream().takeWhile(stage -> stage.id().length() == 3)).hasSize(115);
+    }
+
+    @Test
+    void theIndexListsEverySectionOfEveryPage() throws IOException {
+        List<String> headings = new ArrayList<>();
+        try (Stream<Path> pages = Files.list(Path.of("../../docs/stages"))) {
+            for (Path page : pages.toList()) {
+                Files.readAllLines(page).stream().filter(line -> line.startsWith("## ")).forEach(headings::add);
+            }
+        }
+        assertThat(stages).extracting(stage -> "## " + stage.name()).containsExactlyInAnyOrderElementsOf(headings);
+    }
+
+    @Test
+    void everyStageHasStepsAChapterAndAClass() {
+        assertThat(stages).allSatisfy(stage -> {
+            assertThat(stage.steps()).isNotEmpty();
+            assertThat(stage.chapters()).isNotEmpty();
+            assertThat(stage.code()).isNotEmpty();
+        });
+    }
+
+    /// A stage builds on the base track, on its own track so far, and on the tracks that its text names.
+    @Test
+    void aStageUsesOnlyCommandsOptionsAndFlagsThatWereTaught() {
+        for (Stage stage : stages) {
+            List<String> taught = stages.subList(0, stages.indexOf(stage) + 1).stream()
+                    .filter(earlier -> ("base " + stage.text()).contains(earlier.track().name()))
+                    .flatMap(earlier -> keywords(earlier.specification())).toList();
+            assertThat(keywords(stage.steps().toString())).as(stage.name()).isSubsetOf(taught);
+        }
+    }
+
+    private static Stream<String> keywords(String text) {
+        return CAPITALS.matcher(text).results().map(MatchResult::group);
+    }
+}

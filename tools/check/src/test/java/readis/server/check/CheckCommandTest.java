@@ -1,0 +1,52 @@
+package readis.server.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class CheckCommandTest {
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void tracksAndStagesAddUpInTheOrderOfTheBook() {
+        assertThat(run(0, "--list", "--stage=net1", "--track=base")).hasLineCount(8).containsSubsequence("yz1", "net1");
+    }
+
+    @Test
+    void showPrintsTheSpecificationAndTheTranscript() {
+        assertThat(run(0, "--show", "qq0")).contains("case-insensitive", "> ECHO {word}").doesNotContain("](");
+    }
+
+    @Test
+    void mistakesSayWhatToDo() throws IOException {
+        assertThat(run(2)).startsWith("Give the command");
+        assertThat(run(2, "--track", "bass", "--", "true")).contains("no track 'bass'", "base, lists");
+        assertThat(run(2, "--stage", "zz9", "--", "true")).contains("no stage 'zz9'. --list");
+        assertThat(run(2, "--timeout", "0", "--", "true")).startsWith("--timeout must be");
+        Path file = Files.createFile(folder.resolve("file"));
+        assertThat(run(2, "--results", file.toString(), "--", "true")).contains("cannot write the reports");
+    }
+
+    @Test
+    void theStarterNeverOverwritesWork() throws IOException {
+        Path work = Files.writeString(folder.resolve("Server.java"), "mine");
+        assertThat(run(2, "--starter", folder.toString())).contains("already exists");
+        assertThat(work).hasContent("mine");
+    }
+
+    private static String run(int status, String... arguments) {
+        StringWriter text = new StringWriter();
+        PrintWriter writer = new PrintWriter(text);
+        assertThat(new CommandLine(new CheckCommand()).setOut(writer).setErr(writer).execute(arguments)).isEqualTo(status);
+        return text.toString();
+    }
+}

@@ -1,0 +1,131 @@
+package readis.server.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import readis.seed.Seed;
+
+/// The messages for servers that send fixed bytes, whatever they are asked.
+class CheckerTest {
+
+    private static final Duration GENEROUS = Duration.ofSeconds(30);
+    private static final Duration SHORT = Duration.ofMillis(200);
+
+    private interface Behaviour {
+        void serve(Socket client) throws IOException;
+    }
+
+    /// Accepts a single connection, like a solution to the first stages.
+    private record OneClientServer(ServerSocket listener) implements Program {
+
+        static Program start(Behaviour behaviour) throws IOException {
+            ServerSocket listener = new ServerSocket(0, 1, InetAddress.getByName(Target.HOST));
+            Thread.ofPlatform().daemon().start(() -> {
+                try (Socket client = listener.accept()) {
+                    behaviour.serve(client);
+                    client.getInputStream().transferTo(OutputStream.nullOutputStream());
+                } catch (IOException closed) {
+                    // The check is over.
+                }
+            });
+            return new OneClientServer(listener);
+        }
+
+        @Override
+        public int port() {
+            return listener.getLocalPort();
+        }
+
+        @Override
+        public OptionalInt exitStatus() {
+            return OptionalInt.empty();
+        }
+
+        @Override
+        public void close() throws IOException {
+            listener.close();
+        }
+    }
+
+    @Test
+    void minimalRepliesPass() throws IOException {
+        assertThat(check("rg2", sends("+PONG\r\n"))).isEmpty();
+        assertThat(check("ye5", sends("$11\r\nrole:master\r\n"))).isEmpty();
+        assertThat(check("gx8", sends("*2\r\n$5\r\nflags\r\n*0\r\n"))).isEmpty();
+        assertThat(check("we1", sends("+OK\r\n*0\r\n-ERR my own words\r\n"))).isEmpty();
+    }
+
+    @Test
+    void aWrongReplyShowsTheTranscriptAndACaret() throws IOException {
+        assertThat(check("rg2", sends("+PANG\r\n"))).contains("""
+                  > PING
+                  PANG
+
+                The reply to client 1 is wrong.
+                  expected  +PONG\\r\\n
+                  received  +PANG\\r\\n
+                              ^ byte 2
+                """);
+    }
+
+    @Test
+    void theCaretFindsADifferenceDeepInsideEscapedBytes() {
+        List<String> lines = ByteDiff.draw("\0\r".repeat(500) + "A", "\0\r".repeat(500) + "B").lines().toList();
+        assertThat(lines.get(2).indexOf("^ byte 1000")).isEqualTo(lines.get(1).indexOf('B')).isBetween(20, 100);
+    }
+
+    @Test
+    void theSeedDecidesTheValues() throws IOException {
+        long seed = Seed.random().nextLong();
+        assertThat(expectedEcho(seed)).isEqualTo(expectedEcho(seed)).isNotEqualTo(expectedEcho(seed + 1));
+    }
+
+    @Test
+    void aHangAndAClosedConnectionAreToldApart() throws IOException {
+        assertThat(check("rg2", sends(""), 0, SHORT)).contains("nothing arrived within 200 ms");
+        assertThat(check("rg2", Socket::close)).contains("the program closed the connection");
+    }
+
+    @Test
+    void anEndlessReplyIsCutOff() throws IOException {
+        assertThat(check("rg2", floods("$500000000\r\n", "x"))).contains("longer than 2 MB").hasSizeLessThan(1000);
+        assertThat(check("rg2", floods("*2000000000\r\n", ":1\r\n"))).contains("longer than 2 MB");
+        assertThat(check("rg2", floods("", "*1\r\n"))).contains("not valid RESP");
+    }
+
+    private static String expectedEcho(long seed) throws IOException {
+        String failure = check("qq0", sends("$3\r\nhey\r\n"), seed, GENEROUS);
+        return failure.substring(failure.indexOf("> ECHO"));
+    }
+
+    private static Behaviour sends(String bytes) {
+        return client -> client.getOutputStream().write(bytes.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static Behaviour floods(String first, String repeated) {
+        return client -> {
+            sends(first).serve(client);
+            while (true) {
+                sends(repeated.repeat(10_000)).serve(client);
+            }
+        };
+    }
+
+    private static String check(String id, Behaviour behaviour) throws IOException {
+        return check(id, behaviour, Seed.random().nextLong(), GENEROUS);
+    }
+
+    private static String check(String id, Behaviour behaviour, long seed, Duration timeout) throws IOException {
+        Program.Launcher server = (_, _) -> OneClientServer.start(behaviour);
+        return new Checker(server, server, seed, timeout).check(new Selection().stage(id)).orElse("");
+    }
+}
