@@ -3,7 +3,7 @@
 _readis() {
     local word=${COMP_WORDS[COMP_CWORD]}
     if [ "$COMP_CWORD" -eq 1 ]; then
-        COMPREPLY=($(compgen -W 'server sentinel failover-demo cluster cli bench rdb aof help --port --version' -- "$word"))
+        COMPREPLY=($(compgen -W 'server sentinel failover-demo cluster cli bench rdb aof check help --port --version' -- "$word"))
         return
     fi
     local options=
@@ -12,6 +12,7 @@ _readis() {
         cli) options='-h -p -s -a --user -u -n -c -x -3 -e --raw --no-raw --json --version --help
             --tls --cacert --cacertdir --cert --key --sni --insecure --tls-ciphers --tls-ciphersuites' ;;
         rdb) options='--json --summary --help' ;;
+        check) options='--track --stage --all --list --show --starter --seed --timeout --results --help' ;;
         aof) options='--fix --help' ;;
         bench | cluster | failover-demo) options=--help ;;
     esac

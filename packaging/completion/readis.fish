@@ -8,4 +8,5 @@ complete -c readis -n __fish_use_subcommand -a cli -d 'open the REPL, or run one
 complete -c readis -n __fish_use_subcommand -a bench -d 'benchmark against the redis-server on the PATH'
 complete -c readis -n __fish_use_subcommand -a rdb -d 'inspect an RDB file'
 complete -c readis -n __fish_use_subcommand -a aof -d 'inspect an AOF file'
+complete -c readis -n __fish_use_subcommand -a check -d 'check a Redis server of your own, stage by stage'
 complete -c readis -n __fish_use_subcommand -a help -d 'list the commands'

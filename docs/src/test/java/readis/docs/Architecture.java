@@ -50,7 +50,7 @@ final class Architecture {
             new Floor("server", "readis.server", true, "readis.cluster", "readis.sentinel", "readis.replication",
                      "readis.persistence", "readis.observability", "readis.security", "readis.scripting", "readis.pubsub",
                      "readis.transactions", "readis.expiration", "readis.tagging", "readis.namespaces", "readis.storage",
-                     "readis.tls", "readis.protocol"),
+                     "readis.tls", "readis.report", "readis.protocol"),
             new Floor("client-cli", "readis.client", true, "readis.tls", "readis.protocol"));
 
     private static final Set<String> CLOCK_METHODS = Set.of("now", "system", "systemUTC", "systemDefaultZone",
@@ -163,7 +163,7 @@ final class Architecture {
     }
 
     private static DescribedPredicate<JavaClass> areNotAtTheDoor() {
-        return describe("are not at the door", type -> !isIn("readis.tls", type) && FLOORS.stream()
-                .filter(Floor::atTheDoor).noneMatch(floor -> isIn(floor.packageName(), type)));
+        return describe("are not at the door", type -> !isIn("readis.tls", type) && !isIn("readis.report", type)
+                && FLOORS.stream().filter(Floor::atTheDoor).noneMatch(floor -> isIn(floor.packageName(), type)));
     }
 }

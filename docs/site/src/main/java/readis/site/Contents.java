@@ -38,6 +38,7 @@ final class Contents {
         group("Start", List.of("docs/README.md", "docs/00-first-hour.md", "docs/way-of-a-write.md"));
         group("Chapters", matching(file -> file.matches("docs/\\d\\d-.*\\.md")));
         group("Practice", List.of("exercises/" + README), "exercises");
+        group("Practice", List.of("docs/check.md"));
         group("Practice", List.of("docs/codecrafters.md"), "docs/stages");
         group("Guides", List.of("docs/use-as-your-redis.md", "docs/containers.md", "docs/admin.md", "docs/testing.md",
                 "docs/modules.md", "docs/newer-servers.md", "docs/viewer.md"));

@@ -2,7 +2,6 @@ package readis.server.check;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -52,7 +51,7 @@ final class FaultyProxy implements Program {
     private void acceptClients(ServerSocket front) throws IOException {
         while (true) {
             Socket client = keep(front.accept());
-            Socket server = keep(new Socket(Target.HOST, readis.port()));
+            Socket server = keep(new Socket(Target.ADDRESS, readis.port()));
             inBackground(() -> copy(server, client, bytes -> fault.apply("reply", bytes)));
             Task requests = () -> copy(client, server, new RequestFilter());
             if (fault.is("one-client-at-a-time")) {
@@ -68,7 +67,7 @@ final class FaultyProxy implements Program {
         inBackground(() -> {
             while (true) {
                 Socket replica = keep(listener.accept());
-                Socket master = keep(new Socket(Target.HOST, masterPort));
+                Socket master = keep(new Socket(Target.ADDRESS, masterPort));
                 inBackground(() -> copy(replica, master, bytes -> fault.apply("to-master", bytes)));
                 inBackground(() -> copy(master, replica, bytes -> fault.apply("from-master", bytes)));
             }
@@ -120,14 +119,14 @@ final class FaultyProxy implements Program {
     }
 
     private ServerSocket listen() throws IOException {
-        ServerSocket listener = new ServerSocket(0, 50, InetAddress.getByName(Target.HOST));
+        ServerSocket listener = new ServerSocket(0, 50, Target.ADDRESS);
         sockets.add(listener);
         return listener;
     }
 
     private int reserveSilentPort() throws IOException {
         Socket bound = keep(new Socket());
-        bound.bind(new InetSocketAddress(Target.HOST, 0));
+        bound.bind(new InetSocketAddress(Target.ADDRESS, 0));
         return bound.getLocalPort();
     }
 

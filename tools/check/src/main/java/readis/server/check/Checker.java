@@ -31,7 +31,7 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
                     new FileSteps(run, folder.path()).rules(), new RandomSequences(run).rules())
                     .flatMap(List::stream).toList();
             failure = runSteps(stage.steps(), rules, run);
-            // Otherwise a replica would see its master close first, and print an error that has nothing to do with the stage.
+            // Otherwise a replica would see its master close first, and print an unrelated error.
             run.target().kill();
         }
         return failure.map(text -> text + "\n\n" + (output.text().isBlank() ? "The program printed nothing.\n"

@@ -3,6 +3,8 @@ package readis.server.check;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,7 +12,6 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
-import readis.server.nodes.LocalServer;
 
 /// The user's command as a process, together with all the processes that it starts.
 ///
@@ -49,17 +50,21 @@ final class ChildProcess implements Program {
     }
 
     /// Stays below the ephemeral range, where an outgoing connection could take the port before the program binds it.
-    static int freePort() throws IOException {
-        for (int port : ThreadLocalRandom.current().ints(100, 12_000, 22_000).toArray()) {
-            try {
-                LocalServer.requireFree(port);
-                LocalServer.requireFree(port + BUS_OFFSET);
-                return port;
-            } catch (IOException taken) {
-                // Try the next one.
-            }
+    private static int freePort() throws IOException {
+        return ThreadLocalRandom.current().ints(100, 12_000, 22_000)
+                .filter(port -> isFree(port) && isFree(port + BUS_OFFSET))
+                .findFirst().orElseThrow(() -> new IOException("found no free port on " + Target.HOST));
+    }
+
+    /// Binds without listening. A process that is being spawned briefly inherits the probe, and must not get a connection.
+    private static boolean isFree(int port) {
+        try (Socket probe = new Socket()) {
+            probe.bind(new InetSocketAddress(Target.ADDRESS, port));
+            probe.setReuseAddress(true);
+            return true;
+        } catch (IOException taken) {
+            return false;
         }
-        throw new IOException("found no free port on 127.0.0.1");
     }
 
     private void copy(OutputStream output) {

@@ -25,7 +25,7 @@ final class MasterSteps implements Closeable {
 
     MasterSteps(StageRun run) throws IOException {
         this.run = run;
-        listener.bind(new InetSocketAddress(Target.HOST, 0)).configureBlocking(false);
+        listener.bind(new InetSocketAddress(Target.ADDRESS, 0)).configureBlocking(false);
         run.values().bind("peer", listener.socket().getLocalPort());
     }
 

@@ -2,6 +2,7 @@ package readis.server.check;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.Optional;
 final class Target implements Closeable {
 
     static final String HOST = "127.0.0.1";
+    static final InetAddress ADDRESS = InetAddress.ofLiteral(HOST);
     private static final int SIGNAL_BASE = 128;
 
     private final Program program;
@@ -45,7 +47,7 @@ final class Target implements Closeable {
         do {
             SocketChannel channel = SocketChannel.open();
             try {
-                channel.socket().connect(new InetSocketAddress(HOST, port()), (int) deadline.millisLeft());
+                channel.socket().connect(new InetSocketAddress(ADDRESS, port()), (int) deadline.millisLeft());
                 hasListened = true;
                 return channel;
             } catch (IOException refused) {

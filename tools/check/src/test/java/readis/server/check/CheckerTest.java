@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +27,7 @@ class CheckerTest {
     private record OneClientServer(ServerSocket listener) implements Program {
 
         static Program start(Behaviour behaviour) throws IOException {
-            ServerSocket listener = new ServerSocket(0, 1, InetAddress.getByName(Target.HOST));
+            ServerSocket listener = new ServerSocket(0, 1, Target.ADDRESS);
             Thread.ofPlatform().daemon().start(() -> {
                 try (Socket client = listener.accept()) {
                     behaviour.serve(client);
