@@ -22,6 +22,12 @@ class FaultsTest {
     }
 
     @Test
+    void aSentinelThatCannotResolveItsPeersDoesNotFailOverAlone() {
+        assertThat(passing("sentinel a b | s1 s2 s3; hostnames; unresolve s2; unresolve s3; crash s1; restart s1;"
+                + "partition s1 | a s2 s3; wait 10s").count(Run.Kind.FAILOVER)).isZero();
+    }
+
+    @Test
     void aFullDiskStopsWritesUntilItIsHealed() {
         passing("standalone a; config appendonly yes; fill a; a> SET k 1; a> SET k 2; expect MISCONF;"
                 + "heal; wait 2s; a> SET k 3; expect OK");
