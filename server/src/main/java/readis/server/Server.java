@@ -168,7 +168,8 @@ public class Server {
 
     // 6. Other servers.
     private final ServerReplication replication = new ServerReplication(clients, pause, this::table, runner(MASTER), clock,
-            settings, statistics, propagationErrors, environment.random(), network, keyspace, files, lifecycle, unblocker);
+            settings, statistics, propagationErrors, environment.random(), network, keyspace, files, lifecycle, unblocker,
+            environment.process().pid());
     private final ServerCluster cluster = new ServerCluster(environment.disk(), network, settings, files, keyspace,
             replication.module(), transactions, scripting, pubSub, modules, clients, unblocker, pause, clock,
             environment.random());
@@ -224,7 +225,7 @@ public class Server {
         Supplier<ServerMode> mode = () -> cluster.mode(startMode);
         List<Subsystem> all = new ArrayList<>(List.of(
                 new ServerReport(statistics, settings, clients, clock, environment.random(), this::configuration, mode,
-                        environment.process().pid()),
+                        environment.process()),
                 shutdown, new UnusedMechanismsReport(), memory,
                 storage, expiration, eviction, clientEviction, transactions, pubSub, observability,
                 scripting, files.formats(), files, replication.module(), cluster.module(),

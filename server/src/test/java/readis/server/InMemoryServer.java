@@ -221,6 +221,11 @@ public final class InMemoryServer {
         }
 
         @Override
+        public Platform platform() {
+            return new Platform("simulated", "25", "simulated", "readis");
+        }
+
+        @Override
         public long heapLimit() {
             return 1L << 30;
         }

@@ -110,6 +110,8 @@ final class Client {
             case Reply.Error(Bytes text) -> "(error) " + text.toLatin1();
             case Reply.Int(long value) -> Long.toString(value);
             case Reply.Array(List<Reply> items) -> items.stream().map(Client::text).collect(Collectors.joining(" "));
+            case Reply.Map(List<Reply.Entry> entries) -> entries.stream()
+                    .map(entry -> text(entry.key()) + " " + text(entry.value())).collect(Collectors.joining(" "));
             case Reply.Null _, Reply.NullArray _ -> "(nil)";
             default -> reply.toString();
         };

@@ -128,13 +128,13 @@ final class History {
         if (isIncluded && !hasMoved) {
             violate(after, lacks(before) + ", although its replication history includes that write");
         } else if (!after.isOnMaster()) {
-            allow(Run.Kind.STALE, before, after,
-                    isIncluded ? "a replica does not know that a key has migrated" : "a replica lags behind its master");
+            allow(Run.Kind.STALE, before, after, isIncluded ? "a replica does not know that a key has migrated"
+                    : "this replica lags or has another history");
         } else if (loss.isEmpty()) {
             violate(after, lacks(before) + ", which no failover or restart explains");
         } else if (hasMoved) {
             allow(Run.Kind.LOST, before, after, "the key migrated, and a migration is not atomic across failovers");
-        } else if (lineage.descends(earlierId, id)) {
+        } else if (lineage.isOlder(id, earlierId)) {
             allow(Run.Kind.STALE, before, after, "a deposed master serves clients until it learns of its successor");
         } else {
             allow(Run.Kind.LOST, before, after, loss.get());

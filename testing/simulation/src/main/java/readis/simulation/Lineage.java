@@ -1,6 +1,7 @@
 package readis.simulation;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,7 +25,7 @@ final class Lineage {
     private record Origin(String id, Position parent, Optional<String> loss) {
     }
 
-    private final Map<String, Origin> origins = new HashMap<>();
+    private final Map<String, Origin> origins = new LinkedHashMap<>();
     private final Map<String, Long> highestOffsets = new HashMap<>();
     private Optional<String> latestLoss = Optional.empty();
     private boolean isHandoverSafe;
@@ -77,7 +78,12 @@ final class Lineage {
         return oldest;
     }
 
-    boolean descends(String id, String ancestor) {
+    /// Whether `id` had a master before `other` did.
+    boolean isOlder(String id, String other) {
+        return origins.keySet().stream().takeWhile(known -> !known.equals(other)).anyMatch(id::equals);
+    }
+
+    private boolean descends(String id, String ancestor) {
         return includes(Position.end(id), new Position(ancestor, 0));
     }
 }

@@ -18,9 +18,10 @@ final class ScriptParser {
     private static final List<String> STEPS = Stream.concat(Stream.of("NODE> TEXT", "expect TEXT", "wait TIME", "until TEXT",
             "load", "heal", "restart NODE", "migrate KEY NODE", "in TIME FAULT"), FAULTS.stream()).toList();
 
-    /// These reach beyond the simulated machine, or silence the log that the checks read.
+    /// These reach beyond the simulated machine, hide it from its clients, or silence the log that the checks read.
     private static final Pattern UNSUPPORTED = Pattern.compile("(?i)(config|\\w+> +(sentinel +)?config +set) +"
-            + "(loglevel|logfile|admin-port)\\b|\\w+> +(sentinel +simulate-failure|debug +(segfault|panic|oom))");
+            + "(loglevel|logfile|admin-port|tls-port|port)\\b"
+            + "|\\w+> +(sentinel +simulate-failure|debug +(segfault|panic|oom))");
 
     private final List<String> settings = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
@@ -51,7 +52,7 @@ final class ScriptParser {
         String[] words = (line + " ").split("\\s+", 2);
         String rest = words[1].strip();
         require(words[0].matches("until|expect") || InlineWords.split(Bytes.of(rest)).isPresent(), "unbalanced quotes");
-        require(!UNSUPPORTED.matcher(line).lookingAt(), "this would affect the simulator's own process; remove the line");
+        require(!UNSUPPORTED.matcher(line).lookingAt(), "a simulated server does not support this; remove the line");
         if (words[0].equals("seed")) {
             require(rest.matches("-?\\d+"), "expected: seed NUMBER");
             seed = Long.parseLong(rest);

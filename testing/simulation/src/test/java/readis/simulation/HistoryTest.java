@@ -19,6 +19,7 @@ class HistoryTest {
         List.of("x", "y", "z").forEach(token -> history.sent(token, 0));
         history.completed(new History.Operation("k", "x", "a", true, new Position("A", 10), 1, 2, List.of("x")));
         history.completed(new History.Operation("k", "y", "a", true, new Position("A", 20), 3, 5, List.of("x", "y")));
+        lineage.renamed("", "A");
         lineage.reached(new Position("A", 20));
     }
 
@@ -55,7 +56,7 @@ class HistoryTest {
 
     @Test
     void aReplicaMayBeOnlyAsStaleAsItsOffset() {
-        assertThat(read(false, "A", 19, "x")).startsWith("STALE").endsWith("a replica lags behind its master");
+        assertThat(read(false, "A", 19, "x")).startsWith("STALE").contains("this replica lags");
         assertThat(read(false, "A", 20, "x")).startsWith("history: ");
     }
 

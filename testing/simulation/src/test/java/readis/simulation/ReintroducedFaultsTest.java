@@ -89,7 +89,7 @@ class ReintroducedFaultsTest {
                 .replace("if (!instance.address.isResolved()) {", "if (false) {").andIn(InMemoryNetwork.class)
                 .replace("Optional.ofNullable(names.get(host))",
                         "Optional.ofNullable(host.isEmpty() ? ip : names.get(host))");
-        assertThat(bug.failureOf("FaultsTest#aSentinelThatCannotResolveItsPeersDoesNotFailOverAlone"))
+        assertThat(bug.failureOf("SimulatedFaultsTest#aSentinelThatCannotResolveItsPeersDoesNotFailOverAlone"))
                 .hasMessageContaining("without a majority");
     }
 }

@@ -24,6 +24,7 @@ class SimulateCommandTest {
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "-cp",
                 System.getProperty("java.class.path"), SimulateCommand.class.getName()));
+        command.add(1, "-Dos.version=" + String.join("", arguments)); // as if each ran on another machine
         command.addAll(List.of(arguments));
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)

@@ -6,7 +6,9 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
+import java.nio.channels.spi.SelectorProvider;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import readis.observability.LatencyMonitor;
@@ -16,11 +18,26 @@ import readis.server.statistics.HeapGuard.Expendable;
 /// The [ProcessMetrics] of this JVM.
 public final class JvmMetrics implements ProcessMetrics {
 
+    private static final String EXECUTABLE = ProcessHandle.current().info().command().orElse("");
+
     private final MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
 
     @Override
     public long pid() {
         return ProcessHandle.current().pid();
+    }
+
+    @Override
+    public Platform platform() {
+        String os = String.join(" ", System.getProperty("os.name"), System.getProperty("os.version"),
+                System.getProperty("os.arch").replace("amd64", "x86_64"));
+        return new Platform(os, Runtime.version().toString(), multiplexing(), EXECUTABLE);
+    }
+
+    /// The name of the JDK's selector without the common suffix: `epoll`, `kqueue`, `poll`, `wepoll`.
+    private static String multiplexing() {
+        return SelectorProvider.provider().getClass().getSimpleName().replaceAll("SelectorProvider.*", "")
+                .toLowerCase(Locale.ROOT);
     }
 
     @Override

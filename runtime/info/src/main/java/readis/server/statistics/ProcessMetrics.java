@@ -20,7 +20,13 @@ public interface ProcessMetrics {
     record Memory(long allocated, long active, long reserved, long resident) {
     }
 
+    /// The INFO fields that describe the operating system and the Java runtime.
+    record Platform(String os, String javaVersion, String multiplexing, String executable) {
+    }
+
     long pid();
+
+    Platform platform();
 
     /// The maximum heap size in bytes.
     long heapLimit();

@@ -1,11 +1,9 @@
 package readis.server.statistics;
 
-import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -25,7 +23,6 @@ public final class ServerReport implements Subsystem {
 
     private static final long MS_A_SECOND = 1000;
     private static final int ACCESS_CLOCK_MASK = (1 << 24) - 1;
-    private static final String EXECUTABLE = ProcessHandle.current().info().command().orElse("");
 
     private final Statistics statistics;
     private final Clients clients;
@@ -35,12 +32,12 @@ public final class ServerReport implements Subsystem {
     private final Supplier<ServerMode> mode;
     private final String runId;
     private final long startedAt;
-    private final long pid;
+    private final ProcessMetrics process;
 
     public ServerReport(Statistics statistics, ServerSettings settings, Clients clients, InstantSource clock,
             RandomGenerator random, Supplier<Configuration> configuration,
-            Supplier<ServerMode> mode, long pid) {
-        this.pid = pid;
+            Supplier<ServerMode> mode, ProcessMetrics process) {
+        this.process = process;
         this.mode = mode;
         this.statistics = statistics;
         this.clients = clients;
@@ -86,23 +83,16 @@ public final class ServerReport implements Subsystem {
         page.add("Server", "redis_version", Version.REDIS);
         page.add("Server", "readis_version", Version.READIS);
         page.add("Server", "redis_mode", mode.get());
-        page.add("Server", "os", String.join(" ", System.getProperty("os.name"), System.getProperty("os.version"),
-                System.getProperty("os.arch").replace("amd64", "x86_64")));
+        page.add("Server", "os", process.platform().os());
         page.add("Server", "arch_bits", System.getProperty("sun.arch.data.model"));
-        page.add("Server", "java_version", Runtime.version());
+        page.add("Server", "java_version", process.platform().javaVersion());
         page.add("Server", "monotonic_clock", "Java System.nanoTime");
-        page.add("Server", "multiplexing_api", multiplexing());
-    }
-
-    /// The name of the JDK's selector without the common suffix: `epoll`, `kqueue`, `poll`, `wepoll`.
-    private static String multiplexing() {
-        return SelectorProvider.provider().getClass().getSimpleName().replaceAll("SelectorProvider.*", "")
-                .toLowerCase(Locale.ROOT);
+        page.add("Server", "multiplexing_api", process.platform().multiplexing());
     }
 
     private void reportProcess(InfoPage page) {
         long uptime = (clock.millis() - startedAt) / MS_A_SECOND;
-        page.add("Server", "process_id", pid);
+        page.add("Server", "process_id", process.pid());
         page.add("Server", "process_supervised", "no");
         page.add("Server", "run_id", runId);
         page.add("Server", "tcp_port", settings.mainPort());
@@ -112,7 +102,7 @@ public final class ServerReport implements Subsystem {
         page.add("Server", "hz", settings.ticksPerSecond().value());
         page.add("Server", "configured_hz", settings.ticksPerSecond().value());
         page.add("Server", "lru_clock", clock.millis() / MS_A_SECOND & ACCESS_CLOCK_MASK);
-        page.add("Server", "executable", EXECUTABLE);
+        page.add("Server", "executable", process.platform().executable());
         page.add("Server", "config_file", configuration.get().file().map(Path::toString).orElse(""));
         page.add("Server", "io_threads_active", 0);
     }

@@ -21,13 +21,16 @@ final class ReplicaConnections {
 
     private static final Log LOG = Log.of(ReplicaConnections.class);
 
+    private final long pid;
     private final Clients clients;
     private final ReplicationFiles files;
     private final Replication module;
     private final Consumer<ReplicationEvent> events;
     private final Map<Long, SnapshotTransfer> transfers = new HashMap<>();
 
-    ReplicaConnections(Clients clients, ReplicationFiles files, Replication module, Consumer<ReplicationEvent> events) {
+    ReplicaConnections(Clients clients, ReplicationFiles files, Replication module, Consumer<ReplicationEvent> events,
+            long pid) {
+        this.pid = pid;
         this.clients = clients;
         this.files = files;
         this.module = module;
@@ -122,7 +125,7 @@ final class ReplicaConnections {
             }
         } else if (filter.hasData()) {
             files.beginDirect(replicas);
-            LOG.notice("Background RDB transfer started by pid {}", ProcessHandle.current().pid());
+            LOG.notice("Background RDB transfer started by pid {}", pid);
             events.accept(new ReplicationEvent.SnapshotBegan());
         } else {
             events.accept(new ReplicationEvent.SnapshotBegan());

@@ -74,7 +74,7 @@ public final class ServerReplication implements Replication.Port {
     public ServerReplication(Clients clients, ClientPause pause, Supplier<CommandTable> table, Door runner, LoopClock clock,
             ServerSettings settings, Statistics statistics, PropagationErrors errors, RandomGenerator random,
             PeerNetwork network, Keyspace keyspace, ServerPersistence persistence, ClientLifecycle lifecycle,
-            ClientUnblocker unblocker) {
+            ClientUnblocker unblocker, long pid) {
         this.network = network;
         this.clients = clients;
         this.pause = pause;
@@ -89,7 +89,7 @@ public final class ServerReplication implements Replication.Port {
         writeErrors = persistence.writeErrors();
         module = new Replication(clock, settings::replicationPort, random, ServerPersistence.NOTICES, this, keyspace,
                 files.aof());
-        replicas = new ReplicaConnections(clients, files, module, this::happen);
+        replicas = new ReplicaConnections(clients, files, module, this::happen, pid);
         persistence.formats().standsAt(() -> module.position(session.database()));
     }
 

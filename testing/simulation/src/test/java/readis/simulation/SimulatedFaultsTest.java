@@ -7,7 +7,7 @@ import static readis.simulation.SimulationLawsTest.texts;
 import org.junit.jupiter.api.Test;
 
 /// Each fault has the effect that the manual describes.
-class FaultsTest {
+class SimulatedFaultsTest {
 
     @Test
     void aClockThatJumpsAheadExpiresKeysOnItsNodeOnly() {
