@@ -68,6 +68,12 @@ class SentinelConfigurationTest {
     }
 
     @Test
+    void valkeysSpellingIsReadAndRewritten() {
+        assertThat(new ScriptedSentinel(2, "primary-reboot-down-after-period m 5").process.statements())
+                .filteredOn(line -> line.contains("reboot")).containsExactly("master-reboot-down-after-period m 5");
+    }
+
+    @Test
     void setKeepsEarlierOptionsAfterAnErrorButConfigSetDoesNot() {
         ScriptedSentinel sentinel = new ScriptedSentinel(2);
         assertThat(sentinel.run("SENTINEL CONFIG SET announce-ip h announce-port x")).startsWith("ERR");
