@@ -152,7 +152,7 @@ final class ConversationArbitraries {
     /// of them are built. Commands with newer options are compared by [DescriptionsOracleTest].
     private List<String> names() {
         List<String> names = new ArrayList<>();
-        for (Command command : table.commands()) {
+        for (Command command : builtInCommands()) {
             if (command.isContainer()) {
                 knownSubcommands(command).stream().filter(subcommand -> !Differences.hasGrown(subcommand))
                         .forEach(subcommand -> names.add(subcommand.fullName()));
@@ -163,13 +163,18 @@ final class ConversationArbitraries {
         return names;
     }
 
+    /// Redis lacks the commands of the bundled modules.
+    private List<Command> builtInCommands() {
+        return table.commands().stream().filter(command -> command.module().isEmpty()).toList();
+    }
+
     private static List<Command> knownSubcommands(Command container) {
         return container.subcommands().stream().filter(command -> !Differences.isNewerThanOracle(command)).toList();
     }
 
     private Arbitrary<Request> wrongArity() {
         List<List<String>> calls = new ArrayList<>();
-        for (Command command : table.commands()) {
+        for (Command command : builtInCommands()) {
             if (!Differences.isNewerThanOracle(command)) {
                 addWrongArities(command, List.of(command.name()), calls);
             }
