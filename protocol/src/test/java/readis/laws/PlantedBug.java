@@ -49,7 +49,12 @@ public final class PlantedBug {
 
     /// Directs the following replacements to another file.
     public PlantedBug andIn(Class<?> type) {
-        current = SourceTree.file(type.getNestHost().getName());
+        return andIn(type.getNestHost().getName());
+    }
+
+    /// The same for a class given by name, as in [#in(String)].
+    public PlantedBug andIn(String type) {
+        current = SourceTree.file(type);
         return this;
     }
 

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.laws.PlantedBug;
-import readis.server.network.InMemoryNetwork;
 
-/// Ten faults that Readis once had, put back one at a time. Random runs must find nine; the test prints in which run.
+/// Ten faults that Readis once had, put back one at a time. Random runs must find each; the test prints in which run.
 @Tag("long")
 class ReintroducedFaultsTest {
 
@@ -49,7 +48,7 @@ class ReintroducedFaultsTest {
     @Test
     void aReplicaAcknowledgesBeforeItsAof() {
         assertFound(Scenario.REPLICATION, "durability", PlantedBug.in("readis.replication.ReplicaRole")
-                .replace("isAckDue = true;", "isAckDue = true; flushAck();"));
+                .replace("requestedAck = history.offset();", "sendAck(history.offset());"));
     }
 
     @Test
@@ -80,16 +79,12 @@ class ReintroducedFaultsTest {
                 if (wasSaved) { cluster.map().markSaved(); }"""));
     }
 
-    /// Random runs have missed this one, so a script provokes it.
-    ///
     /// Java resolves the empty address to loopback. The simulated network has none, so this uses the sentinel's address.
     @Test
     void aSentinelTakesItselfForAnUnresolvedPeer() {
-        PlantedBug bug = PlantedBug.in("InstanceConnector")
-                .replace("if (!instance.address.isResolved()) {", "if (false) {").andIn(InMemoryNetwork.class)
-                .replace("Optional.ofNullable(names.get(host))",
-                        "Optional.ofNullable(host.isEmpty() ? ip : names.get(host))");
-        assertThat(bug.failureOf("SimulatedFaultsTest#aSentinelThatCannotResolveItsPeersDoesNotFailOverAlone"))
-                .hasMessageContaining("without a majority");
+        assertFound(Scenario.SENTINEL, "election", PlantedBug.in("InstanceConnector")
+                .replace("if (!instance.address.isResolved()) {", "if (false) {")
+                .andIn("SentinelCommands").replace("&& !candidate.equals(state.durable.id())", "")
+                .andIn("InMemoryNetwork").replace("names.get(host)", "host.isEmpty() ? ip : names.get(host)"));
     }
 }
