@@ -49,7 +49,7 @@ class StagesTest {
 
     /// Shows that the failures in the next test come from the faults and not from the proxy.
     @TestFactory
-    @Tag("ci")
+    @Tag("long")
     List<DynamicTest> theProxyPassesWithoutAFault() {
         return allPass((flags, _) -> new FaultyProxy(Fault.NONE, flags));
     }
