@@ -63,7 +63,8 @@ class SimulationLawsTest {
     @Test
     @Law("SIM-6")
     void aServerRestartsAfterAPowerFailureDuringARewrite() {
-        passing("standalone a; config appendonly yes; load; wait 900ms; slow a 50ms; a> BGREWRITEAOF; crash a");
+        passing("standalone a; config appendonly yes; a> SET k " + "x".repeat(5000)
+                + "; slow a 50ms; a> BGREWRITEAOF; crash a");
     }
 
     @Test
