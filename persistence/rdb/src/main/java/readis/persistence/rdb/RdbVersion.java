@@ -37,7 +37,7 @@ public record RdbVersion(int number) {
         Bytes header = input.readBytes(HEADER_LENGTH);
         RdbVersion version = magicOf(header).map(magic -> header.slice(magic.length(), HEADER_LENGTH).toLatin1())
                 .filter(digits -> digits.matches("[0-9]+")).map(digits -> new RdbVersion(Integer.parseInt(digits)))
-                .orElseThrow(() -> new CorruptRdbException("Wrong signature trying to load DB from file"));
+                .orElseThrow(() -> input.corrupt("Wrong signature trying to load DB from file"));
         if (!version.isSupported() || !header.startsWith(version.magic())) {
             throw new UnsupportedRdbException(("Can't handle RDB format version %d. Readis reads Redis's versions 1 to %d "
                     + "and Valkey's %d; the file may be intact").formatted(version.number, NEWEST_OF_REDIS, VALKEY_9));

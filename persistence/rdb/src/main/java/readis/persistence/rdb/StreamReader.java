@@ -23,13 +23,7 @@ final class StreamReader {
     Value read(RdbType type, RdbInput input) throws IOException {
         StreamBuilder stream = new StreamBuilder(limits);
         for (long left = input.readLength(); left != 0; left--) {
-            Bytes id = input.readString();
-            if (id.length() != ID_BYTES) {
-                throw input.corrupt("a node of a stream whose id is none");
-            }
-            Block block = new Block(id);
-            stream.node(new StreamId(block.bigEndian(0, Long.BYTES), block.bigEndian(Long.BYTES, Long.BYTES)),
-                    ValueReader.listpack(input));
+            stream.node(nodeId(input), ValueReader.listpack(input));
         }
         marks(type, stream, input);
         for (long left = input.readLength(); left != 0; left--) {
@@ -39,6 +33,15 @@ final class StreamReader {
             UnsupportedFeatures.requireNoIdempotencyState(input);
         }
         return stream.build();
+    }
+
+    static StreamId nodeId(RdbInput input) throws IOException {
+        Bytes id = input.readString();
+        if (id.length() != ID_BYTES) {
+            throw input.corrupt("a node of a stream whose id is none");
+        }
+        Block block = new Block(id);
+        return new StreamId(block.bigEndian(0, Long.BYTES), block.bigEndian(Long.BYTES, Long.BYTES));
     }
 
     private static void marks(RdbType type, StreamBuilder stream, RdbInput input) throws IOException {

@@ -169,9 +169,7 @@ final class ValueWalk {
 
     private void stream(RdbType type) throws IOException {
         for (long left = count("nodes"); left != 0; left--) {
-            Block id = new Block(input.readString());
-            listener.part(DEEP, "node " + Long.toUnsignedString(id.bigEndian(0, Long.BYTES)) + "-"
-                    + Long.toUnsignedString(id.bigEndian(Long.BYTES, Long.BYTES)));
+            listener.part(DEEP, "node " + StreamReader.nodeId(input));
             listener.part(DEEP, elements("listpack", ValueReader.listpack(input)));
         }
         count("entries");

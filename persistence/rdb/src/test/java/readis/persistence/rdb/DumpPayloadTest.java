@@ -2,6 +2,7 @@ package readis.persistence.rdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import readis.persistence.Sink;
 import readis.protocol.Bytes;
@@ -16,8 +17,7 @@ class DumpPayloadTest {
 
     @Test
     void whatALaterVersionHasSealedStaysClosed() {
-        assertThat(DumpPayload.open(sealed(ValueWriter.NEWEST))).isPresent();
-        assertThat(DumpPayload.open(sealed(ValueWriter.NEWEST + 1))).isEmpty();
-        assertThat(DumpPayload.open(sealed(256))).isEmpty();
+        assertThat(IntStream.rangeClosed(11, 256).filter(version -> DumpPayload.open(sealed(version)).isPresent()))
+                .containsExactly(11, 12, 13, 14, 80);
     }
 }

@@ -1,6 +1,7 @@
 package readis.persistence.rdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -67,9 +68,17 @@ class WalkProperties {
         file[chance.nextInt(file.length)] = (byte) chance.nextInt();
         try {
             parts(Bytes.copyOf(file, 0, chance.nextBoolean() ? file.length : chance.nextInt(file.length)));
+        } catch (UnsupportedRdbException unsupported) {
+            assertThat(unsupported).hasMessageFindingMatch("Cannot load key|version [0-9]+");
         } catch (CorruptRdbException told) {
             assertThat(told).hasMessageContaining("offset");
         }
+    }
+
+    @Example
+    void aShortNodeIdIsCorruption() {
+        assertThatThrownBy(() -> parts(Spelled.bytes("\"REDIS0011\" 15 'k' 01 'abc'")))
+                .isInstanceOf(CorruptRdbException.class);
     }
 
     @Provide
