@@ -17,7 +17,7 @@
   </properties>
 
   <dependencies>
-    <!-- The needed classes are copied into this jar, so its only transitive dependencies are Lua and hash4j. -->
+    <!-- The needed classes are copied into this jar, so it depends only on Lua, hash4j and tls-channel. -->
     <dependency>
       <groupId>readis</groupId>
       <artifactId>server</artifactId>
@@ -41,6 +41,28 @@
       <artifactId>lua51-platform</artifactId>
       <classifier>natives-desktop</classifier>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.github.marianobarrios</groupId>
+      <artifactId>tls-channel</artifactId>
+    </dependency>
+    <!-- Generates certificates. Only projects that call tls() declare it. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <!-- For the admin pages. Copied into this jar under other package names, so they cannot conflict with a project's. -->
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+      <version>${prometheus.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+      <optional>true</optional>
     </dependency>
     <!-- The server writes its log to it, in projects that have it. -->
     <dependency>
@@ -96,11 +118,64 @@
             <id>default-jar</id>
             <configuration>
               <classesDirectory>${project.build.directory}/library</classesDirectory>
+              <forceCreation>true</forceCreation>
               <archive>
                 <manifestEntries>
                   <Automatic-Module-Name>readis.testing</Automatic-Module-Name>
                 </manifestEntries>
               </archive>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <id>relocate-the-libraries</id>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>io.prometheus:*</include>
+                  <include>org.snakeyaml:*</include>
+                </includes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>io.prometheus:*</artifact>
+                  <includes>
+                    <include>io/**</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>org.snakeyaml:*</artifact>
+                  <includes>
+                    <include>org/**</include>
+                  </includes>
+                </filter>
+              </filters>
+              <relocations>
+                <relocation>
+                  <pattern>io.prometheus</pattern>
+                  <shadedPattern>readis.shaded.prometheus</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.snakeyaml</pattern>
+                  <shadedPattern>readis.shaded.snakeyaml</shadedPattern>
+                </relocation>
+              </relocations>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/LICENSE-prometheus-and-snakeyaml</resource>
+                  <file>${project.basedir}/../../packaging/licences/Apache-2.0</file>
+                </transformer>
+              </transformers>
             </configuration>
           </execution>
         </executions>

@@ -47,7 +47,8 @@ final class LibraryClasses {
     private static final CodeTransform FOR_GUESTS = (code, element) -> {
         switch (element) {
             case InvokeDynamicInstruction call when call.name().equalsString("typeSwitch") -> switchAsIn21(code, call);
-            case InvokeInstruction call when call.name().equalsString("formatted") -> formatWithPlainDigits(code);
+            case InvokeInstruction call when call.name().equalsString("formatted")
+                    && call.owner().asSymbol().equals(ConstantDescs.CD_String) -> formatWithPlainDigits(code);
             default -> code.with(element);
         }
     };

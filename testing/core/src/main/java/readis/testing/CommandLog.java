@@ -22,13 +22,12 @@ final class CommandLog {
     private static final int MOST_COMMANDS = 10_000;
     private static final long MOST_LETTERS = 16L << 20;
     private static final Set<String> GROUPS_OF_LIBRARIES = Set.of("connection", "cluster");
-    private static final Set<String> OF_REPLICAS = Set.of("psync", "sync", "replconf");
 
     private final Deque<String> lines = new ArrayDeque<>();
     private long letters;
 
     void add(Command command, Request request) {
-        if (!GROUPS_OF_LIBRARIES.contains(command.group()) && !OF_REPLICAS.contains(command.name())) {
+        if (!GROUPS_OF_LIBRARIES.contains(command.group())) {
             add(request.words().stream().map(CommandLog::written).collect(Collectors.joining(" ")));
         }
     }

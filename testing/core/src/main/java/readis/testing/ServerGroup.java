@@ -1,9 +1,11 @@
 package readis.testing;
 
 import java.time.Duration;
-import java.util.List;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -17,25 +19,42 @@ final class ServerGroup {
     private static final long PAUSE_NS = 1_000_000;
 
     private final TestClock clock = new TestClock();
-    private final List<EmbeddedServer> servers = new CopyOnWriteArrayList<>();
+    private final Map<Integer, EmbeddedServer> byPort = new ConcurrentHashMap<>();
+    private final Collection<EmbeddedServer> servers = byPort.values();
 
     TestClock clock() {
         return clock;
     }
 
-    void add(EmbeddedServer server) {
-        servers.add(server);
+    void add(int port, EmbeddedServer server) {
+        byPort.put(port, server);
     }
 
-    void remove(EmbeddedServer server) {
-        servers.remove(server);
+    void remove(int port) {
+        byPort.remove(port);
     }
 
     /// Advances the clock, and waits until all servers have done the work that is due.
     void advance(Duration duration) {
         clock.advance(duration);
+        catchUp();
+    }
+
+    void setTime(Instant time) {
+        clock.set(time);
+        catchUp();
+    }
+
+    private void catchUp() {
         servers.forEach(EmbeddedServer::catchUp);
-        servers.forEach(this::awaitMaster);
+        awaitReplicas();
+    }
+
+    /// Waits until every connected replica has caught up with its master.
+    void awaitReplicas() {
+        if (servers.size() > 1) {
+            servers.forEach(this::awaitMaster);
+        }
     }
 
     /// A replica deletes expired keys only on its master's DEL. A disconnected replica has nothing to wait for.
@@ -60,8 +79,8 @@ final class ServerGroup {
     }
 
     private long offsetOfMaster(Map<String, String> replica) {
-        return servers.stream().filter(server -> String.valueOf(server.port()).equals(replica.get("master_port")))
-                .mapToLong(server -> offset(replication(server))).findFirst().orElse(0);
+        return Optional.ofNullable(byPort.get(Integer.valueOf(replica.get("master_port"))))
+                .map(master -> offset(replication(master))).orElse(0L);
     }
 
     private static long offset(Map<String, String> state) {

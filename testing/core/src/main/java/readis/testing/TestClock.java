@@ -3,31 +3,57 @@ package readis.testing;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
-/// The system clock plus an offset that a test can advance. Connected servers share one.
+/// The system clock plus an offset, or a fixed instant while frozen. Connected servers share one.
 final class TestClock implements InstantSource {
 
-    private volatile long ahead;
+    private Duration offset = Duration.ZERO;
+    private Optional<Instant> frozenAt = Optional.empty();
 
     @Override
-    public Instant instant() {
-        return Instant.now().plusMillis(ahead);
+    public synchronized Instant instant() {
+        return base().plus(offset);
     }
 
-    @Override
-    public long millis() {
-        return System.currentTimeMillis() + ahead;
+    private Instant base() {
+        return frozenAt.orElseGet(Instant::now);
     }
 
     synchronized void advance(Duration duration) {
         if (duration.isNegative()) {
-            throw new IllegalArgumentException("time does not go back: " + duration);
+            throw new IllegalArgumentException("time does not go back: " + duration + ". Use setTime for that.");
         }
-        ahead = Math.addExact(ahead, duration.toMillis());
+        checkRange(instant().plus(duration));
+        offset = offset.plus(duration);
+    }
+
+    synchronized void set(Instant time) {
+        checkRange(time);
+        offset = Duration.between(base(), time);
+    }
+
+    /// Redis keeps times as microseconds since 1970 in 64 bits.
+    private static void checkRange(Instant time) {
+        if (time.isBefore(Instant.EPOCH) || time.getEpochSecond() >= TimeUnit.MICROSECONDS.toSeconds(Long.MAX_VALUE)) {
+            throw new IllegalArgumentException("Redis cannot represent " + time + ": use a year from 1970 to 290000");
+        }
+    }
+
+    synchronized void freeze() {
+        frozenAt = Optional.of(base());
+    }
+
+    synchronized void unfreeze() {
+        Instant time = instant();
+        frozenAt = Optional.empty();
+        set(time);
     }
 
     /// Returns to the system time.
     synchronized void reset() {
-        ahead = 0;
+        offset = Duration.ZERO;
+        frozenAt = Optional.empty();
     }
 }

@@ -1,11 +1,16 @@
 package readis.testing;
 
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import readis.cluster.Cluster;
+import readis.protocol.Reply;
 import readis.server.nodes.ClusterFormation;
 import readis.server.nodes.LocalCluster;
 
@@ -41,6 +46,9 @@ public final class TestCluster implements AutoCloseable {
             cluster.formation(settings.value("requirepass")).complete();
             for (TestRedis node : cluster.nodes) {
                 node.ask("CONFIG", "SET", "cluster-node-timeout", FOR_EVER);
+                if (settings.usesTls()) {
+                    node.ask("CONFIG", "SET", "port", "0"); // It was open only to form the cluster.
+                }
                 node.reset();
             }
             return cluster;
@@ -53,7 +61,9 @@ public final class TestCluster implements AutoCloseable {
     private void startNodes(TestSettings settings, int count) throws IOException {
         ServerGroup group = new ServerGroup();
         for (int port : LocalCluster.freePorts(count)) {
-            nodes.add(new TestRedis(settings.with("port", List.of(String.valueOf(port))), group));
+            TestSettings own = nodes.isEmpty() ? settings : settings.forPeer();
+            nodes.add(new TestRedis(own.with("port", List.of(String.valueOf(port)))
+                    .with("cluster-port", List.of(String.valueOf(port + Cluster.BUS_PORT_DISTANCE))), group));
         }
     }
 
@@ -63,9 +73,9 @@ public final class TestCluster implements AutoCloseable {
         for (int master = 0; master < masters; master++) {
             List<Integer> replicas = new ArrayList<>();
             for (int replica = masters + master; replica < nodes.size(); replica += masters) {
-                replicas.add(nodes.get(replica).port());
+                replicas.add(nodes.get(replica).server().port());
             }
-            shards.add(new ClusterFormation.Shard(nodes.get(master).port(), replicas));
+            shards.add(new ClusterFormation.Shard(nodes.get(master).server().port(), replicas));
         }
         return new ClusterFormation(shards, password, _ -> { });
     }
@@ -90,31 +100,64 @@ public final class TestCluster implements AutoCloseable {
         return nodes.getFirst().uri();
     }
 
+    /// See [TestRedis#sslContext].
+    public SSLContext sslContext() {
+        return nodes.getFirst().sslContext();
+    }
+
     /// See [TestRedis#advance].
     public void advance(Duration duration) {
         nodes.getFirst().advance(duration);
+    }
+
+    /// See [TestRedis#setTime].
+    public void setTime(Instant time) {
+        nodes.getFirst().setTime(time);
+    }
+
+    /// See [TestRedis#freezeTime].
+    public void freezeTime() {
+        nodes.getFirst().freezeTime();
+    }
+
+    /// See [TestRedis#unfreezeTime].
+    public void unfreezeTime() {
+        nodes.getFirst().unfreezeTime();
+    }
+
+    /// See [TestRedis#clock].
+    public Clock clock() {
+        return nodes.getFirst().clock();
+    }
+
+    /// Runs [TestRedis#call] on the master that owns the command's keys. A command without keys runs on one master;
+    /// as inside MULTI, INVALIDATE does not wait for the others.
+    public Object call(Object... words) {
+        return DirectClient.value(openNodes().filter(node -> "master".equals(node.replication().get("role")))
+                .map(node -> node.reply(words))
+                .filter(reply -> !(reply instanceof Reply.Error error && error.text().toString().startsWith("MOVED ")))
+                .findFirst().orElseThrow(() -> new IllegalStateException("the master of these keys is closed")));
+    }
+
+    private Stream<TestRedis> openNodes() {
+        return nodes.stream().filter(TestRedis::isOpen);
     }
 
     /// A replica of `master` takes over its slots. Clients learn that from the error `MOVED`.
     ///
     /// @throws IllegalStateException when it has none
     public void failOver(TestRedis master) {
-        TestRedis replica = nodes.stream().filter(node -> isReplica(node, master)).findFirst()
+        TestRedis replica = openNodes().filter(node -> node.follows(master.port())).findFirst()
                 .orElseThrow(() -> new IllegalStateException("the node %s has no replica".formatted(master.uri())));
         replica.awaitMaster();
         replica.ask("CLUSTER", "FAILOVER", "TAKEOVER");
-        ServerGroup.await("no replica has taken over", () -> isReplica(master, replica));
-    }
-
-    private static boolean isReplica(TestRedis node, TestRedis master) {
-        Map<String, String> state = node.replication();
-        return "up".equals(state.get("master_link_status"))
-                && String.valueOf(master.port()).equals(state.get("master_port"));
+        ServerGroup.await("no replica has taken over", () -> master.follows(replica.port()));
     }
 
     /// See [TestRedis#reset]. Slot assignments are unchanged.
     public void reset() {
-        nodes.forEach(TestRedis::reset);
+        openNodes().forEach(TestRedis::reset);
+        nodes.getFirst().group().awaitReplicas();
     }
 
     /// Stops all nodes.

@@ -3,16 +3,17 @@ package readis.testing;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
-import readis.protocol.command.Gate;
-import readis.protocol.command.Session;
 import readis.server.EmbeddedServer;
 
 /// A Redis server for a test, in the process of the test, on a port of its own:
@@ -34,66 +35,31 @@ public final class TestRedis implements AutoCloseable {
 
     static final String HOST = "127.0.0.1";
 
-    /// A client's last request. A postponed request is retried as the same instance.
-    private static final Session.Attachment<LastRequest> LAST = new Session.Attachment<>(LastRequest::new);
-
-    private static final class LastRequest {
-        private Optional<Request> request = Optional.empty();
-
-        /// Whether `next` is new rather than a retry. Compares by identity.
-        @SuppressWarnings("ReferenceEquality")
-        private boolean isFollowedBy(Request next) {
-            boolean isNew = request.filter(last -> last == next).isEmpty();
-            request = Optional.of(next);
-            return isNew;
-        }
-    }
-
     private final ServerGroup group;
-    private final Optional<String> password;
+    private final TestSettings settings;
     private final CommandLog commands = new CommandLog();
-    private final Faults faults = new Faults(() -> replicas().stream().map(replica -> replica.server).toList());
+    private final Entrance entrance = new Entrance(commands, session -> server().resume(session));
+    private final Faults faults = new Faults(this, entrance);
     private final TestFolder folder;
     private final EmbeddedServer server;
     private final int port;
-    private final List<TestRedis> replicas = new CopyOnWriteArrayList<>();
+    private final DirectClient client;
+    private final ReplicaSet replicaSet = new ReplicaSet(this);
+    private final AtomicBoolean isOpen = new AtomicBoolean(true);
 
     TestRedis(TestSettings settings, ServerGroup group) throws IOException {
         this.group = group;
-        password = settings.value("requirepass");
+        this.settings = settings;
         folder = TestFolder.create();
         try {
-            server = EmbeddedServer.start(group.clock(), settings.lines(folder.path()), this::check);
+            server = EmbeddedServer.start(group.clock(), settings.lines(folder.path()), entrance);
         } catch (IOException | RuntimeException failed) {
             folder.delete();
             throw failed;
         }
-        port = server.port();
-        faults.of(server);
-        group.add(server);
-    }
-
-    /// Starts a replica of this server and waits until it has the data.
-    void addReplica(TestSettings settings) throws IOException {
-        TestRedis replica = new TestRedis(settings.with("replicaof", List.of(HOST, String.valueOf(port))), group);
-        replicas.add(replica);
-        ServerGroup.await("a replica has no link to its master",
-                () -> "up".equals(replica.replication().get("master_link_status")));
-    }
-
-    Map<String, String> replication() {
-        return ServerGroup.replication(server);
-    }
-
-    /// Waits until this replica has caught up with its master.
-    void awaitMaster() {
-        group.awaitMaster(server);
-    }
-
-    void ask(String... words) {
-        if (server.ask(words) instanceof Reply.Error error) {
-            throw new IllegalStateException(String.join(" ", words) + ": " + error.text());
-        }
+        client = new DirectClient(server);
+        port = settings.usesTls() ? tlsPort() : server.port();
+        group.add(port, server);
     }
 
     /// Starts a server with Redis's defaults, except that automatic saving is off.
@@ -118,14 +84,27 @@ public final class TestRedis implements AutoCloseable {
 
     /// The password that clients need, if `requirepass` names one.
     public Optional<String> password() {
-        return password;
+        return settings.value("requirepass");
     }
 
-    /// `redis://127.0.0.1:port`, with the password if there is one: every client and every framework takes it.
+    /// `redis://127.0.0.1:port`, or `rediss://` with TLS, with the password if there is one.
     public String uri() {
-        String user = password.map(secret -> URLEncoder.encode(secret, StandardCharsets.UTF_8).replace("+", "%20"))
+        String user = password().map(secret -> URLEncoder.encode(secret, StandardCharsets.UTF_8).replace("+", "%20"))
                 .map(secret -> ":" + secret + "@").orElse("");
-        return "redis://" + user + HOST + ":" + port();
+        return (settings.usesTls() ? "rediss://" : "redis://") + user + HOST + ":" + port();
+    }
+
+    /// A context for clients that trusts this server, its replicas and its sentinels, and presents a client certificate.
+    ///
+    /// @throws IllegalStateException if the server was started without [TestRedisBuilder#tls]
+    public SSLContext sslContext() {
+        return certificates().orElseThrow(() -> new IllegalStateException("Start it with TestRedis.builder().tls()"))
+                .context();
+    }
+
+    /// The same as PEM files; empty without TLS.
+    public Optional<TestCertificates> certificates() {
+        return settings.usesTls() ? Optional.of(TestCertificates.in(folder.path())) : Optional.empty();
     }
 
     /// Advances the clock. On return, expired keys and fields are deleted, their events are sent, and blocked clients that
@@ -138,9 +117,49 @@ public final class TestRedis implements AutoCloseable {
         group.advance(duration);
     }
 
+    /// Sets the clock, forward or back, with the guarantees of [#advance]. It runs on from there unless it is frozen.
+    ///
+    /// @throws IllegalArgumentException for a time before 1970
+    public void setTime(Instant time) {
+        group.setTime(time);
+    }
+
+    /// Stops the clock. Keys then expire and blocking commands time out only through [#advance] and [#setTime].
+    public void freezeTime() {
+        group.clock().freeze();
+    }
+
+    /// Lets a frozen clock run on from its current time.
+    public void unfreezeTime() {
+        group.clock().unfreeze();
+    }
+
+    /// The server's clock in UTC, to share with the application under test.
+    public Clock clock() {
+        return group.clock().withZone(ZoneOffset.UTC);
+    }
+
+    /// Runs a command without a client, to seed or inspect data: `call("HSET", "user:1", "age", 36)`.
+    ///
+    /// The command needs no password, bypasses [#faults] and is not listed in [#commands]. A blocking command returns at
+    /// once, as inside MULTI. SELECT lasts until [#reset]. On return, connected replicas have the change.
+    ///
+    /// @param words strings, numbers or byte arrays
+    /// @return the RESP3 reply as a `String`, `Long`, `Double`, `Boolean`, `List`, `Set`, `Map` or `null`. In a string, a
+    ///     byte that is not UTF-8 becomes `U+DC00` plus its value, and is accepted as an argument in that form
+    /// @throws IllegalStateException with the text of an error reply
+    public Object call(Object... words) {
+        return DirectClient.value(reply(words));
+    }
+
     /// The servers that began as replicas of this one: see [TestRedisBuilder#replicas].
     public List<TestRedis> replicas() {
-        return List.copyOf(replicas);
+        return replicaSet.replicas();
+    }
+
+    /// The sentinels that monitor this server: see [TestRedisBuilder#sentinels].
+    public List<TestSentinel> sentinels() {
+        return replicaSet.sentinels();
     }
 
     /// The last 10,000 client commands at most, in redis-cli syntax: `SET session ann EX 3600`. Connection setup commands
@@ -155,32 +174,89 @@ public final class TestRedis implements AutoCloseable {
     }
 
     /// Prepares for the next test: clears keys, functions, faults and [#commands], and returns to the system time.
-    /// Connections and settings are kept.
+    /// Delayed and paused commands run first. Connections, settings and users are kept, and a namespace if it has users.
     public void reset() {
-        replicas.forEach(replica -> replica.faults.end());
-        faults.end();
+        List<TestRedis> all = Stream.concat(replicaSet.openReplicas().stream(), Stream.of(this)).toList();
+        for (TestRedis redis : all) {
+            redis.server.ask("CLIENT", "UNPAUSE");
+            redis.faults.end();
+            redis.client.reset();
+        }
         group.clock().reset();
         server.ask("FLUSHALL", "SYNC");
         server.ask("FUNCTION", "FLUSH", "SYNC");
-        replicas.forEach(TestRedis::awaitMaster);
-        replicas.forEach(replica -> replica.commands.clear());
-        commands.clear();
-    }
-
-    private Gate.Verdict check(Session session, Command command, Request request) {
-        boolean isNew = session.attached(LAST).isFollowedBy(request);
-        if (isNew) {
-            commands.add(command, request);
+        if (server.ask("NAMESPACES") instanceof Reply.Array(List<Reply> names)) {
+            names.forEach(name -> client.ask("NSDEL", DirectClient.value(name)));
         }
-        return faults.check(session, command, isNew);
+        all.forEach(TestRedis::awaitMaster);
+        all.forEach(redis -> redis.commands.clear());
     }
 
-    /// Stops the server and its replicas, closes their connections and deletes their files.
+    /// Stops the server with its replicas and sentinels, closes their connections and deletes their files. Does nothing if
+    /// it is closed already.
     @Override
     public void close() {
-        replicas.forEach(TestRedis::close);
-        group.remove(server);
-        server.close();
-        folder.delete();
+        if (isOpen.getAndSet(false)) {
+            replicaSet.close();
+            group.remove(port);
+            server.close();
+            folder.delete();
+        }
+    }
+
+    private int tlsPort() {
+        return Integer.parseInt(((Map<?, ?>) client.call("CONFIG", "GET", "tls-port")).get("tls-port").toString());
+    }
+
+    boolean isOpen() {
+        return isOpen.get();
+    }
+
+    EmbeddedServer server() {
+        return server;
+    }
+
+    ServerGroup group() {
+        return group;
+    }
+
+    ReplicaSet replicaSet() {
+        return replicaSet;
+    }
+
+    Map<String, String> replication() {
+        return ServerGroup.replication(server);
+    }
+
+    /// Whether this is a connected replica of the server at `masterPort`.
+    boolean follows(int masterPort) {
+        Map<String, String> state = replication();
+        return "up".equals(state.get("master_link_status")) && String.valueOf(masterPort).equals(state.get("master_port"));
+    }
+
+    /// Waits until this replica has caught up with its master.
+    void awaitMaster() {
+        group.awaitMaster(server);
+    }
+
+    /// @param newPort 0 to stop listening
+    void listenOn(int newPort) {
+        server.ask("CONFIG", "SET", settings.portSetting(), String.valueOf(newPort));
+    }
+
+    /// The reply for [#call].
+    Reply reply(Object... words) {
+        Reply reply = client.ask(words);
+        group.awaitReplicas();
+        return reply;
+    }
+
+    /// Runs an administrative command that must succeed.
+    Reply ask(String... words) {
+        Reply reply = server.ask(words);
+        if (reply instanceof Reply.Error error) {
+            throw new IllegalStateException(String.join(" ", words) + ": " + error.text());
+        }
+        return reply;
     }
 }

@@ -8,6 +8,8 @@ public final class TestRedisBuilder {
 
     private TestSettings settings = TestSettings.NONE;
     private int replicas;
+    private int sentinels;
+    private String masterName = "mymaster";
 
     TestRedisBuilder() {
     }
@@ -28,6 +30,30 @@ public final class TestRedisBuilder {
         return this;
     }
 
+    /// Sets the number of sentinels, which monitor the server as `mymaster`; see [TestRedis#sentinels].
+    public TestRedisBuilder sentinels(int count) {
+        return sentinels(count, masterName);
+    }
+
+    /// The same with another name for the master.
+    public TestRedisBuilder sentinels(int count, String name) {
+        if (count < 0) {
+            throw new IllegalArgumentException("there cannot be %s sentinels".formatted(count));
+        }
+        sentinels = count;
+        masterName = name;
+        return this;
+    }
+
+    /// Uses TLS with generated certificates on every link, and opens no plain-text port; see [TestRedis#sslContext]. As in
+    /// Redis, clients need a certificate unless `tls-auth-clients` says otherwise.
+    ///
+    /// Needs `org.bouncycastle:bcpkix-jdk18on` on the test class path.
+    public TestRedisBuilder tls() {
+        settings = settings.withTls();
+        return this;
+    }
+
     /// Starts the server and waits until clients can connect, and replicas have its data.
     ///
     /// @throws IllegalStateException when it cannot start; the message and the cause say why
@@ -43,6 +69,9 @@ public final class TestRedisBuilder {
     ///
     /// @throws IllegalStateException when it cannot start; the message and the cause say why
     public TestCluster startCluster(int masters) {
+        if (sentinels > 0) {
+            throw new IllegalArgumentException("a cluster has no sentinels: use start(), or omit sentinels(...)");
+        }
         if (masters < 1) {
             throw new IllegalArgumentException("a cluster needs a master");
         }
@@ -59,9 +88,8 @@ public final class TestRedisBuilder {
     private TestRedis startAll() throws IOException {
         TestRedis redis = new TestRedis(settings, new ServerGroup());
         try {
-            for (int i = 0; i < replicas; i++) {
-                redis.addReplica(settings);
-            }
+            redis.replicaSet().startReplicas(replicas, settings);
+            redis.replicaSet().startSentinels(sentinels, masterName, settings);
             return redis;
         } catch (IOException | RuntimeException failed) {
             redis.close();

@@ -1,5 +1,7 @@
 package readis.testing;
 
+import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,20 +9,35 @@ import java.util.Optional;
 import readis.server.config.ConfigurationLine;
 
 /// A test server's settings: the defaults for tests, followed by the test's overrides.
-record TestSettings(List<ConfigurationLine> wanted) {
+record TestSettings(List<ConfigurationLine> wanted, boolean usesTls) {
 
     private static final String PLACE = "Reading the settings of a TestRedis";
 
     /// In seconds. Advancing the clock must not trigger timeouts between servers.
     private static final String FOR_EVER = String.valueOf(Integer.MAX_VALUE);
 
-    static final TestSettings NONE = new TestSettings(List.of());
+    static final TestSettings NONE = new TestSettings(List.of(), false);
 
     /// A copy with one more setting.
     TestSettings with(String name, List<String> values) {
         List<ConfigurationLine> all = new ArrayList<>(wanted);
         all.add(line(name, values));
-        return new TestSettings(List.copyOf(all));
+        return new TestSettings(List.copyOf(all), usesTls);
+    }
+
+    TestSettings withTls() {
+        return new TestSettings(wanted, true);
+    }
+
+    /// The setting for the port that clients use.
+    String portSetting() {
+        return usesTls ? "tls-port" : "port";
+    }
+
+    /// A copy for a further server, which cannot listen on the same ports.
+    TestSettings forPeer() {
+        return new TestSettings(wanted.stream().filter(line -> !line.name().matches("(?i)(admin-|tls-)?port")).toList(),
+                usesTls);
     }
 
     private static ConfigurationLine line(String name, List<String> values) {
@@ -33,8 +50,8 @@ record TestSettings(List<ConfigurationLine> wanted) {
                 .map(line -> String.join(" ", line.values()));
     }
 
-    /// @param folder for files
-    List<ConfigurationLine> lines(Path folder) {
+    /// @param folder for files; the certificates are written there
+    List<ConfigurationLine> lines(Path folder) throws IOException {
         List<ConfigurationLine> all = new ArrayList<>(List.of(
                 line("port", List.of("0")),
                 line("dir", List.of(folder.toString())),
@@ -43,7 +60,24 @@ record TestSettings(List<ConfigurationLine> wanted) {
                 line("repl-timeout", List.of(FOR_EVER)),
                 line("loglevel", List.of("warning"))));
         value("requirepass").ifPresent(password -> all.add(line("masterauth", List.of(password))));
+        if (usesTls) {
+            all.addAll(tlsLines(TestCertificates.in(folder)));
+        }
         all.addAll(wanted);
         return all;
+    }
+
+    /// `tls-port 0` would disable TLS, so a free port has to be found first.
+    private static List<ConfigurationLine> tlsLines(TestCertificates files) throws IOException {
+        files.write();
+        try (ServerSocket free = new ServerSocket(0)) {
+            return List.of(
+                    line("tls-port", List.of(String.valueOf(free.getLocalPort()))),
+                    line("tls-ca-cert-file", List.of(files.caFile().toString())),
+                    line("tls-cert-file", List.of(files.certificateFile().toString())),
+                    line("tls-key-file", List.of(files.keyFile().toString())),
+                    line("tls-replication", List.of("yes")),
+                    line("tls-cluster", List.of("yes")));
+        }
     }
 }

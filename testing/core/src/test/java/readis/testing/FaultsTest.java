@@ -2,10 +2,13 @@ package readis.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static readis.build.Await.await;
 
 import java.net.ConnectException;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
@@ -13,7 +16,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 
 class FaultsTest {
 
-    private static final int TIMEOUT_MS = 200;
+    private static final int TIMEOUT_MS = 60_000;
 
     private final TestRedis redis = TestRedis.start();
     private final Jedis jedis = connect();
@@ -55,9 +58,10 @@ class FaultsTest {
     @Test
     void aDelayedReplyComesAfterTheTimeOutOfAClient() {
         jedis.ping();
+        jedis.getConnection().setSoTimeout(50);
         redis.faults().delayReplies(Duration.ofMinutes(1));
         assertThatThrownBy(() -> jedis.get("slow")).hasMessageContaining("timed out");
-        assertThat(redis.commands()).containsExactly("GET slow");
+        await(() -> redis.commands().equals(List.of("GET slow")));
         assertWorks();
     }
 
@@ -73,7 +77,7 @@ class FaultsTest {
     void loadingRefusesWhatNeedsTheData() {
         redis.faults().answerLoading();
         assertThatThrownBy(() -> jedis.get("a")).hasMessageStartingWith("LOADING");
-        assertThat(jedis.info("server")).contains("redis_version");
+        assertThat(jedis.info("persistence")).contains("\nloading:1");
         assertWorks();
     }
 
@@ -84,5 +88,33 @@ class FaultsTest {
         assertThat(jedis.get("a")).isNull();
         assertThat(jedis.del("a")).isZero();
         assertWorks();
+    }
+
+    @Test
+    void aFaultCanBeLimitedToACommandAKeyAndACount() {
+        redis.faults().onCommand("GET").onKey("a").times(1).answerError("TRYAGAIN later");
+        jedis.set("a", "1");
+        assertThat(jedis.get("b")).isNull();
+        assertThatThrownBy(() -> jedis.get("a")).hasMessage("TRYAGAIN later");
+        assertThat(jedis.get("a")).isEqualTo("1");
+        assertThatThrownBy(() -> redis.faults().onCommand("GET a")).hasMessageContaining("no command");
+    }
+
+    @Test
+    void oneSubcommandCutsTheConnection() {
+        redis.faults().onCommand("CONFIG GET").cutConnection();
+        jedis.configResetStat();
+        assertThatThrownBy(() -> jedis.configGet("hz")).hasMessageContaining("end of stream");
+    }
+
+    @Test
+    void oneKeyIsDelayedUntilTheFaultsEnd() {
+        redis.faults().onKey("slow").delayReplies(Duration.ofHours(1));
+        jedis.incr("fast");
+        CompletableFuture<Long> reply = CompletableFuture.supplyAsync(() -> jedis.incr("slow"));
+        await(() -> redis.commands().contains("INCR slow"));
+        assertThat(redis.call("GET", "slow")).isNull();
+        redis.faults().end();
+        assertThat(reply.join()).isOne();
     }
 }

@@ -40,6 +40,7 @@ class ReplicasTest {
 
     @Test
     void aReplicaTakesOverAndGivesBack() {
+        redis.freezeTime();
         master.set("key", "value");
         redis.faults().failOver();
         assertThatThrownBy(() -> master.set("key", "other")).hasMessageStartingWith("READONLY");

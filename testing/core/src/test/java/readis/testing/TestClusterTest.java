@@ -3,8 +3,15 @@ package readis.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
@@ -34,6 +41,35 @@ class TestClusterTest {
             assertThat(client.set("key", "other")).isEqualTo("OK");
             assertThat(cluster.nodes().getLast().commands()).contains("SET key other");
             assertThatThrownBy(() -> TestRedis.builder().startCluster(0)).isInstanceOf(IllegalArgumentException.class);
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void callFindsTheMasterOfAKeyAlsoAfterAFailoverInFrozenTime() {
+        try (TestCluster frozen = TestRedis.builder().replicas(1).startCluster(2)) {
+            frozen.freezeTime();
+            frozen.setTime(Instant.parse("2001-01-01T00:00:00Z"));
+            List<String> keys = List.of("a", "b");
+            keys.forEach(key -> frozen.call("SET", key, "v", "PX", 5));
+            frozen.failOver(frozen.nodes().getFirst());
+            assertThat(keys).allMatch(key -> frozen.call("PTTL", key).equals(5L));
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void theAdminPagesOfAReplicaListItsKeys() throws IOException {
+        String port;
+        try (ServerSocket free = new ServerSocket(0)) {
+            port = String.valueOf(free.getLocalPort());
+        }
+        try (TestCluster shard = TestRedis.builder().config("admin-port", port).replicas(1).startCluster(1)) {
+            shard.call("SET", "greeting", "hello");
+            shard.failOver(shard.nodes().getFirst());
+            try (InputStream page = URI.create("http://" + shard.host() + ":" + port + "/keys").toURL().openStream()) {
+                assertThat(page.readAllBytes()).asString().contains("greeting");
+            }
         }
     }
 }

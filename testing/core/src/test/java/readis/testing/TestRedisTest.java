@@ -172,4 +172,31 @@ class TestRedisTest {
         saving.close();
         assertThat(folder).doesNotExist();
     }
+
+    @Test
+    void callSeedsAndInspectsData() {
+        assertThat(redis.call("HSET", "user", "age", 36)).isEqualTo(1L);
+        assertThat(redis.call("HGETALL", "user")).isEqualTo(Map.of("age", "36"));
+        assertThat(redis.call("BLPOP", "queue", 0)).isNull();
+        assertThat(redis.call("ECHO", new byte[] {-1})).isEqualTo("\udcff");
+        assertThatThrownBy(() -> redis.call("GET", "user")).hasMessageStartingWith("WRONGTYPE");
+        assertThat(redis.commands()).isEmpty();
+        assertThat(jedis.hget("user", "age")).isEqualTo("36");
+    }
+
+    @Test
+    void tagsAndNamespacesAreAvailableAndReset() {
+        redis.call("NSCREATE", "shop");
+        redis.call("SETTAG", "page", "v", "tea");
+        assertThat(redis.call("INVALIDATE", "tea")).isEqualTo(1L);
+        redis.reset();
+        assertThat(redis.call("NAMESPACES")).isEqualTo(List.of());
+    }
+
+    @Test
+    void closingTwiceIsHarmless() {
+        redis.close();
+        redis.close();
+        assertThatThrownBy(() -> redis.call("PING")).hasMessageContaining("ended");
+    }
 }

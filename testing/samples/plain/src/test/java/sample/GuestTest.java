@@ -3,12 +3,18 @@ package sample;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
@@ -48,6 +54,40 @@ class GuestTest {
         assertSame(output, System.out);
     }
 
+    @Test
+    void modulesAndSentinelsNeedNoFurtherLibrary() {
+        try (TestRedis redis = TestRedis.builder().replicas(1).sentinels(1).start()) {
+            redis.call("SETTAG", "page", "v", "tea");
+            redis.faults().failOver();
+            assertEquals(1L, redis.replicas().getFirst().call("INVALIDATE", "tea"));
+        }
+    }
+
+    @Test
+    void theAdminPagesNeedNoFurtherLibrary() throws IOException, InterruptedException {
+        int port;
+        try (ServerSocket free = new ServerSocket(0)) {
+            port = free.getLocalPort();
+        }
+        Set<Thread> threads = stubbornThreads();
+        try (TestRedis redis = TestRedis.builder().config("admin-port", String.valueOf(port)).replicas(1).start();
+                HttpClient http = HttpClient.newHttpClient()) {
+            URI base = URI.create("http://" + redis.host() + ":" + port);
+            HttpRequest command = HttpRequest.newBuilder(base.resolve("/command")).header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofString("{\"line\": \"SET a 1\"}")).build();
+            assertEquals(200, http.send(command, HttpResponse.BodyHandlers.discarding()).statusCode());
+            HttpRequest metrics = HttpRequest.newBuilder(base.resolve("/metrics")).build();
+            assertTrue(http.send(metrics, HttpResponse.BodyHandlers.ofString()).body().contains("db_keys{db=\"db0\"} 1.0"));
+            assertEquals(threads, stubbornThreads());
+        }
+    }
+
+    @Test
+    void tlsNamesTheLibraryThatItNeeds() {
+        assertTrue(assertThrows(IllegalStateException.class, TestRedis.builder().tls()::start).getMessage()
+                .contains("bcpkix-jdk18on"));
+    }
+
     /// These tests run in an Egyptian locale, which has non-ASCII digits. Messages between servers must not depend on it.
     @Test
     void digitsAreThoseOfRedis() throws IOException {
@@ -64,7 +104,8 @@ class GuestTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"picocli.CommandLine", "org.jline.reader.LineReader", "org.slf4j.Logger",
-        "org.snakeyaml.engine.v2.api.Load", "readis.server.Main"})
+        "org.snakeyaml.engine.v2.api.Load", "readis.server.Main", "io.prometheus.metrics.model.snapshots.Labels",
+        "org.bouncycastle.openssl.PEMParser"})
     void noLibraryComesAlong(String name) {
         assertThrows(ClassNotFoundException.class, () -> Class.forName(name));
     }

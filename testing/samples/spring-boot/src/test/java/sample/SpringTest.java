@@ -12,7 +12,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import readis.testing.TestRedis;
 import readis.testing.spring.AutoConfigureTestRedis;
 
-@SpringBootTest(properties = "spring.data.redis.host=production.example")
+@SpringBootTest(properties = "spring.data.redis.url=rediss://production.example:6380")
 @AutoConfigureTestRedis
 class SpringTest {
 

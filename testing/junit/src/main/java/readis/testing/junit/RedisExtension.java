@@ -59,6 +59,24 @@ public final class RedisExtension
             return this;
         }
 
+        /// See [TestRedisBuilder#replicas].
+        public Builder replicas(int count) {
+            settings.replicas(count);
+            return this;
+        }
+
+        /// See [TestRedisBuilder#sentinels].
+        public Builder sentinels(int count) {
+            settings.sentinels(count);
+            return this;
+        }
+
+        /// See [TestRedisBuilder#tls].
+        public Builder tls() {
+            settings.tls();
+            return this;
+        }
+
         public RedisExtension build() {
             return new RedisExtension(settings);
         }
@@ -90,6 +108,11 @@ public final class RedisExtension
     /// See [TestRedis#advance].
     public void advance(Duration duration) {
         server().advance(duration);
+    }
+
+    /// See [TestRedis#call].
+    public Object call(Object... words) {
+        return server().call(words);
     }
 
     private synchronized void start() {

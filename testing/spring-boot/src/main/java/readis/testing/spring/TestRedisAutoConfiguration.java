@@ -1,12 +1,21 @@
 package readis.testing.spring;
 
+import java.util.function.Consumer;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails;
+import org.springframework.boot.autoconfigure.data.redis.RedisProperties;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisProperties;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import readis.testing.TestCertificates;
 import readis.testing.TestRedis;
 
 /// Provides a server and its connection details, which override Spring Boot's properties. The details type was renamed in
@@ -22,6 +31,27 @@ public class TestRedisAutoConfiguration {
         return TestRedis.start();
     }
 
+    static SslBundle sslBundle(TestCertificates files) {
+        return SslBundle.of(new PemSslStoreBundle(
+                PemSslStoreDetails.forCertificate(files.certificateFile().toUri().toString())
+                        .withPrivateKey(files.keyFile().toUri().toString()),
+                PemSslStoreDetails.forCertificate(files.caFile().toUri().toString())));
+    }
+
+    /// Spring Boot enables TLS for a `rediss://` URL even if there are connection details, and before 3.5 also for the `ssl`
+    /// properties. So these have to be overridden after they are bound.
+    private static <T> BeanPostProcessor overriding(Class<T> properties, Consumer<T> change) {
+        return new BeanPostProcessor() {
+            @Override
+            public Object postProcessAfterInitialization(Object bean, String name) {
+                if (properties.isInstance(bean)) {
+                    change.accept(properties.cast(bean));
+                }
+                return bean;
+            }
+        };
+    }
+
     /// For Spring Boot 3.
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails")
@@ -29,17 +59,16 @@ public class TestRedisAutoConfiguration {
 
         @Bean
         RedisConnectionDetails testRedisConnectionDetails(TestRedis redis) {
-            return new RedisConnectionDetails() {
-                @Override
-                public String getPassword() {
-                    return redis.password().orElse(null);
-                }
+            return new Boot3ConnectionDetails(redis);
+        }
 
-                @Override
-                public RedisConnectionDetails.Standalone getStandalone() {
-                    return RedisConnectionDetails.Standalone.of(redis.host(), redis.port());
-                }
-            };
+        @Bean
+        static BeanPostProcessor testRedisProperties(ObjectProvider<TestRedis> redis) {
+            return overriding(RedisProperties.class, properties -> {
+                properties.setUrl(properties.getUrl() == null ? null : redis.getObject().uri());
+                properties.getSsl().setEnabled(false);
+                properties.getSsl().setBundle(null);
+            });
         }
     }
 
@@ -50,17 +79,16 @@ public class TestRedisAutoConfiguration {
 
         @Bean
         DataRedisConnectionDetails testDataRedisConnectionDetails(TestRedis redis) {
-            return new DataRedisConnectionDetails() {
-                @Override
-                public String getPassword() {
-                    return redis.password().orElse(null);
-                }
+            return new Boot4ConnectionDetails(redis);
+        }
 
-                @Override
-                public DataRedisConnectionDetails.Standalone getStandalone() {
-                    return DataRedisConnectionDetails.Standalone.of(redis.host(), redis.port());
-                }
-            };
+        @Bean
+        static BeanPostProcessor testDataRedisProperties(ObjectProvider<TestRedis> redis) {
+            return overriding(DataRedisProperties.class, properties -> {
+                properties.setUrl(properties.getUrl() == null ? null : redis.getObject().uri());
+                properties.getSsl().setEnabled(false);
+                properties.getSsl().setBundle(null);
+            });
         }
     }
 }

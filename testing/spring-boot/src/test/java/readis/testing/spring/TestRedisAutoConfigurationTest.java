@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -36,5 +38,18 @@ class TestRedisAutoConfigurationTest {
             context.getBean(StringRedisTemplate.class).opsForValue().increment("visits");
             assertThat(own.commands()).containsExactly("INCR visits");
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"url=rediss://user:secret@redis.example:6380", "ssl.enabled=true", "ssl.bundle=production"})
+    void theTlsPropertiesOfProductionAreOverridden(String property) {
+        application.withPropertyValues("spring.data.redis." + property).run(context ->
+                assertThat(context.getBean(StringRedisTemplate.class).opsForValue().increment("visits")).isOne());
+    }
+
+    @Test
+    void theApplicationTrustsAServerWithTls() {
+        application.withBean(TestRedis.class, () -> TestRedis.builder().tls().start()).run(context ->
+                assertThat(context.getBean(StringRedisTemplate.class).opsForValue().increment("visits")).isOne());
     }
 }

@@ -1,0 +1,61 @@
+package readis.testing.spring;
+
+import java.util.List;
+import org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails;
+import org.springframework.boot.ssl.SslBundle;
+import readis.testing.TestRedis;
+
+/// How Spring Boot 3 reaches a test server: through its sentinels if it has any, and with TLS if it uses that.
+record Boot3ConnectionDetails(TestRedis redis) implements RedisConnectionDetails {
+
+    @Override
+    public String getPassword() {
+        return redis.password().orElse(null);
+    }
+
+    /// The variant with an [SslBundle] exists only since 3.5, so it is called only for TLS.
+    @Override
+    public Standalone getStandalone() {
+        return redis.certificates()
+                .map(files -> Standalone.of(redis.host(), redis.port(), TestRedisAutoConfiguration.sslBundle(files)))
+                .orElseGet(() -> Standalone.of(redis.host(), redis.port()));
+    }
+
+    @Override
+    public Sentinel getSentinel() {
+        return redis.sentinels().isEmpty() ? null : new Sentinels(redis);
+    }
+
+    private record Sentinels(TestRedis redis) implements Sentinel {
+
+        @Override
+        public SslBundle getSslBundle() {
+            return redis.certificates().map(TestRedisAutoConfiguration::sslBundle).orElse(null);
+        }
+
+        @Override
+        public String getMaster() {
+            return redis.sentinels().getFirst().masterName();
+        }
+
+        @Override
+        public List<Node> getNodes() {
+            return redis.sentinels().stream().map(sentinel -> new Node(sentinel.host(), sentinel.port())).toList();
+        }
+
+        @Override
+        public int getDatabase() {
+            return 0;
+        }
+
+        @Override
+        public String getUsername() {
+            return null;
+        }
+
+        @Override
+        public String getPassword() {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package readis.testing.spring;
+
+import java.util.List;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
+import org.springframework.boot.ssl.SslBundle;
+import readis.testing.TestRedis;
+import readis.testing.TestSentinel;
+
+/// How Spring Boot 4 reaches a test server: through its sentinels if it has any, and with TLS if it uses that.
+record Boot4ConnectionDetails(TestRedis redis) implements DataRedisConnectionDetails {
+
+    @Override
+    public String getPassword() {
+        return redis.password().orElse(null);
+    }
+
+    @Override
+    public SslBundle getSslBundle() {
+        return redis.certificates().map(TestRedisAutoConfiguration::sslBundle).orElse(null);
+    }
+
+    @Override
+    public Standalone getStandalone() {
+        return Standalone.of(redis.host(), redis.port());
+    }
+
+    @Override
+    public Sentinel getSentinel() {
+        return redis.sentinels().isEmpty() ? null : new Sentinels(redis.sentinels());
+    }
+
+    private record Sentinels(List<TestSentinel> all) implements Sentinel {
+
+        @Override
+        public String getMaster() {
+            return all.getFirst().masterName();
+        }
+
+        @Override
+        public List<Node> getNodes() {
+            return all.stream().map(sentinel -> new Node(sentinel.host(), sentinel.port())).toList();
+        }
+
+        @Override
+        public int getDatabase() {
+            return 0;
+        }
+
+        @Override
+        public String getUsername() {
+            return null;
+        }
+
+        @Override
+        public String getPassword() {
+            return null;
+        }
+    }
+}
