@@ -46,6 +46,8 @@ final class AttachedReplica {
     boolean supportsPsync2;
     /// `capa readis`, or `capa rdb-channel-repl`, which only Redis 8 sends. Both servers have hash field TTLs.
     boolean hasFieldTtls;
+    /// It sent `capa readis`.
+    boolean isReadis;
     /// It sent `version`, as Valkey does.
     boolean sentVersion;
     /// It sent SYNC instead of PSYNC, and will never acknowledge.

@@ -33,6 +33,7 @@ final class ReplconfOptions {
             case "capa" -> {
                 replica.supportsEof |= value.equalsIgnoreCase("eof");
                 replica.hasFieldTtls |= value.equalsIgnoreCase("readis") || value.equalsIgnoreCase("rdb-channel-repl");
+                replica.isReadis |= value.equalsIgnoreCase("readis");
                 replica.supportsPsync2 |= value.equalsIgnoreCase("psync2");
             }
             case "version" -> replica.sentVersion = true;

@@ -115,7 +115,8 @@ public final class Replication implements Subsystem {
         writes = new AcknowledgedWrites(node, dataset);
         gates = new ReplicationGates(node, settings, replicaSettings, clock, keyspace::effects);
         report = new ReplicationReport(node, settings, replicaSettings, clock);
-        keyspace.effects().listen(new MetadataEffects(node, port::isMetadata));
+        keyspace.effects().listen(new MetadataEffects(node,
+                effect -> port.isMetadata(effect) && node.masterRole().requests().wrapsMetadata()));
         keyspace.listen(ownKeys);
         aof.countBy(() -> node.history().offset());
     }

@@ -39,6 +39,8 @@ final class SyncRequests {
     private long full;
     private long partial;
     private long refused;
+    private boolean hasServedEarlierReadis;
+    private boolean hasServedOtherServer;
 
     /// @param isLinkDown whether this server is a replica that has lost its own master
     SyncRequests(ReplicationHistory history, ReplicationSettings settings, BooleanSupplier isLinkDown, Dataset dataset,
@@ -88,6 +90,8 @@ final class SyncRequests {
             notices.warning("Replica " + replica.name() + " is refused: " + HAS_FIELD_TTLS);
             throw new CommandException(Reply.error("ERR " + HAS_FIELD_TTLS));
         }
+        hasServedEarlierReadis |= replica.isReadis && !replica.sentVersion;
+        hasServedOtherServer |= !replica.isReadis && !replica.wantsOnlySnapshot;
         replica.usesSync = request.name().equalsIgnoreCase("sync");
         if (replica.usesSync || !tryPartialResync(replica, request, now)) {
             full++;
@@ -135,5 +139,11 @@ final class SyncRequests {
             notices.notice("Replication backlog created, my new replication IDs are '%s' and '%s'"
                     .formatted(history.id(), history.secondId()));
         }
+    }
+
+    /// Whether the stream needs [MetadataEffects]. Earlier versions of Readis skip wrapped commands, so they get plain ones
+    /// unless that would cost another server its values. Past replicas count, since they may resume from the backlog.
+    boolean wrapsMetadata() {
+        return hasServedOtherServer || !hasServedEarlierReadis;
     }
 }
