@@ -46,4 +46,11 @@ class RefusalTest {
             assertThat(server.ask("LIMIT queue 3 60").toString()).contains("WRONGTYPE");
         }
     }
+
+    @Test
+    void oneIsAValidLimitAndAValidWindow() {
+        try (LimiterServer server = LimiterServer.start(folder)) {
+            assertThat(server.ask("LIMIT login:ann 1 1")).isInstanceOf(Reply.Int.class);
+        }
+    }
 }

@@ -1,8 +1,24 @@
 package readis.protocol;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 
 /// The reference's examples on your decoder: it accepts and rejects the same input, with Redis's error messages.
 @Task(2)
 class StillStrictTest extends RequestDecoderTest {
+
+    /// A word counts as its length plus 40 bytes of overhead.
+    @Test
+    void aRequestMayBeExactlyAsLargeAsTheLimit() {
+        assertThat(decodePing(44)).isInstanceOf(Decoded.Complete.class);
+        assertThat(decodePing(43)).isInstanceOf(Decoded.Malformed.class);
+    }
+
+    private static Decoded<Request> decodePing(long limit) {
+        ByteBuffer input = ByteBuffer.wrap(Wire.bytes("*1\r\n$4\r\nPING\r\n"));
+        return new RequestDecoder().decode(input, new RequestLimits(true, limit, limit));
+    }
 }

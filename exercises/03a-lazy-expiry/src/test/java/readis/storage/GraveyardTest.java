@@ -162,4 +162,14 @@ class GraveyardTest {
         assertThat(keyspace.deaths()).isEqualTo(1);
         assertThat(database.peek(MORTAL)).isPresent();
     }
+
+    /// A running snapshot saves a key just before its first change, so `beforeChange` must still see the old deadline.
+    @Test
+    @Task(5)
+    void aSnapshotSeesTheDeadlineBeforeItIsRemoved() {
+        List<Long> deadlines = new ArrayList<>();
+        keyspace.guardBy((contents, key) -> deadlines.add(contents.deadline(key)));
+        database.set(MORTAL, StringValue.of(Bytes.of("new")));
+        assertThat(deadlines).as("the deadline at each call of beforeChange").startsWith(HandClock.BEGINNING + 10);
+    }
 }

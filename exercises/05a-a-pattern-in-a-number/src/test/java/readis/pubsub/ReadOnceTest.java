@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.protocol.Bytes;
+import readis.protocol.Glob;
 import readis.protocol.Reply;
 
 /// Checks when compiled patterns are cached and dropped.
@@ -49,5 +51,17 @@ class ReadOnceTest {
         studio.ask(1, "PSUBSCRIBE " + "?".repeat(200));
         assertThat(studio.ask(2, "PUBLISH " + "x".repeat(200) + " hi")).isEqualTo(Reply.integer(1));
         assertThat(studio.ask(2, "PUBLISH " + "x".repeat(199) + " hi")).isEqualTo(Reply.integer(0));
+    }
+
+    /// Both matchers give the same answers, so only the stack trace of an invalid call shows which one runs.
+    @Test
+    void aShortPatternIsNotLeftToGlob() {
+        Predicate<Bytes> matcher = ChannelPatterns.reading(PATTERN);
+        try {
+            matcher.test(null);
+        } catch (NullPointerException thrown) {
+            assertThat(thrown.getStackTrace()).as("a short pattern must use ChannelPattern")
+                    .noneMatch(frame -> frame.getClassName().startsWith(Glob.class.getName()));
+        }
     }
 }

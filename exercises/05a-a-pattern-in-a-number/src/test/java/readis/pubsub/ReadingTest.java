@@ -63,6 +63,7 @@ class ReadingTest {
         "h[ae]llo, hallo, true", "h[ae]llo, hillo, false", "h[^e]llo, hallo, true", "h[^e]llo, hello, false",
         "h[a-b]llo, hbllo, true", "h[b-a]llo, hallo, true", "[a-, -, true", "[a-, b, false", "[a, a, true", "[]a, a, false",
         "[\\]], ], true", "[a-]x], b], false", "[a-]x], x, true", "[a-]x], ax], false", "[^], x, true", "[, x, false",
+        "[^a], ^, true", "[^a], [, true", "[\\a, \\, false", "[\\a, a, true", "[a-c, b, true", "[a-c, -, false",
         "[a]*[b], axxb, true", "[\u00e0-\u00fc], \u00e9, true", "[\u00e0-\u00fc], e, false", "[z-\u00fc], \u00e9, true"})
     void classes(String pattern, String channel, boolean expected) {
         assertThat(matches(pattern, channel)).isEqualTo(expected);

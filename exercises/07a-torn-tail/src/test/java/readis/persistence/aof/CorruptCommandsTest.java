@@ -44,4 +44,17 @@ class CorruptCommandsTest {
         assertThat(reader("*1\r\n$4\r\nPING\rx").next()).as("CR and x").isInstanceOf(LogItem.Corrupt.class);
         assertThat(reader("*1\r\n$4\r\nPINGx\n").next()).as("x and LF").isInstanceOf(LogItem.Corrupt.class);
     }
+
+    @Test
+    void aZeroByteIsNotTheEndOfTheFile() throws IOException {
+        assertThat(reader("*1\r\n\0").next()).as("in place of $").isInstanceOf(LogItem.Corrupt.class);
+        assertThat(reader("*1\r\n$4\r\nPING\0\n").next()).as("in place of CR").isInstanceOf(LogItem.Corrupt.class);
+        assertThat(reader("*1\r\n$4\r\nPING\r\0").next()).as("in place of LF").isInstanceOf(LogItem.Corrupt.class);
+    }
+
+    @Test
+    void onlyANumberAboveTheLargestIntOverflows() throws IOException {
+        assertThat(reader("*1\r\n$2147483647\r\n").next()).isNotInstanceOf(LogItem.Corrupt.class);
+        assertThat(reader("*1\r\n$2147483648\r\n").next()).isInstanceOf(LogItem.Corrupt.class);
+    }
 }

@@ -52,4 +52,10 @@ class ReplayTest {
         assertThatThrownBy(() -> LogHouse.on(disk)).isInstanceOf(UnrecoverableException.class)
                 .hasMessageContaining("FLY");
     }
+
+    @Test
+    void anUnknownCommandWithoutArgumentsIsRefusedToo() {
+        LosingDisk disk = LogOnDisk.of(LogOnDisk.bytes("FLY"));
+        assertThatThrownBy(() -> LogHouse.on(disk)).isInstanceOf(UnrecoverableException.class).hasMessageContaining("FLY");
+    }
 }
