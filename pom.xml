@@ -570,17 +570,5 @@
         </plugins>
       </build>
     </profile>
-    <!-- A student's classes get fresh inputs in each run, as in the grader. -->
-    <profile>
-      <id>exercise</id>
-      <activation>
-        <file>
-          <exists>${basedir}/exercise.properties</exists>
-        </file>
-      </activation>
-      <properties>
-        <seed/>
-      </properties>
-    </profile>
   </profiles>
 </project>

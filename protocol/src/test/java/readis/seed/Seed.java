@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 /// Each test begins a sequence of its own, derived from the seed and the test's name. So a test that failed in a run of
 /// thousands gets the same numbers when it runs alone with the same seed.
 ///
-/// Without the system property, as in a grading, each run is random.
+/// Without the system property, as in an IDE, each run is random.
 public final class Seed {
 
     static final String PROPERTY = "readis.seed";

@@ -22,7 +22,8 @@ import readis.protocol.WireBuffer;
 /// It waits at most [#PATIENCE_MS] for an answer, so that a server that stays silent fails a test and does not hang it.
 public final class WireClient implements AutoCloseable {
 
-    private static final int PATIENCE_MS = 10_000;
+    /// The grader raises it on an overloaded machine.
+    private static final int PATIENCE_MS = Integer.getInteger("readis.reply.timeout", 10_000);
 
     private final Socket socket;
     private final ReplyDecoder decoder = new ReplyDecoder();

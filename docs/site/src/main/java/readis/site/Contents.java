@@ -39,6 +39,7 @@ final class Contents {
         group("Chapters", matching(file -> file.matches("docs/\\d\\d-.*\\.md")));
         group("Practice", List.of("exercises/" + README), "exercises");
         group("Practice", List.of("docs/check.md"));
+        group("Practice", List.of("docs/grading.md"));
         group("Practice", List.of("docs/codecrafters.md"), "docs/stages");
         group("Guides", List.of("docs/use-as-your-redis.md", "docs/containers.md", "docs/admin.md", "docs/testing.md",
                 "docs/modules.md", "docs/newer-servers.md", "docs/viewer.md"));

@@ -10,6 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.protocol.Request;
+import readis.simulation.SimulatedNetwork;
 
 /// The fix must keep the other case of PSYNC: a replica without a history has no offset to continue from.
 @Task(3)

@@ -1,6 +1,5 @@
 package readis.kit;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,16 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import java.util.zip.ZipOutputStream;
 
 /// Exercises packed for places where there is no project: starters, tests, pages, and the house as compiled jars.
 ///
@@ -65,8 +61,9 @@ final class Bundle {
         add("readis", template("readis"));
         copy("exercises/grade", course.folder().resolve("grade"));
         for (Path page : Sources.below(course.root().resolve("docs"), ".md")) {
-            if (page.getParent().equals(course.root().resolve("docs"))) {
-                add("docs/" + page.getFileName(), Spoilers.leftOut(Sources.read(page)));
+            String name = course.root().relativize(page).toString();
+            if (name.matches("docs/(decisions/|stages/)?[^/]+")) {
+                add(name, Spoilers.leftOut(Sources.read(page)));
             }
         }
         Sources.below(course.root().resolve("docs/figures"), "").forEach(file ->
@@ -107,46 +104,40 @@ final class Bundle {
             add(folder + name, text);
             add(Starter.PACKAGED + exercise.id() + "/" + name, text);
         });
-        add(folder + "pom.xml", HandoutPom.text(exercise.id(), jars));
-        Path work = exercise.folder().resolve("target/bundle");
-        for (Mutant mutant : course.mutants(exercise)) {
-            if (!mutant.isSolution()) {
-                Path classes = Trial.compile(exercise.folder(), mutant.name(), work.resolve(mutant.name()));
-                Sources.below(classes, ".class").forEach(file ->
-                        copy(folder + "mutants/" + mutant.name() + "/" + classes.relativize(file), file));
-            }
-        }
+        add(folder + "pom.xml", HandoutPom.text(exercise, jars));
+        course.mutants(exercise).stream().filter(mutant -> !mutant.isSolution())
+                .forEach(mutant -> addPlantedBug(exercise, mutant));
+        Links.targets(exercise.folder().resolve("README.md")).stream()
+                .filter(file -> file.toString().endsWith(".java") && Files.exists(file))
+                .filter(file -> !file.startsWith(course.folder()) && !isSolution(file))
+                .forEach(file -> copy(course.root().relativize(file).toString(), file));
+    }
+
+    /// A mutant quotes the correct lines too. Where students write those, the handout has only its title.
+    private void addPlantedBug(Exercise exercise, Mutant mutant) {
+        String name = "exercises/" + folder(exercise) + "/mutants/" + mutant.name();
+        Path classes = Trial.compile(exercise.folder(), mutant.name(),
+                exercise.folder().resolve("target/bundle").resolve(mutant.name()));
+        Sources.below(classes, ".class").forEach(file -> copy(name + "/" + classes.relativize(file), file));
+        String text = Sources.read(course.root().resolve(name + ".md"));
+        boolean spoils = mutant.edits().stream().anyMatch(edit -> isSolution(Path.of(Sources.file(edit.type()))));
+        add(name + ".md", !spoils ? text
+                : text.lines().findFirst().orElse("") + "\n\nThe code is left out, because it would show a solution.\n");
+    }
+
+    private boolean isSolution(Path source) {
+        return course.exercises().stream().flatMap(exercise -> exercise.stub().stream())
+                .anyMatch(type -> source.endsWith(Sources.file(type)));
     }
 
     private List<String> addJars() {
-        List<String> names = new ArrayList<>();
-        for (Path entry : ClassPath.current().all()) {
-            String name = Files.isDirectory(entry) ? "readis-%d.jar".formatted(names.size())
-                    : entry.getFileName().toString();
-            names.add(name);
-            files.put("lib/" + name, Files.isDirectory(entry) ? zipped(entry) : bytes(entry));
-        }
+        Map<String, byte[]> jars = HandoutJars.libraries();
+        jars.forEach((name, bytes) -> files.put("lib/" + name, bytes));
+        List<String> names = List.copyOf(jars.keySet());
+        files.put("lib/launch/server.jar", HandoutJars.launcher("readis.server.Main", names));
+        files.put("lib/launch/client.jar", HandoutJars.launcher("readis.client.Main", names));
+        copy("lib/launch/programs.sh", Course.ofGrader().root().resolve("packaging/programs.sh"));
         return names;
-    }
-
-    private static byte[] zipped(Path folder) {
-        Map<String, byte[]> entries = new TreeMap<>();
-        Sources.below(folder, "").forEach(file -> {
-            entries.put(folder.relativize(file).toString(), bytes(file));
-            for (Path above = folder.relativize(file).getParent(); above != null; above = above.getParent()) {
-                entries.put(above + "/", new byte[0]);
-            }
-        });
-        ByteArrayOutputStream jar = new ByteArrayOutputStream();
-        try (ZipOutputStream zip = new ZipOutputStream(jar)) {
-            for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
-                zip.putNextEntry(new ZipEntry(entry.getKey()));
-                zip.write(entry.getValue());
-            }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-        return jar.toByteArray();
     }
 
     private void add(String name, String text) {
@@ -154,7 +145,7 @@ final class Bundle {
     }
 
     private void copy(String name, Path file) {
-        files.put(name, bytes(file));
+        files.put(name, Sources.bytes(file));
     }
 
     /// Builds the zip in a temporary folder, then moves it into place. Only an earlier bundle is replaced.
@@ -196,14 +187,6 @@ final class Bundle {
                     Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
                 }
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-    }
-
-    private static byte[] bytes(Path file) {
-        try {
-            return Files.readAllBytes(file);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

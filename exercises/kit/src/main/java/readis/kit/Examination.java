@@ -164,6 +164,7 @@ final class Examination implements AutoCloseable {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
         command.add("-D" + SEED + "=" + seed);
+        command.add("-Dreadis.reply.timeout=" + TimeLimit.forReply().toMillis());
         command.addAll(List.of("-cp", ClassPath.joined(classPath.others()), Examiner.class.getName()));
         classPath.house().forEach(entry -> command.add(entry.toString()));
         return command;

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 final class HandoutPom {
 
     private static final Pattern JUNIT = Pattern.compile("junit-(?:jupiter|platform)[a-z-]*-(\\d[\\w.]*)\\.jar$");
+    private static final Pattern FINAL_NAME = Pattern.compile("<finalName>(.*)</finalName>");
 
     private static final String HEAD = """
             <?xml version="1.0" encoding="UTF-8"?>
@@ -52,6 +53,7 @@ final class HandoutPom {
               </dependencies>
 
               <build>
+                <finalName>%s</finalName>
                 <plugins>
                   <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -73,7 +75,7 @@ final class HandoutPom {
                         <include>**/*Properties.java</include>
                       </includes>
                       <trimStackTrace>true</trimStackTrace>
-                      <argLine>-Duser.language=en --enable-native-access=ALL-UNNAMED</argLine>
+                      <argLine>-Dreadis.seed=1 -Duser.language=en --enable-native-access=ALL-UNNAMED</argLine>
                       <forkedProcessTimeoutInSeconds>300</forkedProcessTimeoutInSeconds>
                     </configuration>
                   </plugin>
@@ -86,11 +88,12 @@ final class HandoutPom {
     }
 
     /// @param jars the names of all jars in the handout's folder `lib`
-    static String text(String exercise, List<String> jars) {
-        StringBuilder text = new StringBuilder(HEAD.formatted(exercise, versionOfJunit(jars)));
+    static String text(Exercise exercise, List<String> jars) {
+        StringBuilder text = new StringBuilder(HEAD.formatted(exercise.id(), versionOfJunit(jars)));
         jars.stream().filter(jar -> !JUNIT.matcher(jar).find())
                 .forEach(jar -> text.append(JAR.formatted(jar.replaceFirst("\\.jar$", ""), jar)));
-        return text.append(TAIL).toString();
+        Matcher name = FINAL_NAME.matcher(Sources.read(exercise.folder().resolve("pom.xml")));
+        return text.append(TAIL.formatted(name.find() ? name.group(1) : "exercise-" + exercise.id())).toString();
     }
 
     private static String versionOfJunit(List<String> jars) {

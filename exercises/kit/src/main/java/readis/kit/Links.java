@@ -1,6 +1,7 @@
 package readis.kit;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +12,12 @@ final class Links {
     private static final Pattern LINK = Pattern.compile("(?<!!)\\[([^\\[\\]\n]+)]\\(([^()#:\\s]+)(?:#[^()\\s]*)?\\)");
 
     private Links() {
+    }
+
+    /// The files and folders that a page links to.
+    static List<Path> targets(Path page) {
+        return LINK.matcher(Sources.read(page)).results().map(link -> page.resolveSibling(link.group(2)).normalize())
+                .toList();
     }
 
     /// The text of a page in which words that link to a file that is not there are words and no more.

@@ -76,8 +76,12 @@ record Sources(Path root, Path exercise) {
     }
 
     static String read(Path file) {
+        return decode(bytes(file));
+    }
+
+    static byte[] bytes(Path file) {
         try {
-            return decode(Files.readAllBytes(file));
+            return Files.readAllBytes(file);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

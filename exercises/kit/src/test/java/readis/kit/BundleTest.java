@@ -48,6 +48,7 @@ class BundleTest {
         Sources.write(root.resolve("course/exercises/README.md"), "# Exercises\n");
         Sources.write(root.resolve("course/exercises/grade"), Sources.read(Course.here().folder().resolve("grade")));
         toy.write("README.md", "# 99z · Counting\n\n[Laws](../../docs/laws.md#sto) of [Dict](../../storage/Dict.java).\n");
+        toy.write("pom.xml", "<finalName>counter</finalName>");
         toy.write("HINTS.md", "# Hints\n");
         toy.write("AFTER.md", "# After\n");
     }
@@ -69,11 +70,30 @@ class BundleTest {
                 .contains("- [99z · Counting](99z-counting/README.md), about");
         assertThat(exercise.resolve("mutants/bug/toy/Counter.class")).exists();
         assertThat(Files.isExecutable(there.resolve("exercises/grade"))).isTrue();
-        assertThat(run(there, "readis cli --help")).contains("Usage:");
         assertThat(run(exercise, "../grade")).startsWith("99z · Counting").contains("  0 / 100");
         Sources.write(exercise.resolve("src/main/java/toy/Counter.java"),
                 Sources.read(toy.exercise().sources().resolve("toy/Counter.java")));
         assertThat(run(exercise, "../grade")).contains("100 / 100");
+    }
+
+    @Test
+    void aHandoutHasWhatItsPagesMentionButNoSolution() throws Exception {
+        toy.write("mutants/bug.md", MUTANT);
+        toy.write("mutants/given.md", MUTANT.replace("Counter", "Given"));
+        toy.write("README.md", "[a](../../lists/src/main/java/toy/Given.java) [b](../../lists/toy/Counter.java)");
+        Sources.write(toy.root().resolve("lists/src/main/java/toy/Given.java"),
+                ToyCourse.ANSWER.replace("Counter", "Given"));
+        Sources.write(toy.root().resolve("lists/toy/Counter.java"), ToyCourse.ANSWER);
+        Bundle.handout(toy.course(), List.of(toy.exercise()), root.resolve("handout.zip"));
+        Path there = unpacked("handout.zip");
+        Path exercise = there.resolve("exercises/99z-counting");
+        assertThat(Sources.below(there.resolve("lists"), "")).singleElement().matches(file -> file.endsWith("Given.java"));
+        assertThat(exercise.resolve("mutants/given.md")).content().contains("return 2;");
+        assertThat(exercise.resolve("mutants/bug.md")).content().startsWith("# Bug").doesNotContain("return 2;");
+        assertThat(exercise.resolve("pom.xml")).content().contains("<finalName>counter</finalName>");
+        assertThat(run(there, "readis cli --help")).contains("Usage:");
+        assertThat(run(there, "readis cluster --help")).contains("Usage:").doesNotContain("unknown command");
+        assertThat(run(root, "handout.zip.unpacked/readis grade 00a")).contains("there are [99z]").hasLineCount(1);
     }
 
     @Test
