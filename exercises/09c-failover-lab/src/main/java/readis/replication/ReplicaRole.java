@@ -40,6 +40,8 @@ final class ReplicaRole {
     private MasterStream stream = new MasterStream();
     private boolean mayContinue;
     private boolean isAckDue;
+    /// The offset before the master's last unanswered GETACK, which is what Redis reports; -1 if there is none.
+    private long requestedAck = -1;
     private long lastReceived;
     private long downSince;
 
@@ -229,6 +231,7 @@ final class ReplicaRole {
 
     private void startStreaming(boolean sendsAcks) {
         link = new Streaming(sendsAcks);
+        requestedAck = -1;
         downSince = 0;
         history.keepBacklog(settings.backlogSize().value());
     }
@@ -306,7 +309,7 @@ final class ReplicaRole {
             return;
         }
         if (isGetAck(unit.requests().getFirst())) {
-            scheduleAck();
+            requestedAck = history.offset();
         } else {
             actions.accept(new ReplicationAction.Apply(unit.requests()));
         }
@@ -324,18 +327,28 @@ final class ReplicaRole {
     }
 
     boolean isAckDue() {
-        return isAckDue;
+        return isAckDue || requestedAck >= 0;
     }
 
-    /// Reports the applied offset, and the fsynced one if there is an AOF.
     void flushAck() {
-        if (isAckDue && link instanceof Streaming(boolean sendsAcks) && sendsAcks) {
-            String applied = String.valueOf(history.offset());
-            long synced = dataset.hasAof() ? dataset.syncedOffset() : -1;
+        if (requestedAck >= 0) {
+            sendAck(requestedAck);
+        }
+        if (isAckDue) {
+            sendAck(history.offset());
+        }
+        requestedAck = -1;
+        isAckDue = false;
+    }
+
+    /// Reports an applied offset, and how much of it is fsynced if there is an AOF.
+    private void sendAck(long offset) {
+        if (link instanceof Streaming(boolean sendsAcks) && sendsAcks) {
+            String applied = String.valueOf(offset);
+            long synced = dataset.hasAof() ? Math.min(offset, dataset.syncedOffset()) : -1;
             send(synced < 0 ? Request.of("REPLCONF", "ACK", applied)
                     : Request.of("REPLCONF", "ACK", applied, "FACK", String.valueOf(synced)));
         }
-        isAckDue = false;
     }
 
     /// Once per second: reconnects, times out a silent master, and sends a heartbeat (Redis: `replicationCron`).
