@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -166,6 +167,31 @@ class TaggingProperties {
             assertThat(replica.tags()).as("after %s", lines).isEqualTo(tags);
             assertThat(replica.values()).as("after %s", lines).isEqualTo(master.values());
         }
+    }
+
+    @Property(tries = 200)
+    @Law("TAG-4")
+    void rewrittenCommandsLeaveTheSameTagsOnAReplica(@ForAll("rewritten") List<String> lines) {
+        Conversation master = new TaggedStory(new Tagging()).talk();
+        Conversation replica = new TaggedStory(new Tagging()).talk();
+        List.of("SET string 1", "ZADD zset 5 m", "SADD set m n").forEach(master::ask);
+        for (String line : lines) {
+            master.ask("TAG k t");
+            master.ask(line);
+            repeat(master, replica, _ -> true);
+            for (String query : List.of("TAGS k", "GET k", "ZRANGE k 0 -1 WITHSCORES")) {
+                assertThat(replica.ask(query)).as("%s after %s of %s", query, line, lines).isEqualTo(master.ask(query));
+            }
+        }
+    }
+
+    /// Writes to `k` whose effects are other commands. An effect that deletes and recreates the key would drop its tags.
+    @Provide
+    static Arbitrary<List<String>> rewritten() {
+        return Arbitraries.of("SET k 1 IFNE 2", "MSETEX 1 k 1 EX 9", "DELEX k IFEQ 1", "INCRBYFLOAT k 1",
+                "BITOP DIFF k string none", "BITOP ONE k none", "ZUNIONSTORE k 2 zset set AGGREGATE COUNT",
+                "ZINTERSTORE k 2 k zset WEIGHTS 2 3 AGGREGATE COUNT", "ZINTERSTORE k 1 none AGGREGATE COUNT",
+                "SADD k m n", "SPOP k 2", "XADD k DELREF MAXLEN 1 * f v").list().ofMinSize(2).ofMaxSize(6);
     }
 
     private static void repeat(Conversation master, Conversation replica, Predicate<Effect> isRepeated) {

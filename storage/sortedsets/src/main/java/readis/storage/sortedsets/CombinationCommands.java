@@ -98,18 +98,20 @@ final class CombinationCommands {
             operation.apply(asked.combination(), result);
             Stored.under(request.word(1), database, result.compacted(), request.name().toLowerCase().toLatin1());
             if (asked.combination().aggregate() == Aggregate.COUNT && keyspace.effects().hasChanged()) {
-                propagateResult(database, request.word(1), result);
+                int endOfKeys = form.numberAt() + 1 + asked.combination().inputs().size();
+                propagateCounts(database, Request.of(request.words().subList(0, endOfKeys)), result);
             }
             return Reply.integer(result.size());
         };
     }
 
-    /// Redis 7.2 cannot replay AGGREGATE COUNT, so the effect spells out the result.
-    private void propagateResult(Database database, Bytes key, SortedSet result) {
-        keyspace.effects().insteadOf(database.index(), Request.of(List.of(Bytes.of("DEL"), key)));
+    /// Redis 7.2 cannot replay AGGREGATE COUNT. The command without options stores the same members, and ZADD corrects
+    /// their scores. DEL and ZADD would also do that, but would drop the key's tags.
+    private void propagateCounts(Database database, Request withoutOptions, SortedSet result) {
+        keyspace.effects().insteadOf(database.index(), withoutOptions);
         if (result.size() > 0) {
             keyspace.effects().insteadOf(database.index(), () -> {
-                List<Bytes> words = new ArrayList<>(List.of(Bytes.of("ZADD"), key));
+                List<Bytes> words = new ArrayList<>(List.of(Bytes.of("ZADD"), withoutOptions.word(1)));
                 result.forEach(result.ranks(), false,
                         (member, score) -> words.addAll(List.of(Bytes.of(Double.toString(score)), member)));
                 return Request.of(words);
