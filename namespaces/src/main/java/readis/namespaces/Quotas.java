@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -17,8 +18,9 @@ import readis.storage.modules.ModuleContext;
 record Quotas(ModuleContext server) {
 
     /// Commands that write only to a key that exists, although their flags and key specifications allow for more.
-    private static final Set<String> NEVER_CREATE =
-            Set.of("lpushx", "rpushx", "linsert", "lset", "xsetid", "xgroup|createconsumer");
+    private static final Set<String> NEVER_CREATE = Set.of("lpushx", "rpushx", "linsert", "lset", "xsetid",
+            "xgroup|createconsumer", "hexpire", "hpexpire", "hexpireat", "hpexpireat");
+    private static final Set<String> ADD_FLAGS = Set.of("nx", "xx", "gt", "lt", "ch", "incr");
 
     /// The reason, if any, to refuse a command in `namespace`.
     Optional<Reply.Error> refusal(Namespace namespace, Command command, Request request) {
@@ -66,13 +68,16 @@ record Quotas(ModuleContext server) {
 
     private static boolean onlyUpdates(Command command, Request request) {
         return switch (command.fullName()) {
-            case "set" -> request.words().stream().skip(3).map(word -> word.toLowerCase().toLatin1())
-                    .takeWhile(option -> !option.equals("ifne") && !option.equals("ifdne"))
+            case "set" -> words(request, 3).takeWhile(option -> !option.equals("ifne") && !option.equals("ifdne"))
                     .anyMatch(Set.of("xx", "ifeq", "ifdeq")::contains);
-            case "zadd", "geoadd" -> request.word(2).equalsIgnoreCase("xx");
+            case "zadd", "geoadd" -> words(request, 2).takeWhile(ADD_FLAGS::contains).anyMatch("xx"::equals);
             case "xadd" -> request.word(2).equalsIgnoreCase("nomkstream");
             default -> NEVER_CREATE.contains(command.fullName());
         };
+    }
+
+    private static Stream<String> words(Request request, int first) {
+        return request.words().stream().skip(first).map(word -> word.toLowerCase().toLatin1());
     }
 
     /// Commands that may use more memory can create the keys they write. Among the others only SMOVE can, because it adds

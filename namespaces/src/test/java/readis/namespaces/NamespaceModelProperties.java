@@ -42,7 +42,7 @@ class NamespaceModelProperties {
     static Arbitrary<List<String>> keyCommands() {
         return lines("SET @ 1", "SET @ 2 XX", "SET @ 2 NX", "GET @", "DEL @", "INCR @", "RENAME @ d", "LPUSHX @ x",
                 "RPUSH @ x", "LSET @ 0 y", "ZADD @ XX 1 m", "ZADD @ 1 m", "XADD @ NOMKSTREAM 1-1 f v", "DBSIZE",
-                "SET @ 2 EX 9 XX", "SET @ 2 IFEQ 1", "SET @ 2 IFNE xx");
+                "SET @ 2 EX 9 XX", "SET @ 2 IFEQ 1", "SET @ 2 IFNE xx", "ZADD @ CH XX 1 m", "ZADD @ CH 1 xx");
     }
 
     @Property(tries = 200)

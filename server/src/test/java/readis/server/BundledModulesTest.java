@@ -59,6 +59,16 @@ public class BundledModulesTest {
     }
 
     @Test
+    void aFullNamespaceAdmitsTheTtlCommandsOfHashFields() {
+        InMemoryServer server = start();
+        List.of("SET a 1", "NSCREATE main DB 0 MAXKEYS 1").forEach(server::call);
+
+        for (String command : List.of("HEXPIRE", "HPEXPIRE", "HEXPIREAT", "HPEXPIREAT")) {
+            assertThat(server.call(command + " missing 9 FIELDS 1 f")).as(command).isEqualTo(Reply.array(Reply.integer(-2)));
+        }
+    }
+
+    @Test
     void theyCanBeTurnedOffAndLoadedOneByOne() {
         InMemoryServer server = start("loadmodule tagging", "bundled-modules no");
 
