@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -63,6 +64,12 @@ class TagReplicaOracleProperties {
         assertThat(redis.call("INFO stats").toString()).contains("unexpected_error_replies:0");
         Await.await(() -> Stream.of("MGET a b", "TAGS a", "TAGS b", "NAMESPACES")
                 .allMatch(line -> last.call(line).equals(master.call(line))));
+    }
+
+    /// Lua's stack holds 8,000 values.
+    @Example
+    void aCommandCanHaveMoreTagsThanAScriptCouldPassOn() {
+        valuesReachAReplicaThatKnowsNoTags(List.of("SET a 1", "TAG a" + " t".repeat(9000)));
     }
 
     @Provide

@@ -12,15 +12,15 @@ import readis.storage.Effects;
 /// does not know them skips only those.
 ///
 /// redis-server discards a whole transaction that contains an unknown command, but still acknowledges its offset. So
-/// `TAG k t` travels as `EVAL "redis.pcall(unpack(ARGV))" 0 TAG k t`, which any replica runs or ignores. All replicas share
-/// one stream and its offsets, so the form cannot depend on the receiver.
+/// `TAG k t` travels as `EVAL "-- Readis" 0 TAG k t`. The script is only a comment, so Redis does nothing, and Readis runs
+/// its arguments. All replicas share one stream and its offsets, so the form cannot depend on the receiver.
 ///
 /// @param stream receives the effects
 public record MetadataEffects(Effects.Listener stream, Predicate<Request> isMetadata) implements Effects.Listener {
 
-    private static final List<Bytes> WRAPPER = Request.of("EVAL", "redis.pcall(unpack(ARGV))", "0").words();
+    private static final List<Bytes> WRAPPER = Request.of("EVAL", "-- Readis", "0").words();
 
-    /// The command inside the wrapper, or `request` itself. A Readis replica runs it without Lua.
+    /// The command inside the wrapper, or `request` itself.
     public static Request unwrap(Request request) {
         boolean isWrapped = request.size() > WRAPPER.size() && request.name().equals(WRAPPER.getFirst())
                 && request.words().subList(0, WRAPPER.size()).equals(WRAPPER);
