@@ -9,6 +9,10 @@ x-node: &node
   mem_limit: 512m
   # A master waits up to ten seconds for its replicas before it saves and exits.
   stop_grace_period: 30s
+  # Docker would pass the name of a stopped service on to the host's DNS server. A lookup blocks the event loop, so a slow
+  # answer puts the sentinels into TILT mode and prevents the failover. With these two, the lookup fails at once.
+  dns_search: .
+  dns_opt: ["ndots:1"]
 
 x-sentinel: &sentinel
   <<: *node
