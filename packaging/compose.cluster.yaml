@@ -16,7 +16,7 @@ services:
   # Owns the network, and forms the cluster on the first start.
   cluster:
     build: ..
-    command: sh /etc/readis/form-cluster
+    command: bash /etc/readis/form-cluster
     ports: ["127.0.0.1:7101-7106:7101-7106"]
     volumes: ["./compose/readis:/etc/readis:ro"]
     healthcheck:

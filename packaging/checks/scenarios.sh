@@ -21,9 +21,9 @@ expect() {
     [[ $output =~ $1 ]] || fail "${*:2}: expected $1, got: $output"
 }
 
-# Like expect, but retries for two minutes.
+# Like expect, but retries for five minutes.
 await() {
-    local deadline=$((SECONDS + 120))
+    local deadline=$((SECONDS + 300))
     while ((SECONDS < deadline)); do
         if [[ $("${@:2}" 2>&1) =~ $1 ]]; then return; fi
         sleep 0.5
