@@ -2,6 +2,7 @@ package readis.tls;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.openssl.PEMEncryptedKeyPair;
@@ -21,19 +22,25 @@ final class OpenSslKeys {
 
     static byte[] toPkcs8(String pem, String password) throws IOException {
         try (PEMParser parser = new PEMParser(new StringReader(pem))) {
-            return decode(parser.readObject(), password.toCharArray()).getEncoded();
+            return decode(parser.readObject(), password).getEncoded();
         } catch (PKCSException undecryptable) {
             throw new IOException(undecryptable);
         }
     }
 
-    private static PrivateKeyInfo decode(Object key, char[] password) throws IOException, PKCSException {
+    private static PrivateKeyInfo decode(Object key, String password) throws IOException, PKCSException {
         return switch (key) {
             case PEMKeyPair pair -> pair.getPrivateKeyInfo();
-            case PEMEncryptedKeyPair pair -> pair.decryptKeyPair(new BcPEMDecryptorProvider(password)).getPrivateKeyInfo();
-            case PKCS8EncryptedPrivateKeyInfo info -> info.decryptPrivateKeyInfo(
-                    new JcePKCSPBEInputDecryptorProviderBuilder().setProvider(new BouncyCastleProvider()).build(password));
+            case PEMEncryptedKeyPair pair -> pair.decryptKeyPair(new BcPEMDecryptorProvider(utf8Bytes(password)))
+                    .getPrivateKeyInfo();
+            case PKCS8EncryptedPrivateKeyInfo info -> info.decryptPrivateKeyInfo(new JcePKCSPBEInputDecryptorProviderBuilder()
+                    .setProvider(new BouncyCastleProvider()).build(password.toCharArray()));
             default -> throw new IOException("not a private key");
         };
+    }
+
+    /// For the traditional formats, Bouncy Castle takes each character as one byte.
+    private static char[] utf8Bytes(String password) {
+        return new String(password.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1).toCharArray();
     }
 }
