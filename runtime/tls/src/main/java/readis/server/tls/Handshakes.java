@@ -20,6 +20,7 @@ final class Handshakes {
     private static final Log LOG = Log.of(Handshakes.class);
     private static final long TIMEOUT_MS = 10_000;
     private static final long WARNING_PERIOD_MS = 10_000;
+    private static final long REPETITION_PERIOD_MS = 600_000;
     private static final int MAX_REASON_LENGTH = 1000;
 
     /// Lets cluster nodes connect, and clients receive their error, when `maxclients` is reached.
@@ -32,7 +33,8 @@ final class Handshakes {
 
     /// Milliseconds, counted in ticks: the time that the server spends in a slow command is not the peer's fault.
     private long now;
-    private long nextWarning;
+    private long lastWarningTime = -WARNING_PERIOD_MS;
+    private String lastWarning = "";
     private long unreported;
 
     /// @param capacity how many more clients the server may accept
@@ -79,17 +81,20 @@ final class Handshakes {
     }
 
     /// Logs the failed handshake of an accepted or outgoing connection: one warning per period, the others as `verbose`.
+    /// The same failure of the same host waits longer, or a health check that probes the port would hide all other failures.
     void logFailure(TransportSocket socket, String reason) {
-        String peer = AddressText.of((InetSocketAddress) socket.remoteAddress());
-        if (now < nextWarning) {
+        InetSocketAddress peer = (InetSocketAddress) socket.remoteAddress();
+        String failure = AddressText.host(peer.getAddress()) + " " + reason;
+        if (now - lastWarningTime < (failure.equals(lastWarning) ? REPETITION_PERIOD_MS : WARNING_PERIOD_MS)) {
             unreported++;
-            LOG.verbose("TLS handshake with {} failed: {}", peer, printable(reason));
+            LOG.verbose("TLS handshake with {} failed: {}", AddressText.of(peer), printable(reason));
             return;
         }
-        LOG.warning("TLS handshake with {} failed: {}{}", peer, printable(reason),
+        LOG.warning("TLS handshake with {} failed: {}{}", AddressText.of(peer), printable(reason),
                 unreported == 0 ? "" : " (and " + unreported + " more since the last warning)");
         unreported = 0;
-        nextWarning = now + WARNING_PERIOD_MS;
+        lastWarning = failure;
+        lastWarningTime = now;
     }
 
     /// A reason may quote a name that the peer has chosen.

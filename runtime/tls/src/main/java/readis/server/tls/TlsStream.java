@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.ClosedChannelException;
+import java.security.GeneralSecurityException;
 import java.util.Deque;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLProtocolException;
 import tlschannel.ClientTlsChannel;
 import tlschannel.NeedsWriteException;
 import tlschannel.ServerTlsChannel;
@@ -193,6 +195,9 @@ final class TlsStream {
     private static IOException explained(Exception failure) {
         return switch (failure) {
             case ClosedChannelException closed -> new IOException("the peer closed the connection", closed);
+            // The JDK's own message is "Unexpected exception" when OpenSSL refuses the certificate in TLS 1.3.
+            case SSLProtocolException vague when vague.getCause() instanceof GeneralSecurityException cause ->
+                    new SSLException(String.valueOf(cause.getMessage()), vague);
             case IOException known when known.getMessage() != null -> known;
             default -> new SSLException(failure);
         };

@@ -1,6 +1,7 @@
 package readis.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -61,6 +63,20 @@ class ServerTlsTest {
         assertThatThrownBy(() -> host.accepted.getLast().read(ByteBuffer.allocate(100))).isInstanceOf(SSLException.class);
     }
 
+    /// OpenSSL does not encrypt this alert, although TLS 1.3 requires it.
+    @Test
+    void theLogSaysWhyThePeerRefusedTheCertificate() throws IOException {
+        TlsHost host = new TlsHost();
+        TransportSocket plain = host.connectPlain();
+        host.tls.connect(plain).finishConnect();
+        plain.write(bytes("\25\3\3\0\2\2\60"));
+        List<String> lines = new ArrayList<>();
+        Log.capture((_, values) -> lines.add(Arrays.toString(values)),
+                () -> assertThatCode(() -> host.rounds(3)).doesNotThrowAnyException());
+
+        assertThat(lines).singleElement().asString().contains("unknown_ca");
+    }
+
     @Test
     void aStalledHandshakeEndsAfterTenSeconds() throws IOException {
         TlsHost host = new TlsHost("--hz", "1");
@@ -91,15 +107,25 @@ class ServerTlsTest {
 
     @Test
     void failuresGiveOneWarningPerTenSeconds() throws IOException {
+        assertThat(warnings(150, 100, i -> "bad\nname " + i)).hasSize(2).last().asString().contains("bad?name", "99 more");
+    }
+
+    @Test
+    void aHealthCheckNeitherFillsTheLogNorHidesOtherFailures() throws IOException {
+        assertThat(warnings(150, 5000, _ -> "probe")).hasSize(2);
+        assertThat(warnings(4, 5000, i -> i < 3 ? "probe" : "expired")).last().asString().contains("expired");
+    }
+
+    /// The warnings for `count` failures that are `millis` apart.
+    private static List<String> warnings(int count, long millis, IntFunction<String> reason) throws IOException {
         TransportSocket socket = new TlsHost().connectPlain();
         Handshakes handshakes = new Handshakes(() -> 1);
         List<String> lines = new ArrayList<>();
-        Log.capture((_, values) -> lines.add(Arrays.toString(values)), () -> IntStream.range(0, 150).forEach(_ -> {
-            handshakes.logFailure(socket, "bad\nname");
-            handshakes.advance(100);
+        Log.capture((_, values) -> lines.add(Arrays.toString(values)), () -> IntStream.range(0, count).forEach(i -> {
+            handshakes.logFailure(socket, reason.apply(i));
+            handshakes.advance(millis);
         }));
-
-        assertThat(lines).hasSize(2).last().asString().contains("bad?name", "99 more");
+        return lines;
     }
 
     @ParameterizedTest
