@@ -39,6 +39,10 @@ final class Ciphertext implements ByteChannel, BufferAllocator {
         return readsLeft == 0 && borrowed == 0;
     }
 
+    boolean hasReceivedBytes() {
+        return firstByte.isPresent();
+    }
+
     /// Whether the peer began with a handshake, and so can understand an alert.
     boolean isPeerTls() {
         return firstByte.orElse(0) == HANDSHAKE_RECORD;

@@ -3,7 +3,9 @@ package readis.server.tls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import readis.server.network.AddressText;
@@ -13,6 +15,9 @@ import readis.server.process.Log;
 
 /// The accepted connections whose handshake is in progress. Their peers are not authenticated yet, so their number, their
 /// time and their lines in the log are all limited.
+///
+/// The time counts from the peer's first byte. Some clients, such as Java's `SSLSocket`, begin the handshake only with their
+/// first command, so a silent connection stays open until its place is needed.
 ///
 /// Owned by the command thread.
 final class Handshakes {
@@ -29,6 +34,9 @@ final class Handshakes {
     private final LongSupplier capacity;
 
     /// Oldest first.
+    private final SequencedSet<TransportSocket> pending = new LinkedHashSet<>();
+
+    /// Those of [#pending] that have received a byte, earliest first.
     private final SequencedMap<TransportSocket, Long> deadlines = new LinkedHashMap<>();
 
     /// Milliseconds, counted in ticks: the time that the server spends in a slow command is not the peer's fault.
@@ -42,42 +50,55 @@ final class Handshakes {
         this.capacity = capacity;
     }
 
-    /// Makes room by closing the oldest handshake, so that stalled peers cannot lock out new ones.
-    void begin(TransportSocket socket, Consumer<TransportSocket> handler) {
-        while (deadlines.size() >= Math.max(MIN_CAPACITY, capacity.getAsLong())) {
-            closeOldest("too many connections for maxclients");
-        }
+    void begin(TlsSocket socket, Consumer<TransportSocket> handler) {
         try {
             socket.register(Interest.WRITE, _ -> proceed(socket, handler));
-            deadlines.put(socket, now + TIMEOUT_MS);
+            pending.add(socket);
+            makeRoom();
         } catch (IOException closed) {
             socket.close();
         }
     }
 
-    private void proceed(TransportSocket socket, Consumer<TransportSocket> handler) {
+    /// Closes the oldest connections, so that stalled peers cannot lock out new ones.
+    private void makeRoom() {
+        while (pending.size() > Math.max(MIN_CAPACITY, capacity.getAsLong())) {
+            abort(pending.getFirst(), "too many connections for maxclients");
+        }
+    }
+
+    private void proceed(TlsSocket socket, Consumer<TransportSocket> handler) {
         try {
             if (socket.finishConnect()) {
-                deadlines.remove(socket);
+                remove(socket);
                 handler.accept(socket);
+            } else if (socket.hasReceivedBytes()) {
+                deadlines.putIfAbsent(socket, now + TIMEOUT_MS);
             }
         } catch (IOException logged) {
-            deadlines.remove(socket);
+            remove(socket);
             socket.close();
         }
     }
 
+    /// Also makes room, because clients of the other ports reduce the capacity.
     void advance(long millis) {
         now += millis;
         while (!deadlines.isEmpty() && deadlines.firstEntry().getValue() <= now) {
-            closeOldest("timed out");
+            abort(deadlines.firstEntry().getKey(), "timed out");
         }
+        makeRoom();
     }
 
-    private void closeOldest(String reason) {
-        TransportSocket socket = deadlines.pollFirstEntry().getKey();
+    private void abort(TransportSocket socket, String reason) {
+        remove(socket);
         logFailure(socket, reason);
         socket.close();
+    }
+
+    private void remove(TransportSocket socket) {
+        pending.remove(socket);
+        deadlines.remove(socket);
     }
 
     /// Logs the failed handshake of an accepted or outgoing connection: one warning per period, the others as `verbose`.

@@ -98,12 +98,17 @@ public final class ServerTls implements Encryption, Subsystem {
 
     @Override
     public void acceptClient(TransportSocket accepted, Consumer<TransportSocket> handler) {
-        handshakes.begin(wrap(accepted, current.orElseThrow().serverEngine(settings.authClients().value())), handler);
+        accept(accepted, settings.authClients().value(), handler);
     }
 
     @Override
     public void acceptNode(TransportSocket accepted, Consumer<TransportSocket> handler) {
-        handshakes.begin(wrap(accepted, current.orElseThrow().serverEngine("yes")), handler);
+        accept(accepted, "yes", handler);
+    }
+
+    private void accept(TransportSocket accepted, String authClients, Consumer<TransportSocket> handler) {
+        accepted.keepAlive(Math.toIntExact(server.keepAlive().value()));
+        handshakes.begin(wrap(accepted, current.orElseThrow().serverEngine(authClients)), handler);
     }
 
     @Override
@@ -111,7 +116,7 @@ public final class ServerTls implements Encryption, Subsystem {
         return wrap(connecting, current.orElseThrow().clientEngine());
     }
 
-    private TransportSocket wrap(TransportSocket socket, SSLEngine engine) {
+    private TlsSocket wrap(TransportSocket socket, SSLEngine engine) {
         TlsStream stream = new TlsStream(socket, engine, current.orElseThrow().clientContext(), spareBuffers);
         return new TlsSocket(socket, stream, loop, reason -> handshakes.logFailure(socket, reason));
     }

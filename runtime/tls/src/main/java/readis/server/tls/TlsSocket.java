@@ -53,6 +53,11 @@ final class TlsSocket implements TransportSocket {
         return state == State.ESTABLISHED;
     }
 
+    /// Whether the peer has begun its part of the handshake.
+    boolean hasReceivedBytes() {
+        return stream.hasReceivedBytes();
+    }
+
     @Override
     public void register(Interest wanted, Handler owner) throws IOException {
         handler = Optional.of(owner);

@@ -70,6 +70,10 @@ final class TlsStream {
         needsWrite = false;
     }
 
+    boolean hasReceivedBytes() {
+        return ciphertext.hasReceivedBytes();
+    }
+
     /// Whether a read may succeed even though the socket is not readable.
     boolean hasBufferedInput() {
         return hasBufferedInput;

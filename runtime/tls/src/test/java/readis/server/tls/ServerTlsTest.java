@@ -93,6 +93,34 @@ class ServerTlsTest {
     }
 
     @Test
+    void aClientMayPostponeItsHandshake() throws IOException {
+        TlsHost host = new TlsHost("--hz", "1");
+        TransportSocket silent = host.connectPlain();
+        host.rounds(3);
+        IntStream.range(0, 100).forEach(_ -> host.tls.tick());
+
+        host.encrypt(silent);
+
+        assertThat(host.accepted).hasSize(1);
+    }
+
+    @Test
+    void silentConnectionsYieldToClientsOfOtherPorts() throws IOException {
+        TlsHost host = new TlsHost("--maxclients", "10");
+        TransportSocket oldest = host.connectPlain();
+        for (int i = 1; i < 10; i++) {
+            host.connectPlain();
+        }
+        host.rounds(3);
+        assertThat(isClosedByPeer(oldest)).isFalse();
+
+        host.clients = 1;
+        host.tls.tick();
+
+        assertThat(isClosedByPeer(oldest)).isTrue();
+    }
+
+    @Test
     void stalledHandshakesMakeRoomForNewOnes() throws IOException {
         TlsHost host = new TlsHost("--maxclients", "10");
         List<TransportSocket> stalled = new ArrayList<>();

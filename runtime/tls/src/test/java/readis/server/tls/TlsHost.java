@@ -31,13 +31,14 @@ final class TlsHost {
     final InMemoryNetwork network = new InMemoryNetwork(() -> { });
     final List<TransportSocket> accepted = new ArrayList<>();
     final ServerTls tls;
+    int clients;
     private final EventLoop loop = new EventLoop(network.host(IP));
 
     TlsHost(String... directives) throws IOException {
         ServerSettings settings = ServerSettings.defaults();
         new Configuration(settings.directives()).load(ConfigurationLine.ofArguments(Stream.of(List.of("--tls-port", "6379"),
                 FILES.serverArguments(), List.of(directives)).flatMap(List::stream).toList()));
-        tls = new ServerTls(settings, () -> Path.of(""), loop, () -> 0);
+        tls = new ServerTls(settings, () -> Path.of(""), loop, () -> clients);
         tls.start();
         loop.transport().listen(ADDRESS, 0).accept(socket -> tls.acceptClient(socket, established -> {
             established.watch(new Interest(false, false));
