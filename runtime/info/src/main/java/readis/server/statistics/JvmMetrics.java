@@ -18,7 +18,8 @@ import readis.server.statistics.HeapGuard.Expendable;
 /// The [ProcessMetrics] of this JVM.
 public final class JvmMetrics implements ProcessMetrics {
 
-    private static final String EXECUTABLE = ProcessHandle.current().info().command().orElse("");
+    private static final Platform PLATFORM = new Platform(operatingSystem(), Runtime.version().toString(), multiplexing(),
+            ProcessHandle.current().info().command().orElse(""));
 
     private final MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
 
@@ -29,9 +30,12 @@ public final class JvmMetrics implements ProcessMetrics {
 
     @Override
     public Platform platform() {
-        String os = String.join(" ", System.getProperty("os.name"), System.getProperty("os.version"),
+        return PLATFORM;
+    }
+
+    private static String operatingSystem() {
+        return String.join(" ", System.getProperty("os.name"), System.getProperty("os.version"),
                 System.getProperty("os.arch").replace("amd64", "x86_64"));
-        return new Platform(os, Runtime.version().toString(), multiplexing(), EXECUTABLE);
     }
 
     /// The name of the JDK's selector without the common suffix: `epoll`, `kqueue`, `poll`, `wepoll`.
