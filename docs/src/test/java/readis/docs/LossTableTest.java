@@ -6,7 +6,6 @@ import static readis.build.Await.await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -81,13 +80,13 @@ class LossTableTest {
     /// Advances time until all disks are synced.
     private static void awaitSafety(WireClient client, boolean hasReplica, TestServer... servers) {
         Reply wanted = Reply.array(ONE, Reply.integer(hasReplica ? 1 : 0));
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (!client.call("WAITAOF 0 0 0").equals(wanted)) {
-            assertThat(System.nanoTime()).isLessThan(end);
-            for (TestServer server : servers) {
-                server.clock().advance(Duration.ofMillis(100));
+        await(() -> "all disks are synced", () -> {
+            boolean isSynced = client.call("WAITAOF 0 0 0").equals(wanted);
+            if (!isSynced) {
+                Stream.of(servers).forEach(server -> server.clock().advance(Duration.ofMillis(100)));
             }
-        }
+            return isSynced;
+        });
     }
 
     /// The AOF has just been synced, so the next write is not durable for another second.

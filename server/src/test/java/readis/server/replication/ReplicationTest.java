@@ -58,11 +58,11 @@ class ReplicationTest {
         try (ReplicaServer master = new ReplicaServer(one); ReplicaServer replica = new ReplicaServer(two)) {
             master.call("DEBUG POPULATE 50000");
             replica.call("REPLICAOF 127.0.0.1 " + master.port());
-            Reply size = Reply.integer(0);
-            while (size.equals(Reply.integer(0))) {
-                size = replica.call("DBSIZE");
-            }
-            assertThat(size).isEqualTo(Reply.integer(50_000));
+            await(() -> {
+                Reply size = replica.call("DBSIZE");
+                assertThat(size).isIn(Reply.integer(0), Reply.integer(50_000));
+                return size.equals(Reply.integer(50_000));
+            });
         }
     }
 
