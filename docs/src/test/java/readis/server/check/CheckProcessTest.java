@@ -31,7 +31,7 @@ class CheckProcessTest {
 
         assertThat(start("--stage=rg2,wy1", "--seed=7", "--timeout", "2", "--", JAVA, "Server.java").waitFor()).isOne();
         assertThat(read("output")).contains("0 passed, 1 failed, 1 not run", "docs/01-protocol.md",
-                "ConnectionCommands.ping", "--stage rg2 --seed 7");
+                "ConnectionCommands.ping", "--stage rg2 --seed 7 --timeout 2 --");
         assertThat(read("target/check/junit.xml")).contains("tests=\"2\" failures=\"2\"");
     }
 

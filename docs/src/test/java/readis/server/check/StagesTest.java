@@ -67,6 +67,13 @@ class StagesTest {
                 .containsPattern("shrunk from \\d+ commands to [2-6] ").contains("> LPUSH ", "The last reply is wrong");
     }
 
+    @Test
+    void aWrongReplyToWaitSaysWhereTheReplicasAre() throws IOException {
+        Stage stage = new Selection().stage("na2");
+        assertThat(faulty(stage, GENEROUS).check(stage).orElseThrow())
+                .containsPattern("Replica 3 is at offset \\d+ and has acknowledged \\d+");
+    }
+
     private static Program.Launcher onLoopback(List<String> command) {
         return ChildProcess.launcher(Stream.concat(command.stream(), Stream.of("--bind", Target.HOST)).toList());
     }

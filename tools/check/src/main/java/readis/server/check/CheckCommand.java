@@ -29,6 +29,8 @@ import readis.server.process.ServerCommandLine;
             "Exit status: 0 if all chosen stages pass, 1 if one fails, 2 for other errors."})
 public final class CheckCommand implements Callable<Integer> {
 
+    static final int DEFAULT_TIMEOUT_SECONDS = 5;
+
     /// Listening and replying at all. Without these, every later stage would only wait for its timeout.
     private static final Set<String> ESSENTIAL = Set.of("jm1", "rg2");
     private static final String STARTER = "Server.java";
@@ -53,7 +55,7 @@ public final class CheckCommand implements Callable<Integer> {
 
     @Option(names = "--timeout", paramLabel = "SECONDS",
             description = "How long a reply may take; startup may take twice as long. Default: ${DEFAULT-VALUE}.")
-    private int timeout = 5;
+    private int timeout = DEFAULT_TIMEOUT_SECONDS;
 
     @Option(names = "--results", paramLabel = "FOLDER",
             description = "Where to write the card, JUnit XML and Gradescope JSON. Default: ${DEFAULT-VALUE}.")

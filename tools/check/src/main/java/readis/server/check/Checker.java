@@ -27,7 +27,7 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
                 StageRun run = new StageRun(this, new Random(31 * seed + stage.id().hashCode()), output);
                 MasterSteps master = new MasterSteps(run);
                 ReplicaSteps replicas = new ReplicaSteps(run)) {
-            List<Step.Rule> rules = Stream.of(run.rules(), new ClientSteps(run).rules(), master.rules(), replicas.rules(),
+            List<Step.Rule> rules = Stream.of(run.rules(), master.rules(), replicas.rules(),
                     new FileSteps(run, folder.path()).rules(), new RandomSequences(run).rules())
                     .flatMap(List::stream).toList();
             failure = runSteps(stage.steps(), rules, run);

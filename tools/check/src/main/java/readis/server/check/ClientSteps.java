@@ -49,7 +49,12 @@ final class ClientSteps {
     }
 
     private void poll(String command, List<String> reply) throws IOException {
-        check(1, repeatWhile(1, command, last -> last.isComplete() && !last.satisfies(run.expectation(reply))), reply);
+        Predicate<Received> isWrong = received -> received.isComplete() && !received.satisfies(run.expectation(reply));
+        Received last = repeatWhile(1, command, isWrong);
+        if (isWrong.test(last)) {
+            run.transcript().add("(that reply did not come " + run.deadline().within() + "; the last one follows)");
+        }
+        check(1, last, reply);
     }
 
     private Received repeatWhile(int client, String command, Predicate<Received> isTooEarly) throws IOException {

@@ -58,7 +58,11 @@ final class MasterSteps implements Closeable {
         Received received = link().receive(run.deadline());
         boolean hasMoreCapabilities = command.startsWith("REPLCONF capa") && received.isCommand("REPLCONF", "capa")
                 && Resp.items(received.reply()).contains(Resp.bulk("psync2"));
-        received.require(SUBJECT, hasMoreCapabilities ? actual -> actual : Expectation.command(run.values().words(command)));
+        if (hasMoreCapabilities) {
+            received.require(SUBJECT, actual -> actual);
+        } else {
+            received.requireCommand(SUBJECT, run.values().words(command));
+        }
         for (String line : reply) {
             List<String> words = run.values().words(line);
             if (words.getFirst().equals("FULLRESYNC")) {
@@ -94,7 +98,7 @@ final class MasterSteps implements Closeable {
         while (isAckBelow(received, Long.parseLong(wanted)) && link().hasInput(deadline)) {
             received = next(deadline);
         }
-        received.require(SUBJECT, Expectation.command(List.of("REPLCONF", "ACK", wanted)));
+        received.requireCommand(SUBJECT, List.of("REPLCONF", "ACK", wanted));
     }
 
     private void expectNoReplies() throws IOException {

@@ -1,5 +1,7 @@
 package readis.server.check;
 
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import readis.protocol.Reply;
 
@@ -30,6 +32,12 @@ record Received(Reply reply, String bytes, String problem) {
         if (!satisfies(expectation)) {
             throw mismatch(subject, Resp.encode(expectation.nearest(reply)));
         }
+    }
+
+    /// Like [#require], and names a wrong command in words, which are easier to compare than its bytes.
+    void requireCommand(String subject, List<String> words) {
+        String sent = Resp.items(reply).stream().map(Resp::text).collect(Collectors.joining(" "));
+        require(sent.isBlank() ? subject : subject + ", `" + Resp.escape(sent) + "`,", Expectation.command(words));
     }
 
     StageFailure mismatch(String subject, String expected) {

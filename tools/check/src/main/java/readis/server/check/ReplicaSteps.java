@@ -2,10 +2,11 @@ package readis.server.check;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import readis.protocol.Reply;
 
@@ -27,26 +28,41 @@ final class ReplicaSteps implements Closeable {
             """;
 
     private final StageRun run;
-    private final Map<Integer, ReplicaStream> streams = new HashMap<>();
+    private final ClientSteps clients;
+    private final Map<Integer, ReplicaStream> streams = new TreeMap<>();
 
     ReplicaSteps(StageRun run) {
         this.run = run;
+        clients = new ClientSteps(run);
     }
 
+    /// Includes the rules for ordinary clients.
     List<Step.Rule> rules() {
-        return List.of(
+        return Stream.concat(Stream.of(
+                new Step.Rule("> WAIT .*", step -> requestWait(new Step(step.text(0), step.body()))),
                 new Step.Rule("-- replica (\\d) sends PING and REPLCONF --", step -> perform(HANDSHAKE, step.text(1))),
                 new Step.Rule("-- replica (\\d) synchronizes --", step -> perform(FULL_SYNC, step.text(1))),
                 new Step.Rule("-- replica (\\d) receives a snapshot --", step -> expectSnapshot(step.number(1))),
                 new Step.Rule("-- replica (\\d) receives nothing more --", step -> expectSilence(step.number(1))),
                 new Step.Rule("-- replica (\\d) receives (.*) --", step -> expect(step.number(1), step.text(2))),
                 new Step.Rule("-- replica (\\d) falls behind --", step -> stream(step.number(1)).fallBehind()),
-                new Step.Rule("-- replica (\\d) cuts the link --", step -> cut(step.number(1))));
+                new Step.Rule("-- replica (\\d) cuts the link --", step -> cut(step.number(1)))),
+                clients.rules().stream()).toList();
     }
 
     private void perform(String script, String replica) throws IOException {
-        run.perform(Step.parse(script.replace("#", replica).lines().toList()),
-                Stream.concat(rules().stream(), new ClientSteps(run).rules().stream()).toList());
+        run.perform(Step.parse(script.replace("#", replica).lines().toList()), rules());
+    }
+
+    /// The reply to WAIT depends on the replicas, so a failure says where they are.
+    private void requestWait(Step request) throws IOException {
+        try {
+            request.run(clients.rules());
+        } catch (StageFailure failure) {
+            throw new StageFailure(failure.getMessage() + streams.entrySet().stream()
+                    .map(stream -> "\nReplica " + stream.getKey() + " " + stream.getValue().status() + ".")
+                    .collect(Collectors.joining()));
+        }
     }
 
     /// Starts to follow the replication stream at `{offset}`, unless the replica already does.
@@ -95,7 +111,7 @@ final class ReplicaSteps implements Closeable {
             throw new StageFailure("After the snapshot, a master sends only commands, and no reply to PSYNC or an ACK.\n"
                     + ByteDiff.draw(run.encode(command), received.bytes()));
         }
-        received.require("The command for replica " + replica, Expectation.command(run.values().words(command)));
+        received.requireCommand("The command for replica " + replica, run.values().words(command));
     }
 
     private void expectSilence(int replica) throws IOException {

@@ -20,8 +20,11 @@ final class ReplicaStream {
     private final CompletableFuture<Long> finalOffset = new CompletableFuture<>();
     private final Thread reader;
     private volatile boolean isBehind;
+    /// What the replica has received and acknowledged, for other threads to read.
+    private volatile String status;
     private long offset;
     private long acknowledged;
+    private boolean wasAsked;
 
     ReplicaStream(Link link, long offset, Duration timeout, Consumer<Long> onAck) {
         this.link = link;
@@ -29,6 +32,7 @@ final class ReplicaStream {
         this.timeout = timeout;
         this.onAck = onAck;
         acknowledged = offset;
+        updateStatus();
         reader = Thread.ofPlatform().daemon().start(this::follow);
     }
 
@@ -50,14 +54,27 @@ final class ReplicaStream {
     private void handle(Received command) throws InterruptedException {
         long before = offset;
         offset += command.isComplete() ? command.bytes().length() : 0;
-        if (command.isCommand("REPLCONF", "GETACK")) {
+        boolean isGetAck = command.isCommand("REPLCONF", "GETACK");
+        if (isGetAck) {
+            wasAsked = true;
             acknowledged = isBehind ? acknowledged : before;
+        }
+        updateStatus();
+        if (isGetAck) {
             onAck.accept(acknowledged);
             link.send(Resp.encode(List.of("REPLCONF", "ACK", String.valueOf(acknowledged))), Deadline.after(timeout));
         } else if (!command.isCommand("PING") && !command.isCommand("SELECT", "0")) {
             // Decoded arrays take many times the memory of their bytes.
             commands.put(command.bytes().length() > 4096 ? Received.incomplete(command.bytes(), "it is too long") : command);
         }
+    }
+
+    private void updateStatus() {
+        status = "is at offset " + offset + " and has " + (wasAsked ? "acknowledged " + acknowledged : "received no GETACK");
+    }
+
+    String status() {
+        return status;
     }
 
     Optional<Received> next(Deadline deadline) {

@@ -81,8 +81,9 @@ record ReplyNotation(Values values) {
         return new Reply.Array(Resp.items(actual).stream().filter(item -> !item.equals(unwanted)).toList());
     }
 
-    /// Corrects the line of the same INFO field, or adds one.
-    private Reply withLine(String template, String actual) {
+    /// Corrects the line ends and the line of the same INFO field, or adds that line.
+    private Reply withLine(String template, String received) {
+        String actual = received.replaceAll("\r?\n|\r", "\r\n");
         Matcher field = Pattern.compile("(?m)^" + template.substring(0, template.indexOf(':') + 1) + ".*").matcher(actual);
         return Resp.bulk(field.find() ? field.replaceFirst(line -> Matcher.quoteReplacement(fit(template, line.group())))
                 : values.expand(template) + "\r\n" + actual);

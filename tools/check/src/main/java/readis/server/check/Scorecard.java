@@ -32,7 +32,9 @@ final class Scorecard {
         text.append("Stage:   %s, or readis check --show %s\n".formatted(stage.track().page(), stage.id()));
         text.append("Read:    " + String.join(", ", stage.chapters()) + "\n");
         stage.code().forEach(code -> text.append("Compare: " + code + "\n"));
-        text.append("Repeat:  readis check --stage %s --seed %d -- %s\n".formatted(stage.id(), checker.seed(),
+        long seconds = checker.timeout().toSeconds();
+        text.append("Repeat:  readis check --stage %s --seed %d%s -- %s\n".formatted(stage.id(), checker.seed(),
+                seconds == CheckCommand.DEFAULT_TIMEOUT_SECONDS ? "" : " --timeout " + seconds,
                 command.stream().map(Scorecard::quote).collect(Collectors.joining(" "))));
         finished++;
         put(stage, false, text.toString(), millis);

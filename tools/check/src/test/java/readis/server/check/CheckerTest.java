@@ -1,6 +1,7 @@
 package readis.server.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -80,6 +81,27 @@ class CheckerTest {
     void theCaretFindsADifferenceDeepInsideEscapedBytes() {
         List<String> lines = ByteDiff.draw("\0\r".repeat(500) + "A", "\0\r".repeat(500) + "B").lines().toList();
         assertThat(lines.get(2).indexOf("^ byte 1000")).isEqualTo(lines.get(1).indexOf('B')).isBetween(20, 100);
+    }
+
+    @Test
+    void aWrongTextIsToldFromAWrongLength() {
+        assertThat(ByteDiff.draw("*1\r\n$1\r\n0\r\n", "*1\r\n$2\r\n37\r\n")).endsWith("expected \"0\", received \"37\"");
+        assertThat(ByteDiff.draw("$3\r\nhey\r\n", "$5\r\nhey\r\n")).contains("the length must be 3");
+        assertThat(ByteDiff.draw("$3\r\nhey\r\n", "$x")).endsWith("^ byte 1");
+    }
+
+    @Test
+    void infoLinesEndWithCrLf() throws IOException {
+        assertThat(check("ye5", sends("$15\r\nrole:master\na:b\r\n")))
+                .contains("expected \"role:master\\r\\na:b\", received \"role:master\\na:b\"");
+    }
+
+    @Test
+    void aWrongCommandIsShownInWords() {
+        List<String> sent = List.of("GET", "a");
+        Received received = new Received(Resp.command(sent), Resp.encode(sent), "");
+        assertThatThrownBy(() -> received.requireCommand("The command", List.of("SET", "b", "c")))
+                .hasMessageStartingWith("The command, `GET a`, is wrong.");
     }
 
     @Test
