@@ -60,10 +60,11 @@ final class Bundle {
                 .replace("EXERCISES", exercises.stream().map(Bundle::line).collect(Collectors.joining("\n"))));
         add("readis", template("readis"));
         copy("exercises/grade", course.folder().resolve("grade"));
+        Map<String, Set<String>> solved = Spoilers.solvedLines(course);
         for (Path page : Sources.below(course.root().resolve("docs"), ".md")) {
             String name = course.root().relativize(page).toString();
             if (name.matches("docs/(decisions/|stages/)?[^/]+")) {
-                add(name, Spoilers.leftOut(Sources.read(page)));
+                add(name, Spoilers.withoutSolvedEdits(Spoilers.leftOut(Sources.read(page)), solved));
             }
         }
         Sources.below(course.root().resolve("docs/figures"), "").forEach(file ->

@@ -97,6 +97,14 @@ class BundleTest {
     }
 
     @Test
+    void aBreakItEditIsLeftOutIfItQuotesASolution() {
+        String edit = "```diff toy.Counter CounterTest#two\n-%s\n+return 0;\n```\n";
+        String harmless = edit.formatted("package toy;");
+        assertThat(Spoilers.withoutSolvedEdits(harmless + edit.formatted("return 2;"), Spoilers.solvedLines(toy.course())))
+                .isEqualTo(harmless + "*The edit is left out, because it would show a solution.*\n");
+    }
+
+    @Test
     void anAutograderGradesWhatWasHandedInWhereverItLies() throws Exception {
         Bundle.autograder(toy.grading(), root.resolve("autograder.zip"));
         Path there = unpacked("autograder.zip");
