@@ -106,7 +106,7 @@ final class CardText {
     /// How to see what else went wrong in a task, if there is more.
     private String others(TaskResult result) {
         int others = result.failures().size() - 1;
-        return others < 1 ? "" : " And %d more: ../grade %s --explain %d\n".formatted(
+        return others < 1 || !result.stub().isEmpty() ? "" : " And %d more: ../grade %s --explain %d\n".formatted(
                 others, card.exercise().id(), result.task().number());
     }
 

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
 
-/// Suggests imports for classes that have moved since a student's file was created.
+/// Suggests imports for classes that a student has begun to use, or that have moved since the file was created.
 final class MissingImports {
 
     private static final Pattern UNKNOWN = Pattern.compile("symbol:\\s+(?:class|variable) ([A-Z]\\w*)");
@@ -46,7 +46,7 @@ final class MissingImports {
     /// One error for each file that lacks imports: it names the lines to add.
     List<CompileError> errors() {
         return importsByFile.entrySet().stream().map(missing -> new CompileError(missing.getKey().toString(), 0, 0,
-                "classes have moved since this file was created. Add to its imports:\n"
+                "imports are missing. Add:\n"
                         + String.join("\n", missing.getValue().stream().map("    import %s;"::formatted).toList()),
                 "")).toList();
     }
