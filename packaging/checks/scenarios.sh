@@ -23,12 +23,12 @@ expect() {
 
 # Like expect, but retries for five minutes.
 await() {
-    local deadline=$((SECONDS + 300))
-    while ((SECONDS < deadline)); do
-        if [[ $("${@:2}" 2>&1) =~ $1 ]]; then return; fi
+    local start=$SECONDS
+    until [[ $("${@:2}" 2>&1) =~ $1 ]]; do
+        ((SECONDS - start < 300)) || { expect "$@"; break; }
         sleep 0.5
     done
-    expect "$@"
+    ((SECONDS - start < 20)) || step "waited $((SECONDS - start))s for $*"
 }
 
 # Sends a command ($3 ...) from outside to service $1, through its published port $2.
