@@ -9,6 +9,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import readis.protocol.Bytes;
 import readis.protocol.InlineWords;
 import readis.protocol.Reply;
@@ -16,7 +17,6 @@ import readis.protocol.ReplyEncoder;
 import readis.protocol.Request;
 import readis.protocol.WireBuffer;
 import readis.protocol.command.Session;
-import readis.seed.Seed;
 import readis.server.execution.ClientRequests;
 
 /// Measures the bytes allocated per request, from the decoded request to the encoded reply, and prints the table.
@@ -28,7 +28,8 @@ final class BytesARequest {
     private static final int TIMES = 61;
     private static final String PREPARATION = " < ";
 
-    private final Server server = new Server(InstantSource.system(), Seed.random());
+    /// The seed is fixed because it decides the layout of hash tables, and so how many keys a SCAN returns.
+    private final Server server = new Server(InstantSource.system(), new SplittableRandom(1));
     private final ClientRequests requests = server.clientServices().requests();
     private final Session session = server.newSession();
     private final WireBuffer output = new WireBuffer();

@@ -15,13 +15,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import readis.server.process.ServerCommandLine;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisPoolConfig;
 import redis.clients.jedis.JedisSentinelPool;
 
 /// Sentinels as client libraries see them.
-@Timeout(60)
+@Timeout(120)
 @SuppressWarnings("deprecation") // people still use this pool
 @Tag("ci")
 class WatchedServersTest {
+
+    /// Jedis's default of two seconds is too short on a busy machine.
+    private static final int TIMEOUT_MS = 20_000;
 
     @TempDir
     private Path folder;
@@ -41,7 +45,8 @@ class WatchedServersTest {
             servers.awaitReadiness();
             Set<String> sentinels = servers.sentinels().stream().map(port -> "127.0.0.1:" + port)
                     .collect(Collectors.toSet());
-            try (JedisSentinelPool pool = new JedisSentinelPool(WatchedServers.MASTER, sentinels)) {
+            try (JedisSentinelPool pool = new JedisSentinelPool(WatchedServers.MASTER, sentinels, new JedisPoolConfig(),
+                    TIMEOUT_MS)) {
                 int first = portOf(pool);
                 assertThat(first).isEqualTo(ports.getFirst());
                 servers.kill(first);

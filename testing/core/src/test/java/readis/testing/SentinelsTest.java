@@ -15,6 +15,9 @@ import redis.clients.jedis.exceptions.JedisException;
 @Tag("ci")
 class SentinelsTest {
 
+    /// Jedis's default of two seconds is too short on a busy machine.
+    private static final int TIMEOUT_MS = 20_000;
+
     @Test
     void aClientFollowsTheFailoverAndTheFailback() {
         try (TestRedis redis = TestRedis.builder().config("requirepass", "secret").replicas(2).sentinels(3).start();
@@ -35,6 +38,7 @@ class SentinelsTest {
         TestSentinel sentinel = redis.sentinels().getLast();
         return RedisSentinelClient.builder().masterName(sentinel.masterName())
                 .sentinels(Set.of(new HostAndPort(sentinel.host(), sentinel.port())))
-                .clientConfig(DefaultJedisClientConfig.builder().password("secret").build()).build();
+                .clientConfig(DefaultJedisClientConfig.builder().password("secret").timeoutMillis(TIMEOUT_MS).build())
+                .build();
     }
 }
