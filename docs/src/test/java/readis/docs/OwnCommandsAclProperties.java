@@ -24,8 +24,8 @@ import readis.storage.HandClock;
 
 /// Every command that Readis adds to Redis 7.2 obeys the ACL rules for each key that it reads, changes or lists.
 ///
-/// Databases 0 and 1 hold a string, a list and a hash for each of two owners. The owner's name is part of each key and
-/// value, so a leak shows in the text of a reply.
+/// Databases 0 and 1 hold a string, a list, a hash and a stream for each of two owners. The owner's name is part of each
+/// key and value, so a leak shows in the text of a reply.
 class OwnCommandsAclProperties {
 
     /// Requests for each command that Redis 7.2 lacks; `OwnCommandsOracleTest` checks that none is missing. `@` is an owner.
@@ -39,7 +39,8 @@ class OwnCommandsAclProperties {
             "hgetdel @:h FIELDS 1 f", "hgetex @:h EX 5 FIELDS 1 f", "hsetex @:h FIELDS 1 f x", "hexpire @:h 5 FIELDS 1 f",
             "hpexpire @:h 5 FIELDS 1 f", "hexpireat @:h 5 FIELDS 1 f", "hpexpireat @:h 5 FIELDS 1 f",
             "hpersist @:h FIELDS 1 f", "httl @:h FIELDS 1 f", "hpttl @:h FIELDS 1 f", "hexpiretime @:h FIELDS 1 f",
-            "hpexpiretime @:h FIELDS 1 f");
+            "hpexpiretime @:h FIELDS 1 f", "msetex 2 @:s x bob:s x EX 5", "digest @:s", "delex @:s IFNE x", "delifeq @:s @",
+            "xdelex @:x IDS 1 1-1", "xackdel @:x g IDS 1 1-1");
     private static final List<String> OWNERS = List.of("alice", "bob");
 
     /// What the user may do with one owner's keys.
@@ -115,7 +116,8 @@ class OwnCommandsAclProperties {
         for (int database = 1; database >= 0; database--) {
             admin.select(database);
             for (String owner : OWNERS) {
-                Stream.of("SETTAG @:s @ t", "RPUSH @:l @", "TAG @:l t", "HSETEX @:h EX 100 FIELDS 1 f @", "TAG @:h t @")
+                Stream.of("SETTAG @:s @ t", "RPUSH @:l @", "TAG @:l t", "HSETEX @:h EX 100 FIELDS 1 f @", "TAG @:h t @",
+                                "XADD @:x 1-1 f @", "XGROUP CREATE @:x g 0", "XREADGROUP GROUP g c STREAMS @:x >")
                         .forEach(line -> ask(admin, line.replace("@", owner)));
             }
         }
@@ -131,7 +133,7 @@ class OwnCommandsAclProperties {
         for (int database = 1; database >= 0; database--) {
             admin.select(database);
             for (String owner : OWNERS) {
-                Stream.of("GET @:s", "PTTL @:s", "TAGS @:s", "LLEN @:l", "HGET @:h f", "HPTTL @:h FIELDS 1 f")
+                Stream.of("GET @:s", "PTTL @:s", "TAGS @:s", "LLEN @:l", "HGET @:h f", "HPTTL @:h FIELDS 1 f", "XLEN @:x")
                         .map(line -> line.replace("@", owner))
                         .forEach(line -> facts.add(admin.database() + " " + line + " " + ask(admin, line)));
             }
