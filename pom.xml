@@ -469,6 +469,10 @@
           <name>pit</name>
         </property>
       </activation>
+      <properties>
+        <!-- Test classes to leave out, as patterns separated by commas. Each surviving mutant runs all that cover it. -->
+        <pit.without>none</pit.without>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>org.junit.platform</groupId>
@@ -500,7 +504,7 @@
             <configuration>
               <targetClasses>readis.${pit}.*</targetClasses>
               <targetTests>readis.${pit}.*</targetTests>
-              <excludedTestClasses>*Oracle*</excludedTestClasses>
+              <excludedTestClasses>*Oracle*,${pit.without}</excludedTestClasses>
               <excludedGroups>long,ci,oracle</excludedGroups>
               <threads>1</threads>
               <failWhenNoMutations>false</failWhenNoMutations>

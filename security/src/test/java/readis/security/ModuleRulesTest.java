@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,11 +20,21 @@ import readis.protocol.command.UserRule;
 /// How loading and unloading a module affects users.
 class ModuleRulesTest {
 
-    /// `only=get` forbids every other command.
+    /// `only=get` forbids every other command. It is saved as `only=get!`.
     private record Only(String name) implements UserRule {
         @Override
         public boolean allows(String value, Command command, Request request) {
             return command.name().equals(value);
+        }
+
+        @Override
+        public Optional<String> parse(String text) {
+            return text.matches("[a-z]+!?") ? Optional.of(text.replace("!", "")) : Optional.empty();
+        }
+
+        @Override
+        public String saved(String value) {
+            return value + "!";
         }
     }
 
@@ -42,6 +53,15 @@ class ModuleRulesTest {
         assertThat(alice.readableKeys(Request.of("SET", "a", "1")).contains(Bytes.of("a"))).isFalse();
         assertThat(harness.security.allUsers()).flatMap(user -> user.rule("only").stream().toList()).containsExactly("get");
         assertThat(ReplyText.of(harness.ask(admin, "ACL GETUSER alice"))).endsWith("only=get}");
+    }
+
+    @Test
+    void theModuleParsesItsRuleAndChoosesTheSavedForm() {
+        harness.security.add(only);
+        User alice = harness.alice(List.of("+@all", "~a", "only=get!"));
+        assertThat(ReplyText.of(harness.ask(admin, "ACL SETUSER alice only=7"))).endsWith("Syntax error");
+        assertThat(alice.rule("only")).contains("get");
+        assertThat(alice.saved()).contains("only=get!");
     }
 
     @Test

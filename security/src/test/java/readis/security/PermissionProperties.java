@@ -3,6 +3,7 @@ package readis.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -65,6 +66,9 @@ class PermissionProperties {
         for (Ask ask : PermissionModel.ASKS) {
             boolean allowed = new PermissionModel(rules).allows(ask);
             assertThat(harness.ask(admin, "ACL DRYRUN alice " + ask).equals(Reply.OK)).as("%s", ask).isEqualTo(allowed);
+            Optional<Reply> refusal =
+                    harness.security.permissions().dryRun(client, harness.command(ask.request()), ask.request());
+            assertThat(refusal.isEmpty()).as("%s without a log entry", ask).isEqualTo(allowed);
             harness.gates().forEach((origin, gate) -> {
                 Gate.Verdict verdict = gate.check(client, harness.command(ask.request()), ask.request());
                 assertThat(verdict instanceof Gate.Verdict.Pass).as("%s from %s", ask, origin).isEqualTo(allowed);
