@@ -33,8 +33,9 @@ final class OpenSslKeys {
             case PEMKeyPair pair -> pair.getPrivateKeyInfo();
             case PEMEncryptedKeyPair pair -> pair.decryptKeyPair(new BcPEMDecryptorProvider(utf8Bytes(password)))
                     .getPrivateKeyInfo();
-            case PKCS8EncryptedPrivateKeyInfo info -> info.decryptPrivateKeyInfo(new JcePKCSPBEInputDecryptorProviderBuilder()
-                    .setProvider(new BouncyCastleProvider()).build(password.toCharArray()));
+            case PKCS8EncryptedPrivateKeyInfo info -> info.decryptPrivateKeyInfo(
+                    new JcePKCSPBEInputDecryptorProviderBuilder().setProvider(new BouncyCastleProvider())
+                            .build(password.toCharArray()));
             default -> throw new IOException("not a private key");
         };
     }
