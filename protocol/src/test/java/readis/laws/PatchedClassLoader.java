@@ -6,6 +6,8 @@ import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 
@@ -44,6 +46,12 @@ final class PatchedClassLoader extends URLClassLoader {
     public InputStream getResourceAsStream(String name) {
         byte[] replacement = replacements.get(name.substring(name.lastIndexOf('/') + 1));
         return replacement == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(replacement);
+    }
+
+    /// The parent already has JUnit's configuration, and JUnit warns about a second copy.
+    @Override
+    public Enumeration<URL> findResources(String name) throws IOException {
+        return name.equals("junit-platform.properties") ? Collections.emptyEnumeration() : super.findResources(name);
     }
 
     private byte[] original(String name) throws ClassNotFoundException {
