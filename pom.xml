@@ -126,6 +126,8 @@
     <coverage.agent/>
     <!-- Most test JVMs exit before the optimizing compiler would pay for the core that it takes. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!-- The serial collector takes about 15% less CPU time. The slower profiles use G1, as the server does. -->
+    <test.collector>-XX:+UseSerialGC</test.collector>
     <!-- Whether a missing redis-server 7.2 fails the build. Otherwise the comparisons with it are skipped. -->
     <oracle.required>false</oracle.required>
   </properties>
@@ -366,7 +368,8 @@
           <trimStackTrace>true</trimStackTrace>
           <!-- The English locale gives ASCII digits, as in the programs' main methods. -->
           <argLine>
-            @{coverage.agent} -Duser.language=en ${test.jit} --enable-native-access=ALL-UNNAMED ${test.jvm.options}
+            @{coverage.agent} -Duser.language=en ${test.jit} ${test.collector} --enable-native-access=ALL-UNNAMED
+            ${test.jvm.options}
           </argLine>
           <systemPropertyVariables>
             <readis.seed>${seed}</readis.seed>
@@ -415,6 +418,7 @@
       <id>ci</id>
       <properties>
         <test.profile>ci</test.profile>
+        <test.collector/>
         <excluded.classes/>
         <excluded.tags>long</excluded.tags>
         <oracle.required>true</oracle.required>
@@ -427,6 +431,7 @@
         <test.profile>long</test.profile>
         <excluded.classes/>
         <test.jit/>
+        <test.collector/>
         <excluded.tags/>
         <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
         <seed>${maven.build.timestamp}</seed>
