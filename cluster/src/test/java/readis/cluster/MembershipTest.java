@@ -13,6 +13,7 @@ import readis.cluster.ClusterMessage.Gossip;
 import readis.cluster.ClusterMessage.GossipEntry;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
+import readis.storage.modules.ClusterView;
 
 /// Links, addresses and gossip, as the master `a` sees them.
 class MembershipTest {
@@ -92,6 +93,48 @@ class MembershipTest {
         node.advance(1000);
         node.from("b").gossip("c", NodeFlag.REPLICA, NodeFlag.MYSELF, NodeFlag.NO_FAILOVER).send(MessageType.PING);
         assertThat(node.node("c").flags()).containsExactly(NodeFlag.REPLICA, NodeFlag.NO_FAILOVER);
+    }
+
+    @Test
+    void aForgottenMastersFailureReportNoLongerCounts() {
+        ScriptedNode judge = new ScriptedNode("a",
+                Topology.SMALL.with("c master,fail? - 3 4", "m master - 4 6", "n master - 5 7"));
+        judge.from("b").gossip("c", NodeFlag.PFAIL).send(MessageType.PING);
+        judge.call("CLUSTER FORGET @b");
+        judge.from("m").gossip("c", NodeFlag.PFAIL).send(MessageType.PING);
+        assertThat(judge.node("c").is(NodeFlag.FAIL)).isFalse();
+        judge.from("n").gossip("c", NodeFlag.PFAIL).send(MessageType.PING);
+        assertThat(judge.node("c").is(NodeFlag.FAIL)).isTrue();
+    }
+
+    @Test
+    void aForgottenNodeLeavesItsShardAndTheFile() {
+        ScriptedNode other = new ScriptedNode("b", Topology.SMALL);
+        other.call("CLUSTER FORGET @d");
+        assertThat(other.node("a").replicas()).containsExactly(other.node("e"));
+        assertThat(other.file).doesNotContain(Topology.id("d"));
+        other.call("CLUSTER FORGET @a");
+        assertThat(other.node("e").master()).isEmpty();
+    }
+
+    @Test
+    void aCompletedImportIsBroadcastInANewEpoch() {
+        node.call("CLUSTER SETSLOT 2 IMPORTING @b");
+        assertThat(node.file).contains("[2-<-");
+        node.call("CLUSTER SETSLOT 2 NODE @a");
+        assertThat(node.sent(MessageType.PONG)).hasSize(4).extracting(sent -> sent.message().header())
+                .allMatch(claim -> claim.configEpoch() == 4 && claim.slots().equals(PeerMessage.slots(0, 1, 2)));
+    }
+
+    @Test
+    void aModuleSeesTheOtherMastersAndCanAddressOne() {
+        ScriptedNode host = new ScriptedNode("a", Topology.SMALL.with("c master,fail? - 3 4-5", "x master - 0"));
+        assertThat(host.cluster.view()).contains(new ClusterView(Topology.id("a"), List.of(
+                new ClusterView.Master(Topology.id("b"), "b:6379", true, true),
+                new ClusterView.Master(Topology.id("c"), "c:6379", true, false),
+                new ClusterView.Master(Topology.id("x"), "x:6379", false, true)), ScriptedNode.TIMEOUT));
+        host.cluster.sendToModule(Topology.id("x"), 7, Bytes.of("news"));
+        assertThat(host.recipients(MessageType.MODULE)).containsExactly("x");
     }
 
     @Test

@@ -89,6 +89,18 @@ class SlotGatesTest {
     }
 
     @Test
+    void aClientStaysBlockedOnAReplicaOnlyAfterReadonly() {
+        ScriptedNode replica = new ScriptedNode("d", Topology.SMALL);
+        replica.call("READONLY");
+        replica.call("XREAD BLOCK 0 STREAMS #0 $");
+        replica.tick(0);
+        assertThat(replica.calls).noneMatch(call -> call.startsWith("unblock"));
+        replica.call("READWRITE");
+        replica.tick(0);
+        assertThat(replica.calls).contains("unblock MOVED 0 a:6379");
+    }
+
+    @Test
     void commandsThatLeaveTheSlotOrDatabaseAreRefused() {
         assertThat(Stream.of("SELECT 1", "MOVE #2 1", "SWAPDB 0 1", "REPLICAOF", "FAILOVER", "SORT #2 ALPHA GET #",
                 "SORT #2 BY x BY y*").map(target::route)).allMatch(reply -> reply.matches("(?i)ERR .* in cluster mode.*"));
