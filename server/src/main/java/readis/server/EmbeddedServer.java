@@ -144,6 +144,14 @@ public final class EmbeddedServer implements AutoCloseable {
         }
     }
 
+    /// Announces a jump of the clock. [#catchUp] must follow, and then expires the keys in the order of their deadlines.
+    public void expectJump() {
+        call(() -> {
+            server.housekeeping().expectJump();
+            return true;
+        });
+    }
+
     /// Processes a jump of the clock. On return, expired keys are deleted, overdue blocked clients have timed out, and the
     /// resulting messages have been sent.
     public void catchUp() {

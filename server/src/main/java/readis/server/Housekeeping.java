@@ -32,6 +32,7 @@ final class Housekeeping {
     private final DebugCommand debug;
     private final LatencyMonitor latency;
     private final Expiration expiration;
+    private boolean isJumpExpected;
 
     Housekeeping(LoopClock clock, List<Subsystem> subsystems, Clients clients, ServerSettings settings,
             ClientUnblocker unblocker, ClientPause pause, ServerPersistence files, Eviction eviction, DebugCommand debug,
@@ -61,16 +62,22 @@ final class Housekeeping {
     }
 
     private void tick(Subsystem subsystem) {
-        if (subsystem == expiration) {
-            latency.measure("expire-cycle", clock::nanoTime, subsystem::tick);
-        } else {
+        if (subsystem != expiration) {
             subsystem.tick();
+        } else if (!isJumpExpected) {
+            latency.measure("expire-cycle", clock::nanoTime, subsystem::tick);
         }
+    }
+
+    /// Suspends active expiry until [#catchUp]. It samples, so it would delete keys out of the order of their deadlines.
+    void expectJump() {
+        isJumpExpected = true;
     }
 
     /// After a jump of the clock, does all overdue work at once instead of a little per tick.
     void catchUp() {
         clock.refresh();
+        isJumpExpected = false;
         expiration.deleteAllExpired();
         tick();
         resumeClients();
@@ -98,9 +105,15 @@ final class Housekeeping {
     /// Runs before replies are sent. The AOF is written last, so that it holds every write that a reply acknowledges.
     void beforeSleep() {
         if (!files.isIncomplete()) {
-            subsystems.forEach(Subsystem::beforeSleep);
+            subsystems.forEach(this::beforeSleep);
         }
         unblocker.serve();
         latency.measure(files.syncsAlways() ? "aof-fsync-always" : "aof-write", clock::nanoTime, files::flush);
+    }
+
+    private void beforeSleep(Subsystem subsystem) {
+        if (subsystem != expiration || !isJumpExpected) {
+            subsystem.beforeSleep();
+        }
     }
 }

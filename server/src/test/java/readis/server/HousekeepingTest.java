@@ -3,6 +3,7 @@ package readis.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -31,6 +32,20 @@ class HousekeepingTest {
         assertThat(ask("DBSIZE")).isEqualTo(Reply.integer(1));
         house.tick();
         assertThat(ask("DBSIZE")).isEqualTo(Reply.integer(0));
+    }
+
+    @Test
+    void aTickDuringAJumpOfTheClockDoesNotReorderExpiry() {
+        List<String> keys = IntStream.range(0, 10).mapToObj(number -> "k" + number).toList();
+        keys.forEach(key -> ask("SET " + key + " x PX " + (keys.indexOf(key) + 1)));
+        List<String> expired = new ArrayList<>();
+        house.keyspace().listen(event -> expired.add(event.key().toString()));
+        house.housekeeping().expectJump();
+        clock.advance(Duration.ofMinutes(1));
+        house.tick();
+        house.housekeeping().catchUp();
+        assertThat(expired).isEqualTo(keys);
+        usage();
     }
 
     @Test

@@ -36,17 +36,20 @@ final class ServerGroup {
 
     /// Advances the clock, and waits until all servers have done the work that is due.
     void advance(Duration duration) {
-        clock.advance(duration);
-        catchUp();
+        jump(() -> clock.advance(duration));
     }
 
     void setTime(Instant time) {
-        clock.set(time);
-        catchUp();
+        jump(() -> clock.set(time));
     }
 
-    private void catchUp() {
-        servers.forEach(EmbeddedServer::catchUp);
+    private void jump(Runnable change) {
+        try {
+            servers.forEach(EmbeddedServer::expectJump);
+            change.run();
+        } finally {
+            servers.forEach(EmbeddedServer::catchUp);
+        }
         awaitReplicas();
     }
 

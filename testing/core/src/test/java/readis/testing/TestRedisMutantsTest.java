@@ -29,7 +29,7 @@ class TestRedisMutantsTest {
 
     @Test
     void settingTheTimeExpiresNothing() {
-        PlantedBug.in("ServerGroup").replace("clock.set(time); catchUp();", "clock.set(time);")
+        PlantedBug.in("ServerGroup").replace("jump(() -> clock.set(time));", "clock.set(time);")
                 .assertCaughtBy("ClockMachineProperties#keysExpireExactlyByTheFrozenClock");
     }
 }
