@@ -103,9 +103,9 @@ class ScriptingTest {
     /// On a stack as large as the server's.
     @Test
     void whatIsNestedTooDeepIsAnError() throws InterruptedException {
-        List<Reply> replies = new ArrayList<>();
+        List<String> replies = new ArrayList<>();
         Thread server = new Thread(null,
-                () -> replies.add(workshop.eval("local t = {} t[1] = t return t")), "server", 16L << 20);
+                () -> replies.add(workshop.eval("local t = {} t[1] = t return t").toString()), "server", 16L << 20);
         server.start();
         server.join();
         assertThat(replies.toString()).contains("reached lua stack limit");
