@@ -12,6 +12,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import readis.cluster.ClusterMessage.Claim;
 import readis.laws.Law;
+import readis.protocol.Request;
 
 /// Conflicting claims to slots, and the role changes that follow from them.
 class ClaimProperties {
@@ -84,13 +85,33 @@ class ClaimProperties {
     }
 
     @Example
+    @Law("CLU-11")
+    void aPeersNewConfigEpochSurvivesARestart() {
+        ScriptedNode node = new ScriptedNode("b", Topology.SMALL);
+        node.from("a").claiming(3, 0, 1).send(MessageType.PING);
+        assertThat(new ScriptedNode(node.file).node("a").configEpoch()).isEqualTo(3);
+    }
+
+    @Example
+    void aMasterThatBecomesAReplicaGivesUpItsSlots() {
+        ScriptedNode node = new ScriptedNode("b", Topology.SMALL);
+        node.from("a").asReplicaOf("c").claiming(3, 4, 5).send(MessageType.PING);
+        assertThat(node.node("a").isReplica()).isTrue();
+        assertThat(node.map.owner(0)).isEmpty();
+    }
+
+    @Example
     void aMasterDropsTheKeysAndChannelsOfALostSlot() {
         ScriptedNode node = new ScriptedNode("a", OWNERS);
         node.call("MSET #0 kept #1 lost");
         List<String> events = new ArrayList<>();
         node.keyspace.listen(event -> events.add(event.name()));
+        List<Request> effects = new ArrayList<>();
+        node.keyspace.effects().handOut();
+        node.keyspace.effects().listen(unit -> unit.forEach(effect -> effects.add(effect.request())));
         node.from("b").claiming(7, 1, 2).send(MessageType.PING);
         assertThat(events).containsExactly("del");
+        assertThat(effects).as("for replicas and the AOF").containsExactly(ScriptedNode.request("DEL #1"));
         assertThat(node.call("MGET #0 #1")).isEqualTo("kept");
         assertThat(node.calls).containsExactly("end #1");
     }
