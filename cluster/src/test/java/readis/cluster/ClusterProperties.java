@@ -13,6 +13,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
@@ -47,6 +48,18 @@ class ClusterProperties {
         String outside = Bytes.owning(rest).toLatin1().replaceAll("[{}]", "");
         int expected = bitwiseSlot(Bytes.ofLatin1(inside.isEmpty() ? outside + "{}" : inside));
         assertThat(HashSlot.of(Bytes.ofLatin1(outside + "{" + inside + "}"))).isEqualTo(expected);
+    }
+
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("CLU-1")
+    void theTagLiesBetweenTheFirstBraces(@ForAll("braces") String key) {
+        String hashed = key.replaceFirst("^[^{]*\\{([^}]+)}.*", "$1");
+        assertThat(HashSlot.of(Bytes.of(key))).isEqualTo(bitwiseSlot(Bytes.of(hashed)));
+    }
+
+    @Provide
+    Arbitrary<String> braces() {
+        return Arbitraries.of("a", "{", "}").list().ofMaxSize(5).map(parts -> String.join("", parts));
     }
 
     /// Examples from the cluster specification.

@@ -118,6 +118,15 @@ class MembershipTest {
     }
 
     @Test
+    void gossipCannotMakeAReplicaForgetItselfOrItsMaster() {
+        ScriptedNode replica = new ScriptedNode("d", Topology.SMALL);
+        List<ForgottenNode> bans = Stream.of("a", "d", "e").map(name -> new ForgottenNode(Topology.id(name), 60)).toList();
+        replica.from("b").extensions(new Extensions("", "", bans, "")).send(MessageType.PING);
+        assertThat(replica.map.nodes()).extracting(ClusterNode::id)
+                .isEqualTo(Stream.of("a", "b", "c", "d").map(Topology::id).toList());
+    }
+
+    @Test
     void aCompletedImportIsBroadcastInANewEpoch() {
         node.call("CLUSTER SETSLOT 2 IMPORTING @b");
         assertThat(node.file).contains("[2-<-");

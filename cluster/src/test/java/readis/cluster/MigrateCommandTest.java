@@ -65,6 +65,19 @@ class MigrateCommandTest {
     }
 
     @Test
+    void onlyTheAcceptedKeysArePropagatedAsDeleted() throws IOException {
+        List<Request> effects = new ArrayList<>();
+        List<String> events = new ArrayList<>();
+        node.keyspace.effects().listen(unit -> unit.forEach(effect -> effects.add(effect.request())));
+        node.keyspace.listen(event -> events.add(event.name() + " " + event.key()));
+        when(line.receive()).thenReturn(REFUSED, Reply.OK);
+        migrate(" 0 0 KEYS x y");
+        node.keyspace.effects().handOut();
+        assertThat(effects).containsExactly(Request.of("DEL", "y"));
+        assertThat(events).containsExactly("del y");
+    }
+
+    @Test
     void aClosedConnectionIsRetriedOnlyBeforeTheFirstKey() throws IOException {
         when(line.receive()).thenThrow(new IOException()).thenReturn(Reply.OK).thenThrow(new IOException());
         assertThat(migrate(" 0 0 KEYS x y")).endsWith("reading to target instance [y]");
