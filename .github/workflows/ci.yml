@@ -12,8 +12,8 @@ jobs:
     # Forks belong to students, and run the workflow "grade" instead.
     if: ${{ !github.event.repository.fork }}
     runs-on: ubuntu-24.04
-    # .ci/run takes less than 50 minutes; the rest is for what it installs.
-    timeout-minutes: 60
+    # .ci/run takes over an hour on two cores.
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
