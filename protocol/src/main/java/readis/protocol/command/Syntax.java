@@ -3,7 +3,9 @@ package readis.protocol.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,6 +34,12 @@ public final class Syntax {
     private record Symbol(Kind kind, String text) {
     }
 
+    private record Declaration(String text, int specifications) {
+    }
+
+    /// Arguments are immutable, so all servers of a JVM share them. Simulations and tests create thousands of servers.
+    private static final Map<Declaration, List<Argument>> PARSED = new ConcurrentHashMap<>();
+
     private static final List<Kind> KINDS =
             List.of(Kind.MARK, Kind.SINCE, Kind.DEPRECATED, Kind.SIGN, Kind.LABEL, Kind.TOKEN, Kind.NAME);
 
@@ -54,7 +62,7 @@ public final class Syntax {
     ///
     /// @throws IllegalArgumentException where the notation is broken
     public static List<Argument> parse(String text) {
-        return parse(text, Integer.MAX_VALUE);
+        return read(new Declaration(text, Integer.MAX_VALUE));
     }
 
     /// The arguments that `text` declares, for a command with this many key specifications: each key is found by one of
@@ -62,7 +70,11 @@ public final class Syntax {
     ///
     /// @throws IllegalArgumentException where the notation is broken
     static List<Argument> parse(String text, int specifications) {
-        Syntax syntax = new Syntax(symbols(text), specifications);
+        return PARSED.computeIfAbsent(new Declaration(text, specifications), Syntax::read);
+    }
+
+    private static List<Argument> read(Declaration declaration) {
+        Syntax syntax = new Syntax(symbols(declaration.text()), declaration.specifications());
         List<Argument> arguments = syntax.sequence();
         syntax.require(syntax.next().kind() == Kind.END);
         return arguments;
