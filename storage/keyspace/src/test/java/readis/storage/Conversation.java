@@ -80,6 +80,11 @@ public final class Conversation {
 
     /// Asks, and gives the reply.
     public Reply ask(Request request) {
+        return ask(session, request);
+    }
+
+    /// The same for another client of this keyspace.
+    public Reply ask(Session client, Request request) {
         Optional<Command> command = table.find(request);
         if (command.isEmpty()) {
             return Errors.unknownCommand(request);
@@ -87,14 +92,14 @@ public final class Conversation {
         if (!command.get().accepts(request.size())) {
             return Errors.wrongArity(command.get());
         }
-        return run(command.get(), request);
+        return run(client, command.get(), request);
     }
 
-    private Reply run(Command command, Request request) {
-        int database = session.database();
+    private Reply run(Session client, Command command, Request request) {
+        int database = client.database();
         keyspace.effects().begin();
         try {
-            return command.handler().orElseThrow().handle(session, request);
+            return command.handler().orElseThrow().handle(client, request);
         } catch (CommandException refused) {
             return refused.error();
         } finally {
