@@ -10,14 +10,14 @@ import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
-import readis.storage.sortedsets.SortedSetEncodings;
-import readis.storage.streams.NodeLimits;
 
 /// Adds up what objects take in the Java heap, by going to each of them: slow and stupid, and sharing nothing with
 /// [JavaHeap] but the knowledge of how a Java platform lays out objects.
 ///
 /// Each object counts once; what belongs to all values, such as settings and the secret of the hash, does not count.
-final class HeapWalk {
+public final class HeapWalk {
+
+    private static final Set<String> SETTINGS = Set.of("SortedSetEncodings", "NodeLimits", "NodeLimit");
 
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private final boolean intoValues;
@@ -28,7 +28,7 @@ final class HeapWalk {
     }
 
     /// What a value takes.
-    static long of(Value value) {
+    public static long of(Value value) {
         HeapWalk walk = new HeapWalk(true);
         walk.visit(value);
         return walk.bytes;
@@ -63,8 +63,7 @@ final class HeapWalk {
                     Array.getLength(array) == 0 && !array.getClass().getSimpleName().equals("Entry[]");
             default -> object == Bytes.EMPTY || object instanceof Boolean || object instanceof SipHash
                     || object instanceof RandomGenerator || object instanceof LongPredicate
-                    || object instanceof SortedSetEncodings
-                    || object instanceof NodeLimits || object.getClass().getSimpleName().equals("NodeLimit");
+                    || SETTINGS.contains(object.getClass().getSimpleName());
         };
     }
 
