@@ -97,7 +97,8 @@ final class BigKeysMode implements Mode {
         if (reply instanceof Reply.Int(long size)) {
             return size;
         }
-        progress.tell("Warning:  %s on '%s' failed (may have changed type)".formatted(key.type().sizeCommand(), key.name()));
+        progress.printLine("Warning:  %s on '%s' failed (may have changed type)"
+                .formatted(key.type().sizeCommand(), key.name()));
         return 0;
     }
 

@@ -28,7 +28,7 @@ import readis.protocol.Bytes;
 /// allowed, its owner. A device or a pipe cannot be replaced, and is written directly.
 final class OutputFile implements Closeable {
 
-    private static final int MOST_LINKS = 40;
+    private static final int MAX_LINKS = 40;
 
     private final Path target;
     private final Optional<Path> temporary;
@@ -57,7 +57,7 @@ final class OutputFile implements Closeable {
     private static Path followLinks(Path path) throws IOException {
         Path target = path;
         for (int links = 0; Files.isSymbolicLink(target); links++) {
-            if (links == MOST_LINKS) {
+            if (links == MAX_LINKS) {
                 throw new FileSystemException(path.toString(), null, "Too many levels of symbolic links");
             }
             target = target.resolveSibling(Files.readSymbolicLink(target));

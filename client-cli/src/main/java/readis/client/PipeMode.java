@@ -48,7 +48,7 @@ final class PipeMode implements Mode {
         if (awaitLastReply(progress)) {
             progress.showLine("Last reply received from server.");
         } else {
-            progress.tell("No replies for " + timeout.toSeconds() + " seconds: exiting.");
+            progress.printLine("No replies for " + timeout.toSeconds() + " seconds: exiting.");
             errors.incrementAndGet();
         }
         progress.showLine("errors: " + errors + ", replies: " + replies);
@@ -87,7 +87,7 @@ final class PipeMode implements Mode {
             Reply last = Reply.bulk(marker);
             for (Reply reply = connection.receive(); !reply.equals(last); reply = connection.receive()) {
                 if (reply instanceof Reply.Error(Bytes text)) {
-                    progress.tell(text.toString());
+                    progress.printLine(text.toString());
                     errors.incrementAndGet();
                 }
                 replies.incrementAndGet();

@@ -49,7 +49,7 @@ final class Progress implements AutoCloseable {
     }
 
     /// Writes a line to stderr.
-    synchronized void tell(String line) {
+    synchronized void printLine(String line) {
         erase();
         screen.tell(line);
     }

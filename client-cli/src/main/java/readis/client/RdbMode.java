@@ -26,22 +26,22 @@ record RdbMode(String file) implements Mode {
         configure(session, progress, "capa", "eof");
         configure(session, progress, "rdb-only", "1");
         if (file.equals("-")) {
-            progress.tell(download(session.connection(), progress, progress::show));
+            progress.printLine(download(session.connection(), progress, progress::show));
             return 0;
         }
         try (OutputFile output = OutputFile.open(file)) {
             String result = download(session.connection(), progress, output::write);
             output.commit();
-            progress.tell(result);
+            progress.printLine(result);
             return 0;
         }
     }
 
     /// An older server may refuse; SYNC works anyway.
     private static void configure(Session session, Progress progress, String option, String value) throws IOException {
-        progress.tell("sending REPLCONF " + option + " " + value);
+        progress.printLine("sending REPLCONF " + option + " " + value);
         if (session.ask(Request.of("REPLCONF", option, value)) instanceof Reply.Error(Bytes text)) {
-            progress.tell("REPLCONF " + option + " error: " + text);
+            progress.printLine("REPLCONF " + option + " error: " + text);
         }
     }
 
@@ -50,7 +50,7 @@ record RdbMode(String file) implements Mode {
         connection.send(Request.of("SYNC"));
         String header = readHeader(connection, progress);
         if (header.matches("\\$EOF:.{" + MARK_LENGTH + "}")) {
-            progress.tell("SYNC sent to master, writing bytes of bulk transfer until EOF marker to '" + file + "'");
+            progress.printLine("SYNC sent to master, writing bytes of bulk transfer until EOF marker to '" + file + "'");
             Bytes mark = Bytes.ofLatin1(header.substring(header.length() - MARK_LENGTH));
             return "Transfer finished with success after " + copyUntil(mark, connection, progress, output) + " bytes";
         }
@@ -58,7 +58,7 @@ record RdbMode(String file) implements Mode {
             throw new Failure("SYNC with master failed: " + header);
         }
         long length = Long.parseLong(header.substring(1));
-        progress.tell("SYNC sent to master, writing " + length + " bytes to '" + file + "'");
+        progress.printLine("SYNC sent to master, writing " + length + " bytes to '" + file + "'");
         copy(length, connection, progress, output);
         return "Transfer finished with success.";
     }

@@ -17,7 +17,7 @@ import readis.protocol.Reply;
 record XrayPicture(ReplyFormatter values) implements ReplyFormatter {
 
     private static final int WIDTH = 96;
-    private static final int MOST_LINES = 8;
+    private static final int MAX_LINES = 8;
     private static final String MARGIN = "        |      ";
 
     @Override
@@ -91,9 +91,9 @@ record XrayPicture(ReplyFormatter values) implements ReplyFormatter {
     }
 
     private static void add(List<ReplyFields> steps, Sentence sentence, List<String> lines) {
-        steps.stream().limit(MOST_LINES).forEach(step -> lines.add(MARGIN + sentence.of(step)));
-        if (steps.size() > MOST_LINES) {
-            lines.add(MARGIN + "... and " + (steps.size() - MOST_LINES) + " more");
+        steps.stream().limit(MAX_LINES).forEach(step -> lines.add(MARGIN + sentence.of(step)));
+        if (steps.size() > MAX_LINES) {
+            lines.add(MARGIN + "... and " + (steps.size() - MAX_LINES) + " more");
         }
     }
 
@@ -126,7 +126,7 @@ record XrayPicture(ReplyFormatter values) implements ReplyFormatter {
         }
         lines.add(part(xray, "propagate", "effects: %s for the AOF, %d for replicas".formatted(
                 count(xray.number("aof-bytes")), xray.number("replica-bytes"))));
-        effects.stream().limit(MOST_LINES).forEach(effect -> lines.add(MARGIN + ReplyFields.items(effect).stream()
+        effects.stream().limit(MAX_LINES).forEach(effect -> lines.add(MARGIN + ReplyFields.items(effect).stream()
                 .map(this::shown).collect(Collectors.joining(" "))));
     }
 

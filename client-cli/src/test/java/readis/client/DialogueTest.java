@@ -13,7 +13,7 @@ import readis.protocol.Request;
 class DialogueTest {
 
     private final ScriptedServer server = new ScriptedServer(DialogueTest::answer);
-    private final Dialogue dialogue = new Dialogue(Target.DEFAULT, server, new ScriptedServer.Silence());
+    private final Dialogue client = new Dialogue(Target.DEFAULT, server, new ScriptedServer.Silence());
 
     private static List<Reply> answer(String request) {
         return switch (request) {
@@ -42,12 +42,12 @@ class DialogueTest {
 
     /// The first commands sent after losing the connection on which `lines` were typed.
     private List<String> afterLosing(String... lines) {
-        List.of(lines).forEach(line -> dialogue.ask(request(line)));
-        dialogue.ask(Request.of("LOST"));
+        List.of(lines).forEach(line -> client.ask(request(line)));
+        client.ask(Request.of("LOST"));
         int before = server.heard().size();
-        dialogue.ask(Request.of("PING"));
-        List<String> heard = server.heard().subList(before, server.heard().size());
-        return List.copyOf(heard.subList(0, heard.size() - 1));
+        client.ask(Request.of("PING"));
+        List<String> received = server.heard().subList(before, server.heard().size());
+        return List.copyOf(received.subList(0, received.size() - 1));
     }
 
     private static Request request(String line) {

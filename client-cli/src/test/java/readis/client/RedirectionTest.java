@@ -14,7 +14,7 @@ import readis.protocol.Request;
 /// A client against minimal fake cluster nodes.
 class RedirectionTest {
 
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> received = new ArrayList<>();
 
     /// The node at 7001 has `bob`; `ann` is on its way from 6379 to 7002; a loop leads from 7003 to 7003.
     private Reply answer(int port, String request) {
@@ -38,7 +38,7 @@ class RedirectionTest {
 
         @Override
         public void send(Request request) {
-            heard.add(port + " " + request);
+            received.add(port + " " + request);
             waiting = Optional.of(request.name().equalsIgnoreCase("multi") ? Reply.OK : answer(port, request.toString()));
         }
 
@@ -60,7 +60,7 @@ class RedirectionTest {
         }
     }
 
-    private Dialogue dialogue(boolean followsRedirections) {
+    private Dialogue client(boolean followsRedirections) {
         return new Dialogue(Target.DEFAULT, address -> {
             int port = ((Address.Tcp) address).port();
             if (port == 1) {
@@ -72,33 +72,33 @@ class RedirectionTest {
 
     @Test
     void usage() {
-        Dialogue dialogue = dialogue(true);
-        assertThat(dialogue.ask(Request.of("GET", "bob"))).contains(Reply.simple("7001 did it"));
-        assertThat(dialogue.ask(Request.of("GET", "ann"))).contains(Reply.simple("7001 did it"));
+        Dialogue client = client(true);
+        assertThat(client.ask(Request.of("GET", "bob"))).contains(Reply.simple("7001 did it"));
+        assertThat(client.ask(Request.of("GET", "ann"))).contains(Reply.simple("7001 did it"));
     }
 
     @Test
     void aSlotOnItsWayIsAskedForOnce() {
-        assertThat(dialogue(true).ask(Request.of("GET", "ann"))).contains(Reply.simple("7002 did it"));
-        assertThat(heard).containsExactly("6379 GET ann", "7002 ASKING", "7002 GET ann");
+        assertThat(client(true).ask(Request.of("GET", "ann"))).contains(Reply.simple("7002 did it"));
+        assertThat(received).containsExactly("6379 GET ann", "7002 ASKING", "7002 GET ann");
     }
 
     @Test
     void withoutTheOptionTheErrorIsTheReply() {
-        assertThat(dialogue(false).ask(Request.of("GET", "bob"))).contains(Reply.error("MOVED 8955 127.0.0.1:7001"));
+        assertThat(client(false).ask(Request.of("GET", "bob"))).contains(Reply.error("MOVED 8955 127.0.0.1:7001"));
     }
 
     /// Another node would run the transaction's next command immediately.
     @Test
     void aTransactionStaysWhereItIs() {
-        Dialogue dialogue = dialogue(true);
-        dialogue.ask(Request.of("MULTI"));
-        assertThat(dialogue.ask(Request.of("GET", "bob"))).contains(Reply.error("MOVED 8955 127.0.0.1:7001"));
+        Dialogue client = client(true);
+        client.ask(Request.of("MULTI"));
+        assertThat(client.ask(Request.of("GET", "bob"))).contains(Reply.error("MOVED 8955 127.0.0.1:7001"));
     }
 
     @Test
     void circlesAndGhostsEnd() {
-        assertThat(dialogue(true).ask(Request.of("GET", "loop"))).contains(Reply.error("MOVED 1 127.0.0.1:7003"));
-        assertThat(dialogue(true).ask(Request.of("GET", "ghost"))).isEmpty();
+        assertThat(client(true).ask(Request.of("GET", "loop"))).contains(Reply.error("MOVED 1 127.0.0.1:7003"));
+        assertThat(client(true).ask(Request.of("GET", "ghost"))).isEmpty();
     }
 }

@@ -187,7 +187,7 @@ public final class Cluster implements Subsystem {
     @Override
     public void report(InfoPage page) {
         page.add("Cluster", "cluster_enabled", isEnabled() ? 1 : 0);
-        page.add("Stats", "migrate_cached_sockets", host.courier().count());
+        page.add("Stats", "migrate_cached_sockets", host.migrationPool().count());
         page.add("Clients", "cluster_connections", context.isOn() ? 2L * (map.nodes().size() - 1) : 0);
         page.add("Memory", "mem_cluster_links", bus.memoryUsage());
     }
@@ -221,7 +221,7 @@ public final class Cluster implements Subsystem {
 
     @Override
     public void tick() {
-        host.courier().closeIdle();
+        host.migrationPool().closeIdle();
         boolean isDue = ticks++ % Math.max(1, host.ticksPerSecond() / ClusterCron.RUNS_PER_SECOND) == 0;
         if (isDue && context.isOn() && !host.isLoading()) {
             context.applySettings();

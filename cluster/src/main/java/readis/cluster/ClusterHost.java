@@ -98,5 +98,5 @@ public interface ClusterHost {
     }
 
     /// The connections that MIGRATE uses.
-    Courier courier();
+    MigrationPool migrationPool();
 }

@@ -27,35 +27,35 @@ record KeyTransfer(List<Request> preamble, List<Request> commands) {
     }
 
     /// The connection failed before any of the commands was answered, probably while it was cached.
-    static final class StaleLineException extends IOException {
-        private StaleLineException(IOException cause) {
+    static final class StaleConnectionException extends IOException {
+        private StaleConnectionException(IOException cause) {
             super(cause);
         }
     }
 
     /// Sends the pipeline and reads the replies. If the preamble fails, the commands may have hit the wrong database, and
     /// none counts as accepted.
-    Result over(Courier.Line line) throws StaleLineException {
+    Result over(MigrationPool.Connection connection) throws StaleConnectionException {
         List<Request> all = new ArrayList<>(preamble);
         all.addAll(commands);
         try {
-            line.send(all);
-        } catch (Courier.LateException late) {
-            return broken(line, "writing", List.of());
+            connection.send(all);
+        } catch (MigrationPool.TimedOutException timedOut) {
+            return broken(connection, "writing", List.of());
         } catch (IOException closed) {
-            line.close();
-            throw new StaleLineException(closed);
+            connection.close();
+            throw new StaleConnectionException(closed);
         }
-        return receive(line);
+        return receive(connection);
     }
 
-    private Result receive(Courier.Line line) throws StaleLineException {
+    private Result receive(MigrationPool.Connection connection) throws StaleConnectionException {
         List<Request> accepted = new ArrayList<>();
         List<Reply.Error> refusals = new ArrayList<>();
         boolean isInPlace = true;
         for (int i = 0; i < preamble.size() + commands.size(); i++) {
             try {
-                Reply reply = line.receive();
+                Reply reply = connection.receive();
                 if (reply instanceof Reply.Error(Bytes text)) {
                     refusals.add(Reply.error(REFUSAL + text));
                 }
@@ -65,21 +65,21 @@ record KeyTransfer(List<Request> preamble, List<Request> commands) {
                 } else if (isOk && isInPlace) {
                     accepted.add(commands.get(i - preamble.size()));
                 }
-            } catch (Courier.LateException late) {
-                return broken(line, "reading", accepted);
+            } catch (MigrationPool.TimedOutException timedOut) {
+                return broken(connection, "reading", accepted);
             } catch (IOException closed) {
                 if (i <= preamble.size() && refusals.isEmpty()) {
-                    line.close();
-                    throw new StaleLineException(closed);
+                    connection.close();
+                    throw new StaleConnectionException(closed);
                 }
-                return broken(line, "reading", accepted);
+                return broken(connection, "reading", accepted);
             }
         }
         return new Result(accepted, refusals);
     }
 
-    private static Result broken(Courier.Line line, String action, List<Request> accepted) {
-        line.close();
+    private static Result broken(MigrationPool.Connection connection, String action, List<Request> accepted) {
+        connection.close();
         return new Result(accepted, List.of(failure(action + " to target instance")));
     }
 

@@ -114,14 +114,14 @@ final class MigrateCommand {
     private KeyTransfer.Result transfer(Request request, MigrateOptions options, List<Request> commands) {
         for (int attempt = 0; attempt < 2; attempt++) {
             try {
-                Courier.Line line = cluster.host().courier()
-                        .line(request.word(1).toString(), port(request), options.timeout());
-                KeyTransfer.Result result = new KeyTransfer(preamble(options, line), commands).over(line);
-                line.selected(result.error().isEmpty() ? options.database() : UNKNOWN);
+                MigrationPool.Connection connection = cluster.host().migrationPool()
+                        .connection(request.word(1).toString(), port(request), options.timeout());
+                KeyTransfer.Result result = new KeyTransfer(preamble(options, connection), commands).over(connection);
+                connection.selected(result.error().isEmpty() ? options.database() : UNKNOWN);
                 return result;
-            } catch (KeyTransfer.StaleLineException closed) {
+            } catch (KeyTransfer.StaleConnectionException closed) {
                 // Retry on a new connection.
-            } catch (Courier.RefusedException refused) {
+            } catch (MigrationPool.RefusedException refused) {
                 return failed("writing to target instance");
             } catch (IOException unreachable) {
                 return failed("connecting to the client");
@@ -138,10 +138,10 @@ final class MigrateCommand {
         return (int) Integers.parse(request.word(2)).orElse(0);
     }
 
-    private static List<Request> preamble(MigrateOptions options, Courier.Line line) {
+    private static List<Request> preamble(MigrateOptions options, MigrationPool.Connection connection) {
         List<Request> preamble = new ArrayList<>();
         options.login().ifPresent(preamble::add);
-        if (line.database() != options.database()) {
+        if (connection.database() != options.database()) {
             preamble.add(Request.of("SELECT", String.valueOf(options.database())));
         }
         return preamble;

@@ -48,12 +48,12 @@ final class NodeChanges {
     /// GETKEYSINSLOT.
     Reply keys(Request request) {
         long slot = integer(request.word(2));
-        long most = integer(request.word(3));
-        if (slot < 0 || slot >= HashSlot.COUNT || most < 0) {
+        long max = integer(request.word(3));
+        if (slot < 0 || slot >= HashSlot.COUNT || max < 0) {
             throw SlotChanges.error("Invalid slot or number of keys");
         }
         SequencedSet<Bytes> keys = cluster.index().keys((int) slot);
-        return new Reply.Array(keys.stream().limit(most).<Reply>map(Reply::bulk).toList());
+        return new Reply.Array(keys.stream().limit(max).<Reply>map(Reply::bulk).toList());
     }
 
     /// SAVECONFIG.

@@ -28,11 +28,11 @@ final class ReplicaMigration {
         }
         List<ClusterNode> masters = map.nodes().stream().filter(ClusterNode::isMaster).toList();
         masters.forEach(this::trackOrphan);
-        int most = masters.stream().filter(master -> !master.is(NodeFlag.FAIL)).mapToInt(ReplicaMigration::working).max()
+        int max = masters.stream().filter(master -> !master.is(NodeFlag.FAIL)).mapToInt(ReplicaMigration::working).max()
                 .orElse(0);
         ClusterNode master = map.myself().master().get();
-        if (most < 2 || working(master) != most || !cluster.health().isUp() || !canSpareOne(master)
-                || !isFirst(map.myself(), masters, most)) {
+        if (max < 2 || working(master) != max || !cluster.health().isUp() || !canSpareOne(master)
+                || !isFirst(map.myself(), masters, max)) {
             return;
         }
         masters.stream().filter(node -> node.orphanedSince != 0 && node.slotCount() > 0).findFirst()
@@ -60,8 +60,8 @@ final class ReplicaMigration {
                 > cluster.settings().migrationBarrier().value();
     }
 
-    private static boolean isFirst(ClusterNode myself, List<ClusterNode> masters, int most) {
-        Stream<ClusterNode> candidates = masters.stream().filter(master -> working(master) == most)
+    private static boolean isFirst(ClusterNode myself, List<ClusterNode> masters, int max) {
+        Stream<ClusterNode> candidates = masters.stream().filter(master -> working(master) == max)
                 .flatMap(master -> master.replicas().stream());
         return candidates.min(Comparator.comparing(ClusterNode::id)).filter(node -> node == myself).isPresent();
     }

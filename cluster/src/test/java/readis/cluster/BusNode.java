@@ -57,14 +57,14 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
     void forceFailover() {
         if (cluster.isReplica()) {
             cluster.bus().manualFailover().begin(true);
-            happen(cluster::beforeSleep);
+            handle(cluster::beforeSleep);
         }
     }
 
     private void tick() {
         network.schedule(host, TICK, () -> {
             copyData();
-            happen(cluster::tick);
+            handle(cluster::tick);
             tick();
         });
     }
@@ -83,7 +83,7 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
     }
 
     /// Events within one millisecond share a round of the event loop, and therefore one save.
-    private void happen(Runnable event) {
+    private void handle(Runnable event) {
         event.run();
         if (!isRoundRunning) {
             isRoundRunning = true;
@@ -149,13 +149,13 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
 
         @Override
         public void received(ByteBuffer bytes) {
-            happen(() -> cluster.bus().received(number, bytes));
+            handle(() -> cluster.bus().received(number, bytes));
         }
 
         @Override
         public void closed(String reason) {
             if (connections.remove(number) != null) {
-                happen(() -> cluster.bus().closed(number));
+                handle(() -> cluster.bus().closed(number));
             }
         }
     }
@@ -168,7 +168,7 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
 
         @Override
         public void connected() {
-            happen(() -> cluster.bus().connected(number, host));
+            handle(() -> cluster.bus().connected(number, host));
         }
     }
 

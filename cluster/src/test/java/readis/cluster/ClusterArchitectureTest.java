@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ClusterArchitectureTest {
 
     private static final List<String> STATE = List.of("HashSlot", "Ports", "NodeFlag", "ClusterNode", "Epochs", "ClusterMap",
-            "NodesFile", "NodesReader", "ClusterSettings", "ClusterHealth", "SlotIndex", "Courier", "ClusterHost",
+            "NodesFile", "NodesReader", "ClusterSettings", "ClusterHealth", "SlotIndex", "MigrationPool", "ClusterHost",
             "ClusterContext");
     private static final List<String> ROUTING = List.of("RoutingError", "RequestedSlot", "ClusterClient", "SlotRouter",
             "SingleDatabase", "SlotGates");

@@ -63,15 +63,16 @@ class FailureDetectionProperties {
 
     @Property
     @Law("CLU-14")
-    void suspicionTakesAWholeTimeoutOfSilence(@ForAll boolean isOver, @ForAll boolean hasSpoken, @ForAll boolean isSole) {
+    void suspicionTakesAWholeTimeoutOfSilence(@ForAll boolean isOver, @ForAll boolean hasSentMessage,
+            @ForAll boolean isSole) {
         ScriptedNode node = new ScriptedNode("a", isSole ? Topology.of("a master - 1 0", "d slave a 0") : Topology.SMALL);
         node.advance(1);
-        if (hasSpoken) {
+        if (hasSentMessage) {
             node.from("d").send(MessageType.PING);
         }
         node.cluster.bus().connected(node.link("d", true), "a");
         node.tick(isOver ? TIMEOUT : TIMEOUT - 1);
-        assertThat(node.node("d").is(isSole ? NodeFlag.FAIL : NodeFlag.PFAIL)).isEqualTo(isOver && !hasSpoken);
+        assertThat(node.node("d").is(isSole ? NodeFlag.FAIL : NodeFlag.PFAIL)).isEqualTo(isOver && !hasSentMessage);
     }
 
     @Property

@@ -23,14 +23,14 @@ class MigrateCommandTest {
     private static final Reply REFUSED = Reply.error("ERR no");
 
     private final ScriptedNode node = new ScriptedNode("a", Topology.SMALL);
-    private final Courier.Line line = mock();
+    private final MigrationPool.Connection connection = mock();
     private final List<Request> sent = new ArrayList<>();
 
     @BeforeEach
     void connect() throws IOException {
-        node.courier = mock();
-        when(node.courier.line("b", 1, 1000)).thenReturn(line);
-        doAnswer(call -> sent.addAll(call.getArgument(0))).when(line).send(any());
+        node.migrationPool = mock();
+        when(node.migrationPool.connection("b", 1, 1000)).thenReturn(connection);
+        doAnswer(call -> sent.addAll(call.getArgument(0))).when(connection).send(any());
         node.call("SET x x PX 500");
         node.call("SET y y");
     }
@@ -42,11 +42,11 @@ class MigrateCommandTest {
 
     @Test
     void optionsBecomeOnePipeline() throws IOException {
-        when(line.receive()).thenReturn(Reply.OK);
+        when(connection.receive()).thenReturn(Reply.OK);
         assertThat(migrate(" 3 0 COPY REPLACE AUTH2 u p KEYS x y z")).isEqualTo("OK [x y]");
         assertThat(sent).isEqualTo(Stream.of("AUTH u p", "SELECT 3", "RESTORE-ASKING x 500 dump REPLACE",
                 "RESTORE-ASKING y 0 dump REPLACE").map(ScriptedNode::request).toList());
-        verify(line).selected(3);
+        verify(connection).selected(3);
     }
 
     @Test
@@ -59,7 +59,7 @@ class MigrateCommandTest {
 
     @Test
     void refusedKeysStay() throws IOException {
-        when(line.receive()).thenReturn(REFUSED, Reply.OK, REFUSED, Reply.OK);
+        when(connection.receive()).thenReturn(REFUSED, Reply.OK, REFUSED, Reply.OK);
         assertThat(migrate("x 0 0 AUTH wrong")).endsWith("ERR no [x y]");
         assertThat(migrate(" 0 0 KEYS x y")).endsWith("ERR no [x]");
     }
@@ -70,7 +70,7 @@ class MigrateCommandTest {
         List<String> events = new ArrayList<>();
         node.keyspace.effects().listen(unit -> unit.forEach(effect -> effects.add(effect.request())));
         node.keyspace.listen(event -> events.add(event.name() + " " + event.key()));
-        when(line.receive()).thenReturn(REFUSED, Reply.OK);
+        when(connection.receive()).thenReturn(REFUSED, Reply.OK);
         migrate(" 0 0 KEYS x y");
         node.keyspace.effects().handOut();
         assertThat(effects).containsExactly(Request.of("DEL", "y"));
@@ -79,7 +79,7 @@ class MigrateCommandTest {
 
     @Test
     void aClosedConnectionIsRetriedOnlyBeforeTheFirstKey() throws IOException {
-        when(line.receive()).thenThrow(new IOException()).thenReturn(Reply.OK).thenThrow(new IOException());
+        when(connection.receive()).thenThrow(new IOException()).thenReturn(Reply.OK).thenThrow(new IOException());
         assertThat(migrate(" 0 0 KEYS x y")).endsWith("reading to target instance [y]");
         assertThat(migrate("y 0 0")).endsWith("reading to target instance [y]");
         assertThat(sent).hasSize(6);
@@ -87,16 +87,17 @@ class MigrateCommandTest {
 
     @Test
     void anUnreachableTargetLosesNothing() throws IOException {
-        doThrow(new IOException(), new Courier.LateException()).when(line).send(any());
+        doThrow(new IOException(), new MigrationPool.TimedOutException()).when(connection).send(any());
         assertThat(migrate("x 0 0")).endsWith("writing to target instance [x y]");
-        when(node.courier.line("b", 1, 5)).thenThrow(new IOException());
+        when(node.migrationPool.connection("b", 1, 5)).thenThrow(new IOException());
         assertThat(migrate("x 0 5")).endsWith("connecting to the client [x y]");
     }
 
     @Test
     void moduleDataMustArriveUnlessTheTargetLacksTheModule() throws IOException {
         node.moduleData.add(Request.of("TAG"));
-        when(line.receive()).thenReturn(Reply.OK, Reply.OK, REFUSED, Reply.OK, Reply.OK, Reply.error("ERR unknown command"));
+        when(connection.receive())
+                .thenReturn(Reply.OK, Reply.OK, REFUSED, Reply.OK, Reply.OK, Reply.error("ERR unknown command"));
         assertThat(migrate("x 0 0")).endsWith("ERR no [x y]");
         assertThat(migrate("x 0 0")).isEqualTo("OK [y]");
         assertThat(sent).endsWith(Request.of("ASKING"), Request.of("TAG"));

@@ -58,7 +58,7 @@ final class ScriptedNode implements ServerWithoutClients, ClusterNetwork {
     /// Runs when the node releases its messages.
     Runnable onFlush = () -> { };
     final List<Request> moduleData = new ArrayList<>();
-    Courier courier = IdleCourier.INSTANCE;
+    MigrationPool migrationPool = NoMigrationPool.INSTANCE;
     String file = "";
     long now = 1_700_000_000_000L;
     long offset = 100;
@@ -299,8 +299,8 @@ final class ScriptedNode implements ServerWithoutClients, ClusterNetwork {
     }
 
     @Override
-    public Courier courier() {
-        return courier;
+    public MigrationPool migrationPool() {
+        return migrationPool;
     }
 
     @Override

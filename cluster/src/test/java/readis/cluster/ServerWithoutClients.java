@@ -72,16 +72,16 @@ interface ServerWithoutClients extends Cluster.Surroundings {
     }
 
     @Override
-    default Courier courier() {
-        return IdleCourier.INSTANCE;
+    default MigrationPool migrationPool() {
+        return NoMigrationPool.INSTANCE;
     }
 
     /// Fails every connection.
-    enum IdleCourier implements Courier {
+    enum NoMigrationPool implements MigrationPool {
         INSTANCE;
 
         @Override
-        public Line line(String target, int port, int timeout) throws IOException {
+        public Connection connection(String target, int port, int timeout) throws IOException {
             throw new IOException("this node migrates no keys");
         }
 

@@ -15,7 +15,7 @@ final class SimulatedCluster {
 
     static final int SIZE = 3;
 
-    private static final int MOST_REDIRECTIONS = 5;
+    private static final int MAX_REDIRECTIONS = 5;
 
     private final HandClock clock = new HandClock();
     private final List<SimulatedNode> nodes;
@@ -67,7 +67,7 @@ final class SimulatedCluster {
     /// The reply after following all redirections from `node`.
     Reply follow(int node, String... words) {
         int next = node;
-        for (int times = 0; times < MOST_REDIRECTIONS; times++) {
+        for (int times = 0; times < MAX_REDIRECTIONS; times++) {
             Reply reply = ask(next, words);
             if (!(reply instanceof Reply.Error error) || !error.text().toString().matches("(ASK|MOVED) .*")) {
                 return reply;

@@ -111,11 +111,11 @@ final class SimulatedNode implements ServerWithoutClients {
 
     /// A line to another node of the same simulation.
     @Override
-    public Courier courier() {
-        return new Courier() {
+    public MigrationPool migrationPool() {
+        return new MigrationPool() {
             @Override
-            public Line line(String host, int target, int timeout) {
-                return new DirectLine(others, others.node(target));
+            public Connection connection(String host, int target, int timeout) {
+                return new DirectConnection(others, others.node(target));
             }
 
             @Override
@@ -161,14 +161,14 @@ final class SimulatedNode implements ServerWithoutClients {
         }
     }
 
-    private static final class DirectLine implements Courier.Line {
+    private static final class DirectConnection implements MigrationPool.Connection {
 
         private final SimulatedCluster cluster;
         private final SimulatedNode target;
         private final Session session = new Session(1, true);
         private final List<Reply> replies = new ArrayList<>();
 
-        private DirectLine(SimulatedCluster cluster, SimulatedNode target) {
+        private DirectConnection(SimulatedCluster cluster, SimulatedNode target) {
             this.cluster = cluster;
             this.target = target;
         }
@@ -191,7 +191,7 @@ final class SimulatedNode implements ServerWithoutClients {
         @Override
         public Reply receive() throws IOException {
             if (cluster.losesAnswers()) {
-                throw new Courier.LateException();
+                throw new MigrationPool.TimedOutException();
             }
             return Optional.ofNullable(replies.isEmpty() ? null : replies.removeFirst())
                     .orElseThrow(() -> new IOException("nothing was asked"));

@@ -41,9 +41,9 @@ record Limits(long keys, long memory, long ttl) {
         return changed;
     }
 
-    private static long number(Bytes word, long most) {
+    private static long number(Bytes word, long max) {
         long number = Integers.parse(word).orElseThrow(() -> new CommandException(Errors.NOT_AN_INTEGER));
-        if (number < 0 || number > most) {
+        if (number < 0 || number > max) {
             throw new CommandException(Errors.OUT_OF_RANGE);
         }
         return number;

@@ -166,9 +166,9 @@ final class NamespaceHarness implements ModuleHarness {
 
     /// The groups of effects since the last call.
     List<List<Effect>> heardEffects() {
-        List<List<Effect>> heard = List.copyOf(effects);
+        List<List<Effect>> groups = List.copyOf(effects);
         effects.clear();
-        return heard;
+        return groups;
     }
 
     /// Replays another server's effects.

@@ -27,7 +27,7 @@ import readis.storage.StepArbitraries;
 class NamespaceIsolationProperties {
 
     /// What one of the users does.
-    private record Said(int user, Step step) {
+    private record UserStep(int user, Step step) {
         @Override
         public String toString() {
             return user + "> " + step;
@@ -36,14 +36,14 @@ class NamespaceIsolationProperties {
 
     @Property(tries = 50)
     @Law("NSP-1")
-    void usersDoNotNoticeEachOther(@ForAll("stories") List<Said> story) {
-        nobodyNotices(new Namespaces(), story);
+    void usersDoNotNoticeEachOther(@ForAll("scenarios") List<UserStep> scenario) {
+        usersAreIsolated(new Namespaces(), scenario);
     }
 
     @Example
     @Rejects("NSP-1")
     void rejectsARuleThatAllowsEveryCommand() {
-        Mutants.assertRejected(stories(), story -> nobodyNotices(new Namespaces() {
+        Mutants.assertRejected(scenarios(), scenario -> usersAreIsolated(new Namespaces() {
             @Override
             public List<UserRule> userRules() {
                 return List.of(new UserRule() {
@@ -58,32 +58,32 @@ class NamespaceIsolationProperties {
                     }
                 });
             }
-        }, story));
+        }, scenario));
     }
 
-    private static void nobodyNotices(Namespaces module, List<Said> story) {
+    private static void usersAreIsolated(Namespaces module, List<UserStep> scenario) {
         NamespaceHarness together = new NamespaceHarness(module);
         together.ask("NSCREATE one");
         together.ask("NSCREATE two");
         List<Session> users = Stream.of("one", "two").map(together::userOf).toList();
         List<NamespaceHarness> alone = Stream.of(new Namespaces(), new Namespaces()).map(NamespaceHarness::new).toList();
         alone.forEach(server -> server.keyspace().keepOnlyFirst());
-        for (Said said : story) {
-            if (said.step() instanceof Step.Ask(Request request)) {
-                Reply reply = together.ask(users.get(said.user()), request);
+        for (UserStep userStep : scenario) {
+            if (userStep.step() instanceof Step.Ask(Request request)) {
+                Reply reply = together.ask(users.get(userStep.user()), request);
                 if (!reply.equals(NamespaceHarness.DENIED)) {
-                    assertThat(reply).as("%s of %s", said, story)
-                            .isEqualTo(alone.get(said.user()).take(said.step()).orElseThrow());
+                    assertThat(reply).as("%s of %s", userStep, scenario)
+                            .isEqualTo(alone.get(userStep.user()).take(userStep.step()).orElseThrow());
                 }
             } else {
-                Stream.concat(Stream.of(together), alone.stream()).forEach(server -> server.take(said.step()));
+                Stream.concat(Stream.of(together), alone.stream()).forEach(server -> server.take(userStep.step()));
             }
         }
     }
 
     @Provide
-    static Arbitrary<List<Said>> stories() {
-        return Combinators.combine(Arbitraries.of(0, 1), StepArbitraries.steps()).as(Said::new).withoutEdgeCases()
+    static Arbitrary<List<UserStep>> scenarios() {
+        return Combinators.combine(Arbitraries.of(0, 1), StepArbitraries.steps()).as(UserStep::new).withoutEdgeCases()
                 .list().ofMinSize(2).ofMaxSize(30);
     }
 }

@@ -29,14 +29,14 @@ import readis.storage.modules.ModuleContext;
 /// Invariants of two namespaces under arbitrary key commands.
 class NamespaceProperties {
 
-    private static final long MOST_KEYS = 2;
-    private static final long MOST_MEMORY = 600;
+    private static final long MAX_KEYS = 2;
+    private static final long MAX_MEMORY = 600;
 
     @Property(tries = 100)
     @Law("NSP-2")
     @StatisticsReport(onFailureOnly = true)
-    void noCommandBringsANamespaceAboveItsLimits(@ForAll("stories") List<Step> story) {
-        boolean wasFull = limitsHold(new Namespaces(), story);
+    void noCommandBringsANamespaceAboveItsLimits(@ForAll("scenarios") List<Step> scenario) {
+        boolean wasFull = limitsHold(new Namespaces(), scenario);
         Statistics.label("a command was refused").collect(wasFull);
         Statistics.label("a command was refused").coverage(full -> full.check(true).percentage(share -> share >= 10));
     }
@@ -44,30 +44,30 @@ class NamespaceProperties {
     @Example
     @Rejects("NSP-2")
     void rejectsAGateThatDoesNotCountWhatTheRequestAdds() {
-        Mutants.assertRejected(stories(), story -> limitsHold(new Namespaces() {
+        Mutants.assertRejected(scenarios(), scenario -> limitsHold(new Namespaces() {
             @Override
             public Optional<Gate> gate() {
                 Gate gate = super.gate().orElseThrow();
                 return Optional.of((session, command, request) -> gate.check(session, command,
                         request.name().equalsIgnoreCase("mset") ? Request.of(request.words().subList(0, 3)) : request));
             }
-        }, story));
+        }, scenario));
     }
 
     /// Returns whether any command was refused. SWAPDB can bring in as many keys as the other namespace allowed.
-    private static boolean limitsHold(Namespaces module, List<Step> story) {
-        NamespaceHarness server = serverWith(module, "MAXKEYS %d MAXMEMORY %d".formatted(MOST_KEYS, MOST_MEMORY));
+    private static boolean limitsHold(Namespaces module, List<Step> scenario) {
+        NamespaceHarness server = serverWith(module, "MAXKEYS %d MAXMEMORY %d".formatted(MAX_KEYS, MAX_MEMORY));
         boolean wasFull = false;
-        for (Step step : story) {
-            boolean isHeavy = server.selected().weight() >= MOST_MEMORY;
+        for (Step step : scenario) {
+            boolean isHeavy = server.selected().weight() >= MAX_MEMORY;
             boolean isRefused = server.take(step).filter(Reply.Error.class::isInstance)
                     .filter(error -> ((Reply.Error) error).text().toString().startsWith("NSFULL")).isPresent();
             if (isHeavy && step instanceof Step.Ask(Request request) && needsMemory(server, request)) {
-                assertThat(isRefused).as("%s of %s", step, story).isTrue();
+                assertThat(isRefused).as("%s of %s", step, scenario).isTrue();
             }
             wasFull |= isRefused;
             for (Database database : server.keyspace().databases().subList(0, 2)) {
-                assertThat(database.size()).as("%s of %s", step, story).isLessThanOrEqualTo((int) MOST_KEYS);
+                assertThat(database.size()).as("%s of %s", step, scenario).isLessThanOrEqualTo((int) MAX_KEYS);
             }
         }
         return wasFull;
@@ -87,14 +87,14 @@ class NamespaceProperties {
 
     @Property(tries = 100)
     @Law("NSP-3")
-    void whatIsWrittenHasADeadline(@ForAll("stories") List<Step> story) {
-        allHaveDeadlines(new Namespaces(), story);
+    void whatIsWrittenHasADeadline(@ForAll("scenarios") List<Step> scenario) {
+        allHaveDeadlines(new Namespaces(), scenario);
     }
 
     @Example
     @Rejects("NSP-3")
     void rejectsAnObserverThatOnlySeesNewKeys() {
-        Mutants.assertRejected(stories(), story -> allHaveDeadlines(new Namespaces() {
+        Mutants.assertRejected(scenarios(), scenario -> allHaveDeadlines(new Namespaces() {
             @Override
             NamespaceObserver observer(ModuleContext server, NamespaceTable namespaces, Quotas limits) {
                 return new NamespaceObserver(server, namespaces, limits) {
@@ -106,36 +106,36 @@ class NamespaceProperties {
                     }
                 };
             }
-        }, story));
+        }, scenario));
     }
 
-    private static void allHaveDeadlines(Namespaces module, List<Step> story) {
+    private static void allHaveDeadlines(Namespaces module, List<Step> scenario) {
         NamespaceHarness server = serverWith(module, "TTL 1");
-        for (Step step : story) {
+        for (Step step : scenario) {
             if (!step.toString().contains("PERSIST")) {
                 server.take(step);
             }
             for (Database database : server.keyspace().databases().subList(0, 2)) {
-                assertThat(database.volatileSize()).as("%s of %s", step, story).isEqualTo(database.size());
+                assertThat(database.volatileSize()).as("%s of %s", step, scenario).isEqualTo(database.size());
             }
         }
     }
 
     @Property(tries = 100)
     @Law("NSP-4")
-    void nsinfoTellsWhatIsThere(@ForAll("stories") List<Step> story) {
-        isToldRightly(new Namespaces(), story);
+    void nsinfoTellsWhatIsThere(@ForAll("scenarios") List<Step> scenario) {
+        usageIsReportedCorrectly(new Namespaces(), scenario);
     }
 
     @Example
     @Rejects("NSP-4")
     void rejectsAnNsinfoAboutTheDatabaseOfTheClient() {
-        Mutants.assertRejected(stories(), story -> isToldRightly(new Namespaces() {
+        Mutants.assertRejected(scenarios(), scenario -> usageIsReportedCorrectly(new Namespaces() {
             @Override
             public List<Command> commands() {
                 return super.commands().stream().map(row -> row.name().equals("nsinfo") ? wrong(row) : row).toList();
             }
-        }, story));
+        }, scenario));
     }
 
     private static Command wrong(Command nsinfo) {
@@ -143,9 +143,9 @@ class NamespaceProperties {
                 session, Request.of("NSINFO", session.database() == 0 ? "zero" : "one")));
     }
 
-    private static void isToldRightly(Namespaces module, List<Step> story) {
+    private static void usageIsReportedCorrectly(Namespaces module, List<Step> scenario) {
         NamespaceHarness server = serverWith(module, "");
-        story.forEach(server::take);
+        scenario.forEach(server::take);
         for (int index = 0; index < 2; index++) {
             Database database = server.keyspace().databases().get(index);
             long[] found = {0, database.tableWeight()};
@@ -154,13 +154,13 @@ class NamespaceProperties {
                 found[1] += value.weight();
             });
             Reply.Map info = (Reply.Map) server.ask("NSINFO " + (index == 0 ? "zero" : "one"));
-            assertThat(info.entries()).as("after %s", story).contains(
+            assertThat(info.entries()).as("after %s", scenario).contains(
                     Reply.entry("keys", Reply.integer(found[0])), Reply.entry("memory", Reply.integer(found[1])));
         }
     }
 
     @Provide
-    static Arbitrary<List<Step>> stories() {
+    static Arbitrary<List<Step>> scenarios() {
         return Arbitraries.oneOf(StepArbitraries.conversationsOnTopics(StepArbitraries.stepsAndMistakes()),
                 StepArbitraries.conversations(StepArbitraries.steps()));
     }

@@ -25,33 +25,33 @@ class NamespaceReplayProperties {
 
     @Property(tries = 40)
     @Law("NSP-5")
-    void replayLeadsToTheSameNamespaces(@ForAll("stories") List<String> story) {
-        replayLeadsThere(story, _ -> true);
+    void replayLeadsToTheSameNamespaces(@ForAll("scenarios") List<String> scenario) {
+        replayLeadsThere(scenario, _ -> true);
     }
 
     @Example
     @Rejects("NSP-5")
     void rejectsALimitThatReplicasDoNotHearOf() {
-        Mutants.assertRejected(stories(), story -> replayLeadsThere(story,
+        Mutants.assertRejected(scenarios(), scenario -> replayLeadsThere(scenario,
                 effect -> !effect.request().name().equalsIgnoreCase("NSLIMIT")));
     }
 
     /// @param isRepeated which effects reach the replica
-    private static void replayLeadsThere(List<String> story, Predicate<Effect> isRepeated) {
+    private static void replayLeadsThere(List<String> scenario, Predicate<Effect> isRepeated) {
         Namespaces atMaster = new Namespaces();
         Namespaces atReplica = new Namespaces();
         NamespaceHarness master = new NamespaceHarness(atMaster);
         NamespaceHarness replica = new NamespaceHarness(atReplica);
-        story.forEach(master::ask);
+        scenario.forEach(master::ask);
         List<List<Effect>> effects = master.heardEffects();
         replica.replay(effects.stream().map(group -> group.stream().filter(isRepeated).toList()).toList());
-        assertThat(atReplica.saved()).as("after %s", story).isEqualTo(atMaster.saved());
-        assertThat(deadlines(replica)).as("after %s", story).isEqualTo(deadlines(master));
+        assertThat(atReplica.saved()).as("after %s", scenario).isEqualTo(atMaster.saved());
+        assertThat(deadlines(replica)).as("after %s", scenario).isEqualTo(deadlines(master));
 
         Namespaces fromFile = new Namespaces();
         new NamespaceHarness(fromFile).replay(
                 List.of(atMaster.saved().stream().map(request -> new Effect(0, request)).toList()));
-        assertThat(fromFile.saved()).as("after %s", story).isEqualTo(atMaster.saved());
+        assertThat(fromFile.saved()).as("after %s", scenario).isEqualTo(atMaster.saved());
     }
 
     private static Map<String, Long> deadlines(NamespaceHarness server) {
@@ -63,7 +63,7 @@ class NamespaceReplayProperties {
     }
 
     @Provide
-    static Arbitrary<List<String>> stories() {
+    static Arbitrary<List<String>> scenarios() {
         Arbitrary<String> names = Arbitraries.of("x", "y", "z");
         Arbitrary<String> limits = Arbitraries.of("", " MAXKEYS 2", " TTL 5", " MAXMEMORY 1kb", " TTL 0 MAXKEYS 1");
         Arbitrary<String> creations = Combinators.combine(names, Arbitraries.of("", "", " DB 0", " DB 1", " DB 2"), limits)

@@ -8,7 +8,7 @@ import java.util.List;
 /// `latencyTimeSeries`).
 final class LatencySeries {
 
-    private static final int MOST_SAMPLES = 160;
+    private static final int MAX_SAMPLES = 160;
 
     /// The longest event of one second.
     ///
@@ -26,7 +26,7 @@ final class LatencySeries {
             samples.set(samples.size() - 1, new Sample(second, Math.max(latest().millis(), millis)));
             return;
         }
-        if (samples.size() == MOST_SAMPLES) {
+        if (samples.size() == MAX_SAMPLES) {
             samples.removeFirst();
         }
         samples.add(new Sample(second, millis));

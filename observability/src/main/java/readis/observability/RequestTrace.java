@@ -25,7 +25,7 @@ import readis.storage.Value;
 /// Owned by the command thread.
 public final class RequestTrace implements KeyspaceListener, Effects.Listener, TableLookup.Listener {
 
-    private static final int MOST_STEPS = 64;
+    private static final int MAX_STEPS = 64;
     private static final int LONGEST_WORD = 128;
 
     /// The timed phases of a request, in order.
@@ -46,7 +46,7 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
 
         void add(T step) {
             count++;
-            if (first.size() < MOST_STEPS) {
+            if (first.size() < MAX_STEPS) {
                 first.add(step);
             }
         }
@@ -173,7 +173,7 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
 
     private static Reply describe(Effect effect) {
         return new Reply.Array(
-                effect.request().words().stream().limit(MOST_STEPS).<Reply>map(RequestTrace::shown).toList());
+                effect.request().words().stream().limit(MAX_STEPS).<Reply>map(RequestTrace::shown).toList());
     }
 
     private static Reply shown(Bytes word) {
@@ -185,7 +185,7 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
     }
 
     /// XRAY's reply.
-    public Reply told(String command, Sizes bytes, Reply reply) {
+    public Reply toReply(String command, Sizes bytes, Reply reply) {
         List<Reply.Entry> entries = new ArrayList<>();
         entries.add(Reply.entry("command", Reply.bulk(command)));
         entries.add(Reply.entry("bytes-read", Reply.integer(bytes.read())));

@@ -25,9 +25,9 @@ import readis.protocol.command.Session;
 /// It records execution time, not the time that the client waited. Long requests are truncated.
 final class SlowLog {
 
-    private static final int MOST_WORDS = 32;
+    private static final int MAX_ARGUMENTS = 32;
     private static final int LONGEST_WORD = 128;
-    private static final long USUAL_COUNT = 10;
+    private static final long DEFAULT_COUNT = 10;
     private static final long NANOS_A_MICRO = 1000;
 
     private record Entry(long id, long seconds, long micros, List<Bytes> words, String address, Bytes name) {
@@ -76,21 +76,21 @@ final class SlowLog {
     }
 
     private static List<Bytes> shortened(List<Bytes> words) {
-        boolean isLong = words.size() > MOST_WORDS;
+        boolean isLong = words.size() > MAX_ARGUMENTS;
         List<Bytes> kept = new ArrayList<>();
-        for (Bytes word : isLong ? words.subList(0, MOST_WORDS - 1) : words) {
+        for (Bytes word : isLong ? words.subList(0, MAX_ARGUMENTS - 1) : words) {
             kept.add(shortened(word, LONGEST_WORD));
         }
         if (isLong) {
-            kept.add(Bytes.of("... (%d more arguments)".formatted(words.size() - MOST_WORDS + 1)));
+            kept.add(Bytes.of("... (%d more arguments)".formatted(words.size() - MAX_ARGUMENTS + 1)));
         }
         return kept;
     }
 
-    /// Truncates `word` to `most` bytes, and appends the number of bytes omitted.
-    static Bytes shortened(Bytes word, int most) {
-        return word.length() <= most ? word : Bytes.ofLatin1("%s... (%d more bytes)".formatted(
-                word.slice(0, most).toLatin1(), word.length() - most));
+    /// Truncates `word` to `max` bytes, and appends the number of bytes omitted.
+    static Bytes shortened(Bytes word, int max) {
+        return word.length() <= max ? word : Bytes.ofLatin1("%s... (%d more bytes)".formatted(
+                word.slice(0, max).toLatin1(), word.length() - max));
     }
 
     Command row() {
@@ -117,7 +117,7 @@ final class SlowLog {
         if (request.size() > 3) {
             throw new CommandException(Errors.badSubcommandCall("slowlog", request));
         }
-        long count = request.size() == 2 ? USUAL_COUNT : Integers.parse(request.word(2)).stream()
+        long count = request.size() == 2 ? DEFAULT_COUNT : Integers.parse(request.word(2)).stream()
                 .filter(wanted -> wanted >= -1).findFirst().orElseThrow(() -> new CommandException(
                         Reply.error("ERR count should be greater than or equal to -1")));
         return new Reply.Array(entries.stream().limit(count == -1 ? Long.MAX_VALUE : count).map(Entry::reply).toList());

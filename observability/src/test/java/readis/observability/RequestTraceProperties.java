@@ -80,7 +80,7 @@ class RequestTraceProperties {
         storage.ask("SET key3 after-the-trace");
         trace.keys(storage.table().find(request).orElseThrow().keyPositions(request).orElseThrow().stream()
                 .map(request::word).toList());
-        return ReplyText.of(trace.told("test", new RequestTrace.Sizes(1, 2, 3, 4), Reply.OK));
+        return ReplyText.of(trace.toReply("test", new RequestTrace.Sizes(1, 2, 3, 4), Reply.OK));
     }
 
     @Provide

@@ -42,7 +42,7 @@ final class FailoverCommand {
             if (!node.failover().isOn()) {
                 throw refusal("No failover in progress.");
             }
-            events.accept(new ReplicationEvent.FailoverUnwanted());
+            events.accept(new ReplicationEvent.FailoverAbortRequested());
         } else {
             ReplicationEvent.FailoverWanted wanted = read(request);
             check(wanted);

@@ -149,8 +149,8 @@ final class MasterRole {
     }
 
     /// Emits SELECT before the next effect, for replicas that do not know the current database.
-    void selectAnew() {
-        stream.selectAnew();
+    void forgetSelectedDatabase() {
+        stream.forgetSelectedDatabase();
     }
 
     /// The database in which the last effect happened.

@@ -24,7 +24,7 @@ import readis.storage.Keyspace;
 /// The replication subsystem: the commands, settings, INFO fields and gates around a [ReplicationNode] (Redis:
 /// `replication.c`).
 ///
-/// There is one way in and one way out: [#happen] passes an event to the state machine, and its actions go to
+/// There is one way in and one way out: [#handle] passes an event to the state machine, and its actions go to
 /// [Port#perform].
 ///
 /// Owned by the command thread.
@@ -90,19 +90,19 @@ public final class Replication implements Subsystem {
         this.port = port;
         Dataset dataset = new ServedDataset(keyspace, aof, port);
         node = new ReplicationNode(settings, listeningPort, port::hostOf, dataset, random, notices);
-        timer = new ReplicationTimer(node, port, clock::millis, this::happen);
+        timer = new ReplicationTimer(node, port, clock::millis, this::handle);
         writes = new AcknowledgedWrites(node, dataset);
         gates = new ReplicationGates(node, settings, replicaSettings, clock, keyspace::effects);
         report = new ReplicationReport(node, settings, replicaSettings, clock);
         replicas = new ReplicaProgress(node, clock, notices);
-        backlog = new BacklogMemory(node.history(), settings, this::happen);
+        backlog = new BacklogMemory(node.history(), settings, this::handle);
         keyspace.effects().listen(new MetadataEffects(node, node.masterRole()::wraps));
         keyspace.listen(ownKeys);
         aof.countBy(() -> node.history().offset());
     }
 
     /// Passes `event` to the state machine and performs the resulting actions.
-    public void happen(ReplicationEvent event) {
+    public void handle(ReplicationEvent event) {
         node.on(event, clock.millis()).forEach(this::perform);
     }
 
@@ -171,7 +171,7 @@ public final class Replication implements Subsystem {
     public boolean follow(Optional<MasterAddress> master) {
         boolean isNew = master.isEmpty() ? !isMaster() : node.replicaRole().master().filter(master.get()::isSame).isEmpty();
         if (isNew) {
-            happen(master.<ReplicationEvent>map(ReplicationEvent.Follow::new).orElse(new ReplicationEvent.Promote()));
+            handle(master.<ReplicationEvent>map(ReplicationEvent.Follow::new).orElse(new ReplicationEvent.Promote()));
         }
         return isNew;
     }
@@ -186,7 +186,7 @@ public final class Replication implements Subsystem {
     /// @param position the replication ID and offset in the RDB file
     /// @param expired a DEL for each expired key that loading skipped, for replicas that resume from `position`
     public void begin(Optional<ReplicationPosition> position, List<Effect> expired) {
-        happen(new ReplicationEvent.Started(position, replicaSettings.master().value()));
+        handle(new ReplicationEvent.Started(position, replicaSettings.master().value()));
         if (node.hasStream()) {
             expired.forEach(deletion -> node.on(List.of(deletion)));
         }
@@ -241,7 +241,7 @@ public final class Replication implements Subsystem {
     @Override
     public List<Command> commands() {
         List<Command> rows = new ArrayList<>(new ReplicationCommands(this, node, report, port, clock).rows());
-        rows.add(new FailoverCommand(node, clock, this::happen).row());
+        rows.add(new FailoverCommand(node, clock, this::handle).row());
         rows.addAll(new WaitCommands(node, writes, port::lastOffset, clock, keyspace::blockedClients).rows());
         return rows;
     }
@@ -269,7 +269,7 @@ public final class Replication implements Subsystem {
     public void forget(Session session) {
         writes.end(session, Reply.NONE);
         if (node.masterRole().knows(session.id())) {
-            happen(new ReplicationEvent.ClientLeft(session.id()));
+            handle(new ReplicationEvent.ClientLeft(session.id()));
         }
     }
 

@@ -84,12 +84,12 @@ final class ReplicationBacklog {
         fit(end);
     }
 
-    /// A view of at most `most` bytes from `offset` on, ending with their chunk at the latest.
+    /// A view of at most `max` bytes from `offset` on, ending with their chunk at the latest.
     ///
     /// @param offset of a retained byte
-    ByteBuffer read(long offset, int most) {
+    ByteBuffer read(long offset, int max) {
         int index = index(offset);
-        int count = (int) Math.min(Math.min(most, end - offset), CHUNK - index);
+        int count = (int) Math.min(Math.min(max, end - offset), CHUNK - index);
         return ByteBuffer.wrap(chunk(offset), index, count);
     }
 

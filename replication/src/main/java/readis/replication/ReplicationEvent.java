@@ -45,7 +45,7 @@ public sealed interface ReplicationEvent {
     }
 
     /// FAILOVER ABORT: this server stays the master, or becomes it again.
-    record FailoverUnwanted() implements ReplicationEvent {
+    record FailoverAbortRequested() implements ReplicationEvent {
     }
 
     /// A timer tick during a failover, which may have timed out.
@@ -84,7 +84,7 @@ public sealed interface ReplicationEvent {
     }
 
     /// A replica sent something, possibly just a keepalive.
-    record ReplicaHeard(long replica) implements ReplicationEvent {
+    record ReplicaInputReceived(long replica) implements ReplicationEvent {
     }
 
     /// This replica's output buffer has drained.

@@ -107,7 +107,7 @@ public final class ReplicationNode implements Effects.Listener {
             case ReplicationEvent.Follow(MasterAddress master) -> replicaRole.follow(master, now);
             case ReplicationEvent.Promote() -> promote(now);
             case ReplicationEvent.FailoverWanted wanted -> failover.begin(wanted);
-            case ReplicationEvent.FailoverUnwanted() -> endFailover("Failover manually aborted", now);
+            case ReplicationEvent.FailoverAbortRequested() -> endFailover("Failover manually aborted", now);
             case ReplicationEvent.MomentPassed() -> { }
             case ReplicationEvent.MasterConnected() -> replicaRole.connected(now);
             case ReplicationEvent.MasterSent(ByteBuffer bytes) -> replicaRole.receive(bytes, now);
@@ -117,7 +117,7 @@ public final class ReplicationNode implements Effects.Listener {
             case ReplicationEvent.SnapshotLoaded() -> finishFullSync(now);
             case ReplicationEvent.SnapshotUnusable(String reason) -> replicaRole.failedToLoad(reason, now);
             case ReplicationEvent.ClientAsked(long client, Request request) -> ask(client, request, now);
-            case ReplicationEvent.ReplicaHeard(long replica) -> masterRole.onInput(replica, now);
+            case ReplicationEvent.ReplicaInputReceived(long replica) -> masterRole.onInput(replica, now);
             case ReplicationEvent.ReplicaTook(long replica) -> masterRole.onDrained(replica, now);
             case ReplicationEvent.ClientLeft(long client) -> masterRole.left(client, now);
             case ReplicationEvent.SnapshotBegan() -> masterRole.snapshots().began();
@@ -209,7 +209,7 @@ public final class ReplicationNode implements Effects.Listener {
         if (!isMaster()) {
             replicaRole.promote(now);
             masterRole.dropAll(now);
-            masterRole.selectAnew();
+            masterRole.forgetSelectedDatabase();
             masterRole.startIdleTimer(now);
         }
     }

@@ -104,7 +104,7 @@ final class SnapshotSharing {
     void began() {
         BeginSnapshot begun = wanted.orElseThrow();
         notices.notice("Starting BGSAVE for SYNC with target: " + (begun.direct() ? "replicas sockets" : "disk"));
-        stream.selectAnew();
+        stream.forgetSelectedDatabase();
         String mark = begun.direct() ? ReplicationId.random(random).digits() : "";
         running = Optional.of(new Running(begun.direct(), begun.filter(), history.id(), history.offset(), mark));
         in(State.WAITING).stream().filter(replica -> replica.filter.equals(begun.filter())).forEach(this::join);

@@ -16,7 +16,7 @@ import readis.storage.Place;
 /// Owned by the command thread.
 final class WritableReplicaKeys implements KeyspaceListener {
 
-    private static final int MOST_AT_ONCE = 1000;
+    private static final int MAX_PER_CYCLE = 1000;
     private static final Set<String> MAY_SET_TTL = Set.of("expire", "restore", "rename_to", "move_to", "copy_to");
 
     private final BooleanSupplier isWrittenHere;
@@ -68,7 +68,7 @@ final class WritableReplicaKeys implements KeyspaceListener {
 
     /// Checks a batch of keys: deletes the expired ones, and stops tracking those without a TTL.
     void expire(List<Database> databases) {
-        for (int left = Math.min(places.size(), MOST_AT_ONCE); left > 0; left--) {
+        for (int left = Math.min(places.size(), MAX_PER_CYCLE); left > 0; left--) {
             Place place = places.removeFirst();
             Database database = databases.get(place.database());
             if (database.isDead(place.key())) {

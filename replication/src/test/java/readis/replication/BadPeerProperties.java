@@ -51,12 +51,12 @@ class BadPeerProperties {
         String bytes = String.join("", tokens);
         ScriptedServer replica = new ScriptedServer("replicaof bad 1");
         replica.replication.begin(Optional.of(new ReplicationPosition(MASTER_ID, 7, 0)).filter(_ -> hasPosition), List.of());
-        replica.happen(new MasterConnected());
+        replica.handle(new MasterConnected());
         boolean hasData = hasPosition;
         for (int i = 0; i < bytes.length(); i += packet) {
             replica.masterSends(bytes.substring(i, Math.min(bytes.length(), i + packet)));
             if (replica.actions.remove(new LoadSnapshot())) {
-                replica.happen(new SnapshotLoaded());
+                replica.handle(new SnapshotLoaded());
                 hasData = true;
             }
             assertThat(replica.offset()).isNotNegative();
@@ -77,7 +77,7 @@ class BadPeerProperties {
         for (String request : requests) {
             master.call(2, request.replace("<id>", master.info("master_replid")));
             if (master.actions.removeIf(BeginSnapshot.class::isInstance)) {
-                master.happen(new SnapshotBegan(), new SnapshotCompleted(3));
+                master.handle(new SnapshotBegan(), new SnapshotCompleted(3));
             }
             master.read(2);
         }
@@ -103,7 +103,7 @@ class BadPeerProperties {
         assertThat(replica.snapshot).hasToString(rdb);
         assertThat(replica.actions).containsOnlyOnce(new LoadSnapshot());
         assertThat(replica.applied).isEmpty();
-        replica.happen(new SnapshotLoaded());
+        replica.handle(new SnapshotLoaded());
         assertThat(replica.applied).isEqualTo(isDiskless ? List.of() : List.of("PING"));
     }
 

@@ -20,7 +20,7 @@ import readis.replication.ReplicationAction.BeginSnapshot;
 import readis.replication.ReplicationAction.CancelSnapshot;
 import readis.replication.ReplicationAction.Drop;
 import readis.replication.ReplicationAction.SendSnapshotFile;
-import readis.replication.ReplicationEvent.ReplicaHeard;
+import readis.replication.ReplicationEvent.ReplicaInputReceived;
 import readis.replication.ReplicationEvent.SnapshotBegan;
 import readis.replication.ReplicationEvent.SnapshotCompleted;
 import readis.replication.ReplicationEvent.SnapshotFailed;
@@ -43,16 +43,16 @@ class MasterRoleTest {
     }
 
     private void sendPiece() {
-        master.happen(new SnapshotPiece(StandardCharsets.US_ASCII.encode("rdb")));
+        master.handle(new SnapshotPiece(StandardCharsets.US_ASCII.encode("rdb")));
     }
 
     @Test
     void afterADisklessSyncTheStreamWaitsForAnAck() {
         master.askFullSync(1);
-        master.happen(new SnapshotBegan());
+        master.handle(new SnapshotBegan());
         master.write("SET k v");
         sendPiece();
-        master.happen(new SnapshotCompleted(0));
+        master.handle(new SnapshotCompleted(0));
         assertThat(master.read(1)).startsWith(fullResync(0)).containsPattern("\\$EOF:(\\w{40})\r\nrdb\\1$");
         assertThat(master.replication.replicas().unsent(1)).isEqualTo(WRITE.length());
         master.call(1, "REPLCONF ACK 0");
@@ -63,12 +63,12 @@ class MasterRoleTest {
     @Test
     void aSyncMayTakeLongerThanTheTimeout() {
         master.askFullSync(1);
-        master.happen(new SnapshotBegan());
+        master.handle(new SnapshotBegan());
         master.read(1);
         master.passSeconds(20);
-        master.happen(new SnapshotCompleted(0));
+        master.handle(new SnapshotCompleted(0));
         master.passSeconds(5);
-        master.happen(new ReplicaHeard(1));
+        master.handle(new ReplicaInputReceived(1));
         master.passSeconds(5);
         assertThat(master.actions).containsExactly(DISKLESS);
         master.passSeconds(1);
@@ -80,7 +80,7 @@ class MasterRoleTest {
     void onlyTheReplicaThatStallsASharedSnapshotIsDropped() {
         master.askFullSync(1);
         master.askFullSync(2);
-        master.happen(new SnapshotBegan());
+        master.handle(new SnapshotBegan());
         sendPiece();
         master.read(1);
         master.passSeconds(5);
@@ -111,12 +111,12 @@ class MasterRoleTest {
     void aLateReplicaSharesTheFileAndTheWritesSinceItBegan() {
         master.set("repl-backlog-size 1");
         master.call(1, "SYNC");
-        master.happen(new SnapshotBegan());
+        master.handle(new SnapshotBegan());
         master.write("SET k v");
         master.askFullSync(2);
-        master.happen(new SnapshotCompleted(3));
+        master.handle(new SnapshotCompleted(3));
         assertThat(master.actions).containsExactly(TO_FILE, new SendSnapshotFile(1), new SendSnapshotFile(2));
-        master.happen(new SnapshotFileSent(1), new SnapshotFileSent(2));
+        master.handle(new SnapshotFileSent(1), new SnapshotFileSent(2));
         assertThat(master.read(1)).isEqualTo("$3\r\n" + WRITE);
         assertThat(master.read(2)).isEqualTo(fullResync(0) + "$3\r\n" + WRITE);
         master.passSeconds(6);
@@ -129,13 +129,13 @@ class MasterRoleTest {
     @ValueSource(strings = {"repl-backlog-ttl 1", "repl-backlog-size 1"})
     void anOutdatedFileIsNotShared(String setting) {
         master.call(1, "PSYNC ? -1");
-        master.happen(new SnapshotBegan());
+        master.handle(new SnapshotBegan());
         master.set(setting);
         master.replication.forget(master.session(1));
         master.passSeconds(2);
         master.write("SET k v");
         master.call(2, "PSYNC ? -1");
-        master.happen(new SnapshotCompleted(3));
+        master.handle(new SnapshotCompleted(3));
         assertThat(master.actions).containsExactly(TO_FILE, new CancelSnapshot(false), TO_FILE);
     }
 
@@ -146,7 +146,7 @@ class MasterRoleTest {
         assertThat(master.call(1, "SYNC")).isEqualTo(Reply.error("ERR Filtered replica requires EOF capability"));
         master.askFullSync(1);
         master.askFullSync(2);
-        master.happen(new SnapshotBegan(), new SnapshotCompleted(0));
+        master.handle(new SnapshotBegan(), new SnapshotCompleted(0));
         master.read(1);
         assertThat(master.read(2)).isEmpty();
         assertThat(master.actions).endsWith(new BeginSnapshot(true, new SnapshotFilter(false, true)), TO_FILE, new Drop(1));
@@ -155,9 +155,9 @@ class MasterRoleTest {
     @Test
     void aSnapshotThatFailsOrCannotStartDropsItsReplicas() {
         master.askFullSync(1);
-        master.happen(new SnapshotBegan(), new SnapshotFailed("disk full"));
+        master.handle(new SnapshotBegan(), new SnapshotFailed("disk full"));
         master.askFullSync(2);
-        master.happen(new SnapshotRefused("version too old"));
+        master.handle(new SnapshotRefused("version too old"));
         master.passSeconds(1);
         assertThat(master.read(2)).isEqualTo("-ERR BGSAVE failed, replication can't continue\r\n");
         assertThat(master.actions).containsExactly(DISKLESS, new Drop(1), DISKLESS, new Drop(2));
@@ -258,7 +258,7 @@ class MasterRoleTest {
         master.set("repl-backlog-size 1");
         master.call(1, "REPLCONF rdb-only 1");
         master.askFullSync(1);
-        master.happen(new SnapshotBegan());
+        master.handle(new SnapshotBegan());
         master.call(2, "REPLCONF rdb-only 0");
         master.write("SET k v");
         assertThat(master.info("repl_backlog_histlen")).isEqualTo("1");

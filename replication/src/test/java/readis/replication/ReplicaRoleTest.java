@@ -43,10 +43,10 @@ class ReplicaRoleTest {
 
     /// Breaks the link, and takes a second full sync (at offset 200) as far as `state`.
     private void reach(String state) {
-        List<Runnable> steps = List.of(() -> replica.happen(new MasterLost("reset"), new MasterLost("refused")),
+        List<Runnable> steps = List.of(() -> replica.handle(new MasterLost("reset"), new MasterLost("refused")),
                 () -> replica.passSeconds(1), replica::handshake,
                 () -> replica.masterSends("+FULLRESYNC " + MASTER_ID + " 200\r\n$4\r\nr"), () -> replica.masterSends("db!"),
-                () -> replica.happen(new DatasetDiscarded()), () -> replica.happen(new SnapshotLoaded()));
+                () -> replica.handle(new DatasetDiscarded()), () -> replica.handle(new SnapshotLoaded()));
         steps.subList(0, STATES.indexOf(state) + 1).forEach(Runnable::run);
         replica.actions.clear();
     }
@@ -93,7 +93,7 @@ class ReplicaRoleTest {
         switch (eventOrSilentSeconds) {
             case "promote" -> replica.call("REPLICAOF NO ONE");
             case "follow" -> replica.call("REPLICAOF other 1");
-            case "lost" -> replica.happen(new MasterLost("reset"));
+            case "lost" -> replica.handle(new MasterLost("reset"));
             default -> replica.passSeconds(Integer.parseInt(eventOrSilentSeconds));
         }
         assertThat(actions()).isEqualTo(expected);
@@ -148,8 +148,8 @@ class ReplicaRoleTest {
 
     @Test
     void impossibleEventsThrow() {
-        assertThatThrownBy(() -> replica.happen(new MasterConnected())).hasMessage("MasterConnected in state Streaming");
-        assertThatThrownBy(() -> replica.happen(new SnapshotLoaded())).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> replica.handle(new MasterConnected())).hasMessage("MasterConnected in state Streaming");
+        assertThatThrownBy(() -> replica.handle(new SnapshotLoaded())).isInstanceOf(IllegalStateException.class);
         reach("Connecting");
         assertThatThrownBy(() -> replica.masterSends("+")).hasMessage("MasterSent in state Connecting");
     }
@@ -158,7 +158,7 @@ class ReplicaRoleTest {
     @CsvSource({"Transferring, true", "Received, true", "Loading, false"})
     void aFailedSyncKeepsThePositionOnlyIfItKeptTheData(String state, boolean isKept) {
         reach(state);
-        replica.happen(new SnapshotUnusable("corrupt"));
+        replica.handle(new SnapshotUnusable("corrupt"));
         assertThat(replica.actions).contains(new Disconnect()).doesNotContain(CONNECT);
         assertThat(replica.info("master_replid").equals(MASTER_ID)).isEqualTo(isKept);
         replica.passSeconds(1);
@@ -168,7 +168,7 @@ class ReplicaRoleTest {
     @Test
     void aSnapshotThatEndsEarlyClosesTheLink() {
         reach("Transferring");
-        replica.happen(new DatasetDiscarded(), new SnapshotLoaded());
+        replica.handle(new DatasetDiscarded(), new SnapshotLoaded());
         assertThat(actions()).isEqualTo("Disconnect Connect");
         assertThat(replica.handshake()).isEqualTo("PSYNC " + MASTER_ID + " 201");
     }
@@ -178,7 +178,7 @@ class ReplicaRoleTest {
     void authenticatesAndAnnouncesItself(String user, String reply, String auth) {
         Stream.of("masteruser " + user, "masterauth secret", "replica-announce-ip nat", "replica-announce-port 7")
                 .forEach(replica::set);
-        replica.happen(new MasterLost("reset"), new MasterConnected());
+        replica.handle(new MasterLost("reset"), new MasterConnected());
         replica.masterSends("-NOAUTH\r\n");
         assertThat(replica.takeSentToMaster()).containsExactly("PING", auth, "REPLCONF listening-port 7",
                 "REPLCONF ip-address nat", "REPLCONF capa eof capa psync2 capa readis version 9.0.0");
@@ -209,7 +209,7 @@ class ReplicaRoleTest {
     void fallsBackToSyncAndThenSendsNoAcks() {
         reach("Handshaking");
         replica.masterSends("-ERR unknown command\r\n$3\r\nrdb" + resp("SET k v"));
-        replica.happen(new SnapshotLoaded());
+        replica.handle(new SnapshotLoaded());
         replica.passSeconds(2);
         assertThat(replica.takeSentToMaster()).containsExactly("SYNC");
         assertThat(replica.applied).containsExactly("SET k v");
@@ -248,7 +248,7 @@ class ReplicaRoleTest {
         assertThat(replica.info()).containsEntry("slave_repl_offset", "100").containsEntry("slave_read_repl_offset", "142");
         assertThat(replica.takeSentToMaster()).containsOnly("REPLCONF ACK 100");
         replica.isPaused = false;
-        replica.happen(new PauseEnded(), new PauseEnded());
+        replica.handle(new PauseEnded(), new PauseEnded());
         assertThat(replica.actions).containsExactly(new HoldMaster(true), new HoldMaster(false));
         assertThat(replica.applied).hasSize(3);
     }

@@ -19,7 +19,7 @@ class ReplicationPlantedBugsTest {
     @Test
     @Rejects("REP-1")
     void noSelectFollowsASnapshot() {
-        PlantedBug.in(SnapshotSharing.class).replace("stream.selectAnew();", "")
+        PlantedBug.in(SnapshotSharing.class).replace("stream.forgetSelectedDatabase();", "")
                 .assertCaughtBy(HistoryProperties.class, "aReplicaHasABeginningOfItsMastersHistory");
     }
 

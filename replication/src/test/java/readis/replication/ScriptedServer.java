@@ -104,7 +104,7 @@ final class ScriptedServer implements Replication.Port {
     /// Attaches a replica at `host<id>:700<id>`, and takes it through a diskless sync.
     ScriptedServer withReplica(long id) {
         askFullSync(id);
-        happen(new SnapshotBegan(), new SnapshotCompleted(0));
+        handle(new SnapshotBegan(), new SnapshotCompleted(0));
         call(id, "REPLCONF ACK " + offset());
         read(id);
         actions.clear();
@@ -121,7 +121,7 @@ final class ScriptedServer implements Replication.Port {
         call("REPLICAOF master 6379");
         handshake();
         masterSends(FULLRESYNC + "$3\r\nrdb");
-        happen(new DatasetDiscarded(), new SnapshotLoaded());
+        handle(new DatasetDiscarded(), new SnapshotLoaded());
         endRound();
         toMaster.clear();
         actions.clear();
@@ -130,17 +130,17 @@ final class ScriptedServer implements Replication.Port {
 
     /// Accepts the pending connection, answers up to PSYNC, and returns that request.
     String handshake() {
-        happen(new MasterConnected());
+        handle(new MasterConnected());
         masterSends("+PONG\r\n+OK\r\n+OK\r\n");
         return takeSentToMaster().getLast();
     }
 
-    void happen(ReplicationEvent... events) {
-        Stream.of(events).forEach(replication::happen);
+    void handle(ReplicationEvent... events) {
+        Stream.of(events).forEach(replication::handle);
     }
 
     void masterSends(String text) {
-        happen(new ReplicationEvent.MasterSent(StandardCharsets.ISO_8859_1.encode(text)));
+        handle(new ReplicationEvent.MasterSent(StandardCharsets.ISO_8859_1.encode(text)));
     }
 
     List<String> takeSentToMaster() {
@@ -155,7 +155,7 @@ final class ScriptedServer implements Replication.Port {
         StringBuilder all = new StringBuilder();
         while (output.containsKey(replica)) {
             all.append(output.remove(replica));
-            happen(new ReplicaTook(replica));
+            handle(new ReplicaTook(replica));
         }
         return all.toString();
     }

@@ -82,15 +82,15 @@ final class SimulatedServer {
 
     private void tick() {
         network.schedule(name, SECOND, () -> {
-            happen(new ReplicationEvent.SecondPassed());
+            handle(new ReplicationEvent.SecondPassed());
             tick();
         });
     }
 
-    private void happen(ReplicationEvent event) {
+    private void handle(ReplicationEvent event) {
         node.on(event, network.now()).forEach(this::perform);
         if (node.replicaRole().isAckDue()) {
-            happen(new ReplicationEvent.StreamGrew());
+            handle(new ReplicationEvent.StreamGrew());
         }
     }
 
@@ -98,7 +98,7 @@ final class SimulatedServer {
     void startFrom(SimulatedServer old) {
         writes = new ArrayList<>(old.writes);
         old.position().ifPresent(saved -> database = saved.database());
-        happen(new ReplicationEvent.Started(old.position(), old.node.replicaRole().master()));
+        handle(new ReplicationEvent.Started(old.position(), old.node.replicaRole().master()));
     }
 
     Optional<ReplicationPosition> position() {
@@ -115,7 +115,7 @@ final class SimulatedServer {
         if (node.listens()) {
             node.on(group);
         }
-        happen(new ReplicationEvent.StreamGrew());
+        handle(new ReplicationEvent.StreamGrew());
     }
 
     /// CLIENT PAUSE.
@@ -123,7 +123,7 @@ final class SimulatedServer {
         pauses++;
         network.schedule(name, milliseconds, () -> {
             pauses--;
-            happen(new ReplicationEvent.PauseEnded());
+            handle(new ReplicationEvent.PauseEnded());
         });
     }
 
@@ -135,11 +135,11 @@ final class SimulatedServer {
     }
 
     void follow(String other) {
-        happen(new ReplicationEvent.Follow(new MasterAddress(other, 6379)));
+        handle(new ReplicationEvent.Follow(new MasterAddress(other, 6379)));
     }
 
     void promote() {
-        happen(new ReplicationEvent.Promote());
+        handle(new ReplicationEvent.Promote());
     }
 
     /// Whether a client that wants to write is served.
@@ -150,17 +150,17 @@ final class SimulatedServer {
     /// FAILOVER, with an optional timeout in ms.
     void failOver(OptionalLong timeout) {
         OptionalLong deadline = timeout.isEmpty() ? timeout : OptionalLong.of(network.now() + timeout.getAsLong());
-        happen(new ReplicationEvent.FailoverWanted(Optional.empty(), deadline, false));
+        handle(new ReplicationEvent.FailoverWanted(Optional.empty(), deadline, false));
     }
 
     /// FAILOVER TO ... FORCE, with a timeout in ms.
     void forceFailover(String replica, long timeout) {
-        happen(new ReplicationEvent.FailoverWanted(Optional.of(new MasterAddress(replica, 6379)),
+        handle(new ReplicationEvent.FailoverWanted(Optional.of(new MasterAddress(replica, 6379)),
                 OptionalLong.of(network.now() + timeout), true));
     }
 
     void abortFailover() {
-        happen(new ReplicationEvent.FailoverUnwanted());
+        handle(new ReplicationEvent.FailoverAbortRequested());
     }
 
     private void perform(ReplicationAction action) {
@@ -198,7 +198,7 @@ final class SimulatedServer {
             case ReplicationAction.Send(long replica, ByteBuffer bytes) -> clients.get(replica).send(bytes);
             case ReplicationAction.Drop(long replica) -> {
                 clients.remove(replica).close();
-                happen(new ReplicationEvent.ClientLeft(replica));
+                handle(new ReplicationEvent.ClientLeft(replica));
             }
             case ReplicationAction.BeginSnapshot(boolean isDiskless, _) -> beginSnapshot(isDiskless);
             case ReplicationAction.CancelSnapshot(boolean isDiskless) -> cancel(isDiskless);
@@ -233,7 +233,7 @@ final class SimulatedServer {
             return;
         }
         Bytes snapshot = snapshot();
-        happen(new ReplicationEvent.SnapshotBegan());
+        handle(new ReplicationEvent.SnapshotBegan());
         if (isDiskless) {
             direct = Optional.of(snapshot);
             passPiece(snapshot, 0);
@@ -242,7 +242,7 @@ final class SimulatedServer {
             network.schedule(name, random.nextLong(LONGEST_LOAD), () -> {
                 if (cancelled == cancelledBefore) {
                     file = snapshot;
-                    happen(new ReplicationEvent.SnapshotCompleted(snapshot.length()));
+                    handle(new ReplicationEvent.SnapshotCompleted(snapshot.length()));
                 }
             });
         }
@@ -254,7 +254,7 @@ final class SimulatedServer {
             direct = Optional.empty();
         } else if (random.nextBoolean()) {
             cancelled++;
-            happen(new ReplicationEvent.SnapshotFailed("given up"));
+            handle(new ReplicationEvent.SnapshotFailed("given up"));
         }
     }
 
@@ -269,11 +269,11 @@ final class SimulatedServer {
             if (!node.masterRole().snapshots().isReadyForPiece()) {
                 passPiece(snapshot, from);
             } else if (from < to) {
-                happen(new ReplicationEvent.SnapshotPiece(ByteBuffer.wrap(snapshot.slice(from, to).toArray())));
+                handle(new ReplicationEvent.SnapshotPiece(ByteBuffer.wrap(snapshot.slice(from, to).toArray())));
                 passPiece(snapshot, to);
             } else {
                 direct = Optional.empty();
-                happen(new ReplicationEvent.SnapshotCompleted(0));
+                handle(new ReplicationEvent.SnapshotCompleted(0));
             }
         });
     }
@@ -289,7 +289,7 @@ final class SimulatedServer {
 
     /// Loading takes a while, in which nothing is read from the master.
     private void load() {
-        happen(new ReplicationEvent.DatasetDiscarded());
+        handle(new ReplicationEvent.DatasetDiscarded());
         isLoading = true;
         writes = new ArrayList<>();
         byte[] snapshot = received.takeAll();
@@ -298,7 +298,7 @@ final class SimulatedServer {
             database = Integer.parseInt(lines.getFirst());
             writes = new ArrayList<>(lines.subList(1, lines.size()));
             isLoading = false;
-            happen(new ReplicationEvent.SnapshotLoaded());
+            handle(new ReplicationEvent.SnapshotLoaded());
             List<Runnable> missed = List.copyOf(whileLoading);
             whileLoading.clear();
             missed.forEach(Runnable::run);
@@ -319,7 +319,7 @@ final class SimulatedServer {
         private SimulatedConnection connection;
 
         /// Does `action` once nothing is being loaded, unless the node has given up this connection by then.
-        private void whenHeard(Runnable action) {
+        private void whenReachable(Runnable action) {
             whenLoaded(() -> {
                 if (master.filter(current -> current == connection).isPresent()) {
                     action.run();
@@ -329,12 +329,12 @@ final class SimulatedServer {
 
         @Override
         public void connected() {
-            whenHeard(() -> happen(new ReplicationEvent.MasterConnected()));
+            whenReachable(() -> handle(new ReplicationEvent.MasterConnected()));
         }
 
         @Override
         public void received(ByteBuffer bytes) {
-            whenHeard(() -> happen(new ReplicationEvent.MasterSent(bytes)));
+            whenReachable(() -> handle(new ReplicationEvent.MasterSent(bytes)));
         }
 
         @Override
@@ -342,7 +342,7 @@ final class SimulatedServer {
             if (isLoading && random.nextBoolean()) {
                 end(reason);
             } else {
-                whenHeard(() -> end(reason));
+                whenReachable(() -> end(reason));
             }
         }
 
@@ -350,7 +350,7 @@ final class SimulatedServer {
         private void end(String reason) {
             if (master.filter(current -> current == connection).isPresent()) {
                 master = Optional.empty();
-                happen(new ReplicationEvent.MasterLost(reason));
+                handle(new ReplicationEvent.MasterLost(reason));
             }
         }
     }
@@ -367,7 +367,7 @@ final class SimulatedServer {
 
         @Override
         public void received(ByteBuffer bytes) {
-            happen(new ReplicationEvent.ReplicaHeard(id));
+            handle(new ReplicationEvent.ReplicaInputReceived(id));
             while (bytes.hasRemaining() && clients.containsKey(id)) {
                 if (decoder.decode(bytes, RequestLimits.DEFAULT) instanceof Decoded.Complete<Request>(Request request)) {
                     answer(request);
@@ -381,22 +381,22 @@ final class SimulatedServer {
             } else if (request.name().equalsIgnoreCase("ping")) {
                 perform(new ReplicationAction.Answer(id, Reply.simple("PONG")));
             } else {
-                happen(new ReplicationEvent.ClientAsked(id, request));
+                handle(new ReplicationEvent.ClientAsked(id, request));
             }
         }
 
         @Override
         public void drained() {
             if (fileReceivers.remove(id)) {
-                happen(new ReplicationEvent.SnapshotFileSent(id));
+                handle(new ReplicationEvent.SnapshotFileSent(id));
             }
-            happen(new ReplicationEvent.ReplicaTook(id));
+            handle(new ReplicationEvent.ReplicaTook(id));
         }
 
         @Override
         public void closed(String reason) {
             if (clients.remove(id) != null) {
-                happen(new ReplicationEvent.ClientLeft(id));
+                handle(new ReplicationEvent.ClientLeft(id));
             }
         }
     }

@@ -89,10 +89,10 @@ class StreamFeatureProperties {
     void aFullSyncForgetsTheFeaturesOfTheOldHistory() {
         ScriptedServer server = new ScriptedServer().synced();
         server.masterSends(resp(Write.FIELD_TTL.line));
-        server.happen(new MasterLost("reset"));
+        server.handle(new MasterLost("reset"));
         server.handshake();
         server.masterSends(ScriptedServer.FULLRESYNC + "$3\r\nrdb");
-        server.happen(new DatasetDiscarded(), new SnapshotLoaded());
+        server.handle(new DatasetDiscarded(), new SnapshotLoaded());
 
         resume(server, Kind.REDIS_7_2, server.offset());
 

@@ -30,7 +30,7 @@ public final class SimulatedConnection {
         far.other = Optional.of(this);
     }
 
-    void tell(Peer named) {
+    void setPeer(Peer named) {
         peer = named;
     }
 

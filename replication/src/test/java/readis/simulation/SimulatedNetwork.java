@@ -94,7 +94,7 @@ public final class SimulatedNetwork {
             if (listeners.containsKey(to) && connects(from, to)) {
                 SimulatedConnection far = new SimulatedConnection(this, to, from, Unconnected.PEER);
                 near.join(far);
-                far.tell(listeners.get(to).accept(far));
+                far.setPeer(listeners.get(to).accept(far));
                 connections.add(near);
                 near.begin();
             } else {

@@ -4,7 +4,7 @@ package readis.scripting;
 final class BaseLibrary {
 
     /// Lua's limit on the stack slots of a function.
-    private static final int MOST = 8000;
+    private static final int MAX_STACK_SLOTS = 8000;
 
     private BaseLibrary() {
     }
@@ -20,7 +20,7 @@ final class BaseLibrary {
             return 0;
         }
         long count = (long) last - first + 1;
-        if (count > MOST || !stack.reserve((int) count)) {
+        if (count > MAX_STACK_SLOTS || !stack.reserve((int) count)) {
             throw LuaError.placed("too many results to unpack");
         }
         for (int i = 0; i < count; i++) {

@@ -73,7 +73,7 @@ final class Compiler {
             throw new CompileException(Bytes.of("chunk is too long"));
         }
         if (length > 0 && Stack.MEMORY.get(ValueLayout.JAVA_BYTE, text) == COMPILED) {
-            throw new CompileException(Bytes.ofLatin1(complaint(stack, name).replaceFirst("char\\(1\\)'$", "char(27)'")));
+            throw new CompileException(Bytes.ofLatin1(errorMessage(stack, name).replaceFirst("char\\(1\\)'$", "char(27)'")));
         }
         if (!compiles(stack, text, length, name)) {
             throw new CompileException(take(stack));
@@ -82,7 +82,7 @@ final class Compiler {
     }
 
     /// The error of a compiler without bytecode support, for which byte 27 is as invalid as byte 1.
-    private String complaint(Stack stack, long name) {
+    private String errorMessage(Stack stack, long name) {
         try (Arena moment = Arena.ofConfined()) {
             compiles(stack, copy(Bytes.of("\1"), moment), 1, name);
         }

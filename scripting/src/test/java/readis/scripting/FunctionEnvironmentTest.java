@@ -11,12 +11,12 @@ import readis.protocol.Reply;
 /// `getfenv`, `setfenv` and `newproxy` match redis-server 7.2, except where one script could affect the next.
 class FunctionEnvironmentTest {
 
-    private final Workshop workshop = new Workshop();
+    private final Workshop harness = new Workshop();
 
     @Test
     void usage() {
-        assertThat(workshop.eval("local own = {} setfenv(1, own) x = 5 return own.x")).isEqualTo(Reply.integer(5));
-        assertThat(workshop.eval("local q = newproxy(true) local m = getmetatable(q) "
+        assertThat(harness.eval("local own = {} setfenv(1, own) x = 5 return own.x")).isEqualTo(Reply.integer(5));
+        assertThat(harness.eval("local q = newproxy(true) local m = getmetatable(q) "
                 + "m.__index = function(_, name) return name end m.__len = function() return 9 end "
                 + "return {q.abc, #q, newproxy(q).x}"))
                 .isEqualTo(Reply.array(Reply.bulk("abc"), Reply.integer(9), Reply.bulk("x")));
@@ -33,7 +33,7 @@ class FunctionEnvironmentTest {
         "(function() local q = newproxy(true) return getmetatable(newproxy(q)) == getmetatable(q) end)()",
         "getmetatable(getmetatable(newproxy(true))) == nil and next(getmetatable(newproxy(true))) == nil"})
     void isAsInRedis(String expression) {
-        assertThat(workshop.eval("local result = " + expression + " return result")).isEqualTo(Reply.integer(1));
+        assertThat(harness.eval("local result = " + expression + " return result")).isEqualTo(Reply.integer(1));
     }
 
     @ParameterizedTest
@@ -50,19 +50,19 @@ class FunctionEnvironmentTest {
         "newproxy(newproxy())  | bad argument #1 to 'newproxy' (boolean or proxy expected)",
         "setmetatable(newproxy(true), {}) | bad argument #1 to 'setmetatable' (table expected, got userdata)"})
     void errorsAreThoseOfRedisAndTellTheLine(String call, String message) {
-        assertThat(workshop.eval("\n" + call).toString()).contains("ERR user_script:2: " + message + " script: ");
+        assertThat(harness.eval("\n" + call).toString()).contains("ERR user_script:2: " + message + " script: ");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"getfenv(9)", "setfenv(pairs, {})", "newproxy(1)", "unpack({}, 1, 9000)", "loadstring({})"})
     void theyTellItAlsoWhenNothingComesAfterThem(String call) {
-        assertThat(workshop.eval("\nreturn " + call).toString()).contains("ERR user_script:2: ", "on @user_script:2.");
+        assertThat(harness.eval("\nreturn " + call).toString()).contains("ERR user_script:2: ", "on @user_script:2.");
     }
 
     @Test
     void aScriptFindsItsGlobalsWhateverItDidTheLastTime() {
         for (int i = 0; i < 2; i++) {
-            assertThat(workshop.eval("local own = {} setfenv(1, own) x = 5 return own.x")).isEqualTo(Reply.integer(5));
+            assertThat(harness.eval("local own = {} setfenv(1, own) x = 5 return own.x")).isEqualTo(Reply.integer(5));
         }
     }
 
@@ -70,8 +70,8 @@ class FunctionEnvironmentTest {
     @ValueSource(strings = {"setfenv(0, {})", "setfenv(xpcall, {})",
         "xpcall(function() for level = 2, 9 do pcall(setfenv, level, {}) end end, type)"})
     void theWorldOfAllScriptsStays(String script) {
-        workshop.eval(script);
-        assertThat(workshop.eval("return getfenv(0) == _G and getfenv(xpcall) == _G")).isEqualTo(Reply.integer(1));
-        assertThat(workshop.eval("return loadstring('return type(redis)')()")).isEqualTo(Reply.bulk("table"));
+        harness.eval(script);
+        assertThat(harness.eval("return getfenv(0) == _G and getfenv(xpcall) == _G")).isEqualTo(Reply.integer(1));
+        assertThat(harness.eval("return loadstring('return type(redis)')()")).isEqualTo(Reply.bulk("table"));
     }
 }

@@ -56,12 +56,12 @@ class InterpreterTest {
 
     @Test
     void garbageOfOneScriptIsNotCountedForTheNext() {
-        Workshop workshop = new Workshop();
-        workshop.scripting().directives().get(1).set("8mb");
+        Workshop harness = new Workshop();
+        harness.scripting().directives().get(1).set("8mb");
         for (int i = 0; i < 5; i++) {
-            assertThat(workshop.eval("local t = {} for i = 1, 6e4 do t[i] = {i} end return #t"))
+            assertThat(harness.eval("local t = {} for i = 1, 6e4 do t[i] = {i} end return #t"))
                     .isEqualTo(Reply.integer(60_000));
-            assertThat(workshop.eval("local t = {} for i = 1, 4e4 do t[i] = ('x'):rep(100) .. i end return #t"))
+            assertThat(harness.eval("local t = {} for i = 1, 4e4 do t[i] = ('x'):rep(100) .. i end return #t"))
                     .isEqualTo(Reply.integer(40_000));
         }
     }
@@ -69,13 +69,13 @@ class InterpreterTest {
     /// Comparing 20,000 names pairwise takes minutes; a hash table takes under a second.
     @Test
     void aLibraryMayHaveManyFunctions() {
-        Workshop workshop = new Workshop();
+        Workshop harness = new Workshop();
         String library = "#!lua name=l\nlocal function f() return 1 end\n" + IntStream.range(0, 20_000)
                 .mapToObj(i -> "redis.register_function('f" + i + "', f)\n").collect(Collectors.joining());
         Assertions.assertTimeoutPreemptively(Duration.ofSeconds(10), () -> {
-            assertThat(workshop.ask("FUNCTION", "LOAD", library)).isEqualTo(Reply.bulk("l"));
-            assertThat(workshop.ask("FUNCTION", "LOAD", "REPLACE", library)).isEqualTo(Reply.bulk("l"));
+            assertThat(harness.ask("FUNCTION", "LOAD", library)).isEqualTo(Reply.bulk("l"));
+            assertThat(harness.ask("FUNCTION", "LOAD", "REPLACE", library)).isEqualTo(Reply.bulk("l"));
         });
-        assertThat(workshop.ask("FCALL", "F19999", "0")).isEqualTo(Reply.integer(1));
+        assertThat(harness.ask("FCALL", "F19999", "0")).isEqualTo(Reply.integer(1));
     }
 }

@@ -20,28 +20,28 @@ import readis.protocol.WireBuffer;
 /// uses a minimal trigger and checks that scripts still run afterwards.
 class LuaHolesTest {
 
-    private final Workshop workshop = new Workshop();
+    private final Workshop harness = new Workshop();
 
     @AfterEach
     void scriptsRunOn() {
-        assertThat(workshop.eval("return 1")).isEqualTo(Reply.integer(1));
-        assertThat(workshop.log()).isEmpty();
+        assertThat(harness.eval("return 1")).isEqualTo(Reply.integer(1));
+        assertThat(harness.log()).isEmpty();
     }
 
     private void fails(String script, String message) {
-        assertThat(workshop.eval(script)).isInstanceOf(Reply.Error.class);
-        assertThat(workshop.eval(script).toString()).contains(message);
+        assertThat(harness.eval(script)).isInstanceOf(Reply.Error.class);
+        assertThat(harness.eval(script).toString()).contains(message);
     }
 
     private void limitMemory(String size) {
-        workshop.scripting().directives().get(1).set(size);
+        harness.scripting().directives().get(1).set(size);
     }
 
     /// A function with many parameters and `...` that is called with none, wherever the stack ends.
     @Test
     void cve20145461ParametersThatAreNotGivenHaveRoomOnTheStack() {
         String parameters = "p1" + IntStream.rangeClosed(2, 100).mapToObj(i -> ", p" + i).collect(Collectors.joining());
-        assertThat(workshop.eval("""
+        assertThat(harness.eval("""
                 local function many(%s, ...) return p1 == nil and p100 == nil and select('#', ...) == 0 end
                 local function at(depth) return depth == 0 and {many()} or at(depth - 1) and {many()} end
                 for depth = 1, 300 do
@@ -56,7 +56,7 @@ class LuaHolesTest {
     @ValueSource(strings = {"struct.pack('>I2147483648', '10')", "struct.unpack('I99999999999', 'abcd')",
         "struct.unpack('>I4', 'abcd', 2^32 - 2)", "struct.size('I33')"})
     void cve201580802018112192020141472StructCountsWhatItIsGiven(String call) {
-        assertThat(workshop.eval("return " + call)).isInstanceOf(Reply.Error.class);
+        assertThat(harness.eval("return " + call)).isInstanceOf(Reply.Error.class);
     }
 
     /// MessagePack whose declared length exceeds its data.
@@ -77,17 +77,17 @@ class LuaHolesTest {
     /// Negating this number overflows 32 bits.
     @Test
     void cve202431449HexadecimalDigitsAreEightAtMost() {
-        assertThat(workshop.eval("return bit.tohex(65535, -2147483648)")).isEqualTo(Reply.bulk("0000FFFF"));
+        assertThat(harness.eval("return bit.tohex(65535, -2147483648)")).isEqualTo(Reply.bulk("0000FFFF"));
     }
 
     /// Use after free of userdata with finalizers, when SCRIPT FLUSH closed Lua.
     @Test
     void cve202446981ScriptsHaveNoFinalizers() {
-        workshop.eval("for i = 1, 100 do local metatable = getmetatable(newproxy(true)) "
+        harness.eval("for i = 1, 100 do local metatable = getmetatable(newproxy(true)) "
                 + "metatable.__gc = function() redis.call('INCR', 'a') end "
                 + "rawset(metatable, '__gc', metatable.__newindex or redis.call) end collectgarbage()");
-        assertThat(workshop.ask("SCRIPT", "FLUSH")).isEqualTo(Reply.OK);
-        assertThat(workshop.ask("GET", "a")).isEqualTo(Reply.NULL);
+        assertThat(harness.ask("SCRIPT", "FLUSH")).isEqualTo(Reply.OK);
+        assertThat(harness.ask("GET", "a")).isEqualTo(Reply.NULL);
     }
 
     /// The number of values does not fit into 32 bits.
@@ -101,7 +101,7 @@ class LuaHolesTest {
     @Test
     void cve202546818MetatablesOfBasicTypesCannotBeChanged() {
         fails("getmetatable('').__index = function() return 1 end", "Attempt to modify a readonly table");
-        assertThat(workshop.eval("return {tostring(getmetatable(1)), tostring(getmetatable(nil)), "
+        assertThat(harness.eval("return {tostring(getmetatable(1)), tostring(getmetatable(nil)), "
                 + "tostring(getmetatable(true)), tostring(getmetatable(type))}"))
                 .isEqualTo(Reply.array(Reply.bulk("nil"), Reply.bulk("nil"), Reply.bulk("nil"), Reply.bulk("nil")));
     }
@@ -109,7 +109,7 @@ class LuaHolesTest {
     /// A long bracket whose level overflows in C.
     @Test
     void cve202546819TextThatTheCompilerCannotCountIsRefused() {
-        assertThat(workshop.eval("local piece, begun = ('='):rep(2^24), false "
+        assertThat(harness.eval("local piece, begun = ('='):rep(2^24), false "
                 + "local f, message = load(function() if begun then return piece end begun = true return 'return [' end) "
                 + "return {tostring(f), message}"))
                 .isEqualTo(Reply.array(Reply.bulk("nil"), Reply.bulk("chunk is too long")));
@@ -118,13 +118,13 @@ class LuaHolesTest {
     /// The compiler does not anchor all of its objects, so the collector must not run during compilation.
     @Test
     void cve202549844NothingIsCollectedWhileACompilerWorks() {
-        assertThat(workshop.eval("""
+        assertThat(harness.eval("""
                 local text = 'return {' .. ('{},'):rep(2e5) .. '}'
                 local weak = setmetatable({{}}, {__mode = 'v'})
                 assert(loadstring(text, 'a name'))
                 return #weak
                 """)).isEqualTo(Reply.integer(1));
-        assertThat(workshop.eval("""
+        assertThat(harness.eval("""
                 local done = false
                 local f = load(function()
                   collectgarbage()
@@ -144,7 +144,7 @@ class LuaHolesTest {
     void cve202567733AReplyIsOneLine(String script) {
         for (RespVersion version : RespVersion.values()) {
             WireBuffer wire = new WireBuffer();
-            ReplyEncoder.encode(workshop.eval(script), version, wire);
+            ReplyEncoder.encode(harness.eval(script), version, wire);
             String text = new String(wire.takeAll(), java.nio.charset.StandardCharsets.ISO_8859_1);
             assertThat(text).endsWith("\r\n").doesNotContain("\n+");
         }
@@ -153,16 +153,16 @@ class LuaHolesTest {
     /// A library is deleted while its slow function runs, as when a replica loads another master's data.
     @Test
     void cve202623631AFunctionOutlivesItsLibrary() {
-        workshop.ask("FUNCTION", "LOAD", "#!lua name=l\nlocal t = {'kept'} redis.register_function('f', function() "
+        harness.ask("FUNCTION", "LOAD", "#!lua name=l\nlocal t = {'kept'} redis.register_function('f', function() "
                 + "for i = 1, 1e6 do t[2] = {} end collectgarbage() return t[1] end)");
-        workshop.scripting().directives().getFirst().set("1");
+        harness.scripting().directives().getFirst().set("1");
         Request flush = Request.of("FUNCTION", "FLUSH");
-        workshop.whileBusy(() -> {
-            workshop.find(flush).handler().orElseThrow().handle(workshop.session(), flush);
+        harness.whileBusy(() -> {
+            harness.find(flush).handler().orElseThrow().handle(harness.session(), flush);
             return false;
         });
-        assertThat(workshop.ask("FCALL", "f", "0")).isEqualTo(Reply.bulk("kept"));
-        assertThat(workshop.ask("FCALL", "f", "0").toString()).contains("Function not found");
-        assertThat(workshop.scripting().librarySources()).isEqualTo(List.<Bytes>of());
+        assertThat(harness.ask("FCALL", "f", "0")).isEqualTo(Reply.bulk("kept"));
+        assertThat(harness.ask("FCALL", "f", "0").toString()).contains("Function not found");
+        assertThat(harness.scripting().librarySources()).isEqualTo(List.<Bytes>of());
     }
 }

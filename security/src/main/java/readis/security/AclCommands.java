@@ -28,7 +28,7 @@ import readis.protocol.command.Session;
 final class AclCommands {
 
     private static final int DEFAULT_BITS = 256;
-    private static final int MOST_BITS = 4096;
+    private static final int MAX_BITS = 4096;
     private static final int BITS_A_DIGIT = 4;
     private static final long SHOWN_ENTRIES = 10;
 
@@ -134,9 +134,9 @@ final class AclCommands {
     private Reply password(Session session, Request request) {
         atMost(3, request);
         long bits = request.size() == 2 ? DEFAULT_BITS : number(request.word(2));
-        if (bits <= 0 || bits > MOST_BITS) {
+        if (bits <= 0 || bits > MAX_BITS) {
             throw failed("ACL GENPASS argument must be the number of bits for the output password, a positive number up to "
-                    + MOST_BITS);
+                    + MAX_BITS);
         }
         int digits = (int) (bits + BITS_A_DIGIT - 1) / BITS_A_DIGIT;
         byte[] secret = new byte[(digits + 1) / 2];

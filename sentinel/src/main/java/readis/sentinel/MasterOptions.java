@@ -84,8 +84,8 @@ final class MasterOptions {
         return SentinelCommands.error("ERR Invalid argument '" + value + "' for SENTINEL SET '" + option + "'");
     }
 
-    private static long number(Bytes word, long least, String option) {
-        return Integers.parse(word).stream().filter(number -> number >= least).findFirst()
+    private static long number(Bytes word, long min, String option) {
+        return Integers.parse(word).stream().filter(number -> number >= min).findFirst()
                 .orElseThrow(() -> invalid(word.toString(), option));
     }
 

@@ -51,7 +51,7 @@ public final class Sentinel implements Subsystem {
     }
 
     /// Handles `event` and performs the resulting actions.
-    public void happen(SentinelEvent event) {
+    public void handle(SentinelEvent event) {
         node.on(event).forEach(port);
     }
 
@@ -70,7 +70,7 @@ public final class Sentinel implements Subsystem {
 
     @Override
     public void tick() {
-        happen(new SentinelEvent.Ticked());
+        handle(new SentinelEvent.Ticked());
     }
 
     /// Performs the actions that commands have queued, before their replies are sent.

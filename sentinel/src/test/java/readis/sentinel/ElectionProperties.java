@@ -35,22 +35,22 @@ class ElectionProperties {
     @Property(generation = GenerationMode.EXHAUSTIVE)
     @Law("SEN-1")
     void aVoteIsGrantedOnlyInAnUnusedCurrentEpoch(@ForAll @IntRange(min = 1, max = 3) int first,
-            @ForAll @IntRange(max = 3) int heard, @ForAll Interruption interruption,
+            @ForAll @IntRange(max = 3) int helloEpoch, @ForAll Interruption interruption,
             @ForAll @IntRange(max = 3) int second) {
         ScriptedSentinel sentinel = new ScriptedSentinel(2);
         Reply reply = sentinel.process.run(Request.of("SENTINEL", "is-master-down-by-addr", "a", "6379", "" + first, "ann"));
         assertThat(ScriptedSentinel.text(reply)).isEqualTo("0 ann " + first);
         assertThat(sentinel.process.file()).as("saved before the reply").contains("leader-epoch m " + first);
-        sentinel.hello("y", heard, "a", 0);
+        sentinel.hello("y", helloEpoch, "a", 0);
         switch (interruption) {
             case NONE -> { }
             case CRASH -> sentinel.restart();
             case RESET -> sentinel.run("SENTINEL RESET m");
-            case SWITCH -> sentinel.hello("y", heard, "b", 1);
+            case SWITCH -> sentinel.hello("y", helloEpoch, "b", 1);
         }
         String refusal = (interruption == Interruption.NONE ? "0 ann " : "0 * ") + first;
         assertThat(sentinel.run("SENTINEL is-master-down-by-addr " + sentinel.masterAddress() + " " + second + " bob"))
-                .isEqualTo(second > first && second >= heard ? "0 bob " + second : refusal);
+                .isEqualTo(second > first && second >= helloEpoch ? "0 bob " + second : refusal);
     }
 
     enum Otherwise { ABSTAINS, VOTES_FOR_A_RIVAL, VOTED_EARLIER, VOTES_LATER }

@@ -20,11 +20,11 @@ class ScriptQueueTest {
 
     @Test
     void aScriptReceivesTheEventAndLeavesTheQueueOnSuccess() {
-        sentinel.happen(new SentinelEvent.ScriptStarted(1, OptionalLong.of(42)));
+        sentinel.handle(new SentinelEvent.ScriptStarted(1, OptionalLong.of(42)));
         sentinel.pass(300);
         assertThat(pending()).isEqualTo(
                 "argv=notify.sh +monitor master m a 6379 quorum 2 flags=running pid=42 run-time=300 retry-num=1");
-        sentinel.happen(new SentinelEvent.ScriptEnded(1, 0, 0));
+        sentinel.handle(new SentinelEvent.ScriptEnded(1, 0, 0));
         assertThat(pending()).isEmpty();
         assertThat(sentinel.log).endsWith("+script-child 42", "-script-child 42 0 0");
         assertThat(sentinel.events).hasSize(1);
@@ -34,18 +34,18 @@ class ScriptQueueTest {
     void statusOneIsRetriedWithBackoffForTenAttempts() {
         sentinel.run("SENTINEL DEBUG script-retry-delay 100");
         for (long delay = 100; delay <= 25_600; delay *= 2) {
-            sentinel.happen(new SentinelEvent.ScriptEnded(1, 1, 0));
+            sentinel.handle(new SentinelEvent.ScriptEnded(1, 1, 0));
             assertThat(pending()).contains("flags=scheduled pid=0 run-delay=" + delay + " ");
             sentinel.pass(delay);
         }
-        sentinel.happen(new SentinelEvent.ScriptEnded(1, 1, 0));
+        sentinel.handle(new SentinelEvent.ScriptEnded(1, 1, 0));
         assertThat(sentinel.actions(SentinelAction.RunScript.class)).hasSize(10);
         assertThat(sentinel.events).endsWith("-script-error notify.sh 0 1");
     }
 
     @Test
     void aScriptThatCannotBeExecutedIsNotRetried() {
-        sentinel.happen(new SentinelEvent.ScriptStarted(1, OptionalLong.empty()));
+        sentinel.handle(new SentinelEvent.ScriptStarted(1, OptionalLong.empty()));
         assertThat(pending()).isEmpty();
         assertThat(sentinel.events).endsWith("-script-error notify.sh 0 2");
     }
@@ -54,7 +54,7 @@ class ScriptQueueTest {
     void aSlowScriptIsKilledAndRetried() {
         assertThat(sentinel.await("-script-timeout")).isEqualTo(60_100);
         assertThat(sentinel.actions).contains(new SentinelAction.KillScript(1));
-        sentinel.happen(new SentinelEvent.ScriptEnded(1, 0, 9));
+        sentinel.handle(new SentinelEvent.ScriptEnded(1, 0, 9));
         assertThat(pending()).contains("run-delay=30000");
     }
 
@@ -70,7 +70,7 @@ class ScriptQueueTest {
     void scriptsMayEndInAnyOrder() {
         sentinel.run("SENTINEL SET m quorum 3");
         sentinel.pass(100);
-        sentinel.happen(new SentinelEvent.ScriptEnded(2, 0, 0));
+        sentinel.handle(new SentinelEvent.ScriptEnded(2, 0, 0));
         assertThat(pending()).contains("+monitor").doesNotContain("+set");
     }
 }

@@ -159,10 +159,10 @@ final class ScriptedSentinel {
 
     /// Delivers raw input on the Pub/Sub connection to `host`.
     void push(String host, ByteBuffer bytes) {
-        happen(new SentinelEvent.Received(subscriptions.get(host), bytes));
+        handle(new SentinelEvent.Received(subscriptions.get(host), bytes));
     }
 
-    void happen(SentinelEvent event) {
+    void handle(SentinelEvent event) {
         inbox.add(event);
         settle();
     }
@@ -189,7 +189,7 @@ final class ScriptedSentinel {
     void settle() {
         process.sentinel().beforeSleep();
         while (!inbox.isEmpty()) {
-            process.sentinel().happen(inbox.remove());
+            process.sentinel().handle(inbox.remove());
         }
     }
 

@@ -56,7 +56,7 @@ final class SentinelProcess implements SentinelEnvironment {
         file.stream().map(line -> words(line).stream().map(SurrogateEscape::decode).toList())
                 .sorted(Comparator.comparingInt(words -> sentinel.rank(words.getFirst()))).forEach(sentinel::configure);
         file = statements();
-        sentinel.happen(new SentinelEvent.Started());
+        sentinel.handle(new SentinelEvent.Started());
     }
 
     static List<Bytes> words(String line) {

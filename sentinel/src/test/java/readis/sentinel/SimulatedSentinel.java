@@ -77,20 +77,20 @@ final class SimulatedSentinel {
 
         @Override
         public void connected() {
-            process.sentinel().happen(new SentinelEvent.Connected(number, host));
+            process.sentinel().handle(new SentinelEvent.Connected(number, host));
             // Flushes what was sent while connecting.
             connections.get(number).send(ByteBuffer.allocate(0));
         }
 
         @Override
         public void received(ByteBuffer bytes) {
-            process.sentinel().happen(new SentinelEvent.Received(number, bytes));
+            process.sentinel().handle(new SentinelEvent.Received(number, bytes));
         }
 
         @Override
         public void closed(String reason) {
             if (connections.remove(number) != null) {
-                process.sentinel().happen(new SentinelEvent.Closed(number));
+                process.sentinel().handle(new SentinelEvent.Closed(number));
             }
         }
     }

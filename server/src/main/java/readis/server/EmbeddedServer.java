@@ -29,7 +29,7 @@ public final class EmbeddedServer implements AutoCloseable {
 
     /// The launcher's stack size: scripts can serialize deeply nested tables.
     private static final long STACK = 16L << 20;
-    private static final int MOST_DRAIN_ROUNDS = 1000;
+    private static final int MAX_DRAIN_ROUNDS = 1000;
 
     private final Server server;
     private final ClientServices services;
@@ -37,51 +37,52 @@ public final class EmbeddedServer implements AutoCloseable {
     private final Session session = Session.forReplay();
     private final CompletableFuture<Void> end = new CompletableFuture<>();
 
-    private EmbeddedServer(Server server, Gate entrance) throws IOException {
+    private EmbeddedServer(Server server, Gate interceptor) throws IOException {
         this.server = server;
         services = server.clientServices();
         server.replication().module().paceBy(() -> TimeUnit.NANOSECONDS.toMillis(services.clock().nanoTime()));
         ClientRequests requests = services.requests();
         loop = new ServerLoop(server, services.answeredBy(
-                (client, request) -> answer(entrance, requests, client, request)), 0);
+                (client, request) -> answer(interceptor, requests, client, request)), 0);
         Thread.ofPlatform().name("readis-" + port()).daemon().stackSize(STACK).start(this::serve);
     }
 
     /// Starts a server and waits until it has loaded its data.
     ///
     /// @param time the clock by which keys expire
-    /// @param entrance a gate that checks client requests before all others, on the command thread. A request that it
+    /// @param interceptor a gate that checks client requests before all others, on the command thread. A request that it
     ///     postpones waits for [#resume]
     /// @throws IOException when the server cannot listen
     /// @throws RuntimeException when its settings or files are invalid
-    public static EmbeddedServer start(InstantSource time, List<ConfigurationLine> settings, Gate entrance)
+    public static EmbeddedServer start(InstantSource time, List<ConfigurationLine> settings, Gate interceptor)
             throws IOException {
-        return start(new Server(time, new SecureRandom()), settings, entrance);
+        return start(new Server(time, new SecureRandom()), settings, interceptor);
     }
 
     /// Like [#start], for a sentinel.
     ///
     /// @param file where it saves its state
-    public static EmbeddedServer startSentinel(InstantSource time, List<ConfigurationLine> settings, Gate entrance,
+    public static EmbeddedServer startSentinel(InstantSource time, List<ConfigurationLine> settings, Gate interceptor,
             Path file) throws IOException {
         Server server = new Server(Environment.system(time, new SecureRandom(), new FileDisk()), ServerMode.SENTINEL);
         server.configuration().readFrom(file);
-        return start(server, settings, entrance);
+        return start(server, settings, interceptor);
     }
 
-    private static EmbeddedServer start(Server server, List<ConfigurationLine> settings, Gate entrance) throws IOException {
+    private static EmbeddedServer start(Server server, List<ConfigurationLine> settings, Gate interceptor)
+            throws IOException {
         server.configuration().load(settings);
         server.security().start();
         server.settings().admin().check(server.security());
-        EmbeddedServer started = new EmbeddedServer(server, entrance);
+        EmbeddedServer started = new EmbeddedServer(server, interceptor);
         while (started.call(server.files()::isIncomplete)) {
             Thread.onSpinWait();
         }
         return started;
     }
 
-    private Reply answer(Gate entrance, ClientRequests requests, Session client, Request request) {
-        Gate.Verdict verdict = server.table().find(request).map(command -> entrance.check(client, command, request))
+    private Reply answer(Gate interceptor, ClientRequests requests, Session client, Request request) {
+        Gate.Verdict verdict = server.table().find(request).map(command -> interceptor.check(client, command, request))
                 .orElse(Gate.Verdict.PASS);
         return switch (verdict) {
             case Gate.Verdict.Pass() -> requests.handle(client, request);
@@ -134,7 +135,7 @@ public final class EmbeddedServer implements AutoCloseable {
     /// by a bounded number of rounds.
     public void drain() {
         long before = -1;
-        for (int round = 0; round < MOST_DRAIN_ROUNDS; round++) {
+        for (int round = 0; round < MAX_DRAIN_ROUNDS; round++) {
             awaitRound();
             long progress = call(() -> services.statistics().bytesRead + services.statistics().commandsProcessed);
             if (progress == before) {

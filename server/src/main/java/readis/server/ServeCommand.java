@@ -239,7 +239,7 @@ class ServeCommand implements Callable<Integer> {
     private static void sayLastWords() {
         try {
             BARE_OUTPUT.write(LAST_WORDS);
-        } catch (IOException unheard) {
+        } catch (IOException _) {
             // There is nowhere left to report this.
         }
     }

@@ -64,7 +64,7 @@ final class ServerCommands implements Subsystem {
 
     /// Returns Unix time as seconds and microseconds.
     private Reply time(Session session, Request request) {
-        Instant now = clock.told();
+        Instant now = clock.reported();
         return Reply.array(Reply.bulk(Bytes.of(now.getEpochSecond())), Reply.bulk(Bytes.of(now.getNano() / 1000L)));
     }
 

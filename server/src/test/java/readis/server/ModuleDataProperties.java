@@ -70,23 +70,23 @@ class ModuleDataProperties {
 
     @Property(tries = 60)
     @Law("SRV-16")
-    void notesFollowTheirKeys(@ForAll("stories") List<String> story) {
-        follow(NotesModule.class, story);
+    void notesFollowTheirKeys(@ForAll("scenarios") List<String> scenario) {
+        follow(NotesModule.class, scenario);
     }
 
     @Example
     @Rejects("SRV-16")
     void rejectsAModuleThatDoesNotFollowCopies() {
-        Mutants.assertRejected(stories(), story -> follow(NotesThatStay.class, story));
+        Mutants.assertRejected(scenarios(), scenario -> follow(NotesThatStay.class, scenario));
     }
 
     @Example
     @Rejects("SRV-16")
     void rejectsAModuleThatSavesNothing() {
-        Mutants.assertRejected(stories(), story -> follow(NotesInMemory.class, story));
+        Mutants.assertRejected(scenarios(), scenario -> follow(NotesInMemory.class, scenario));
     }
 
-    private static void follow(Class<? extends NotesModule> module, List<String> story) {
+    private static void follow(Class<? extends NotesModule> module, List<String> scenario) {
         ModuleJars.naming(folder.resolve("notes.jar"), module);
         HandClock clock = new HandClock();
         Server server = new Server(clock, Seed.random(), new LosingDisk());
@@ -94,10 +94,10 @@ class ModuleDataProperties {
                 "--module-dir", folder.toString(), "--enable-debug-command", "yes", "--appendonly", "yes", "--save", "")));
         server.files().start(false, () -> { });
         Session session = server.newSession();
-        for (String line : story) {
+        for (String line : scenario) {
             run(server, session, clock, line);
-            Map<String, Reply> notes = told(server, session, "NOTED");
-            assertThat(notes).as("after %s of %s", line, story).isEqualTo(told(server, session, "GET"));
+            Map<String, Reply> notes = repliesByKey(server, session, "NOTED");
+            assertThat(notes).as("after %s of %s", line, scenario).isEqualTo(repliesByKey(server, session, "GET"));
             assertThat(server.dispatch(session, Request.of("NOTES"))).isEqualTo(Reply.integer(notes.size()));
         }
     }
@@ -129,7 +129,7 @@ class ModuleDataProperties {
     }
 
     /// What the command answers for each key of all databases.
-    private static Map<String, Reply> told(Server server, Session session, String command) {
+    private static Map<String, Reply> repliesByKey(Server server, Session session, String command) {
         int selected = session.database();
         Map<String, Reply> replies = new TreeMap<>();
         for (Database database : server.keyspace().databases().subList(0, 2)) {
@@ -145,7 +145,7 @@ class ModuleDataProperties {
     }
 
     @Provide
-    static Arbitrary<List<String>> stories() {
+    static Arbitrary<List<String>> scenarios() {
         Arbitrary<String> keys = Arbitraries.of("a", "b", "c");
         Arbitrary<String> pairs = Combinators.combine(Arbitraries.of("RENAME %s %s", "RENAMENX %s %s", "COPY %s %s",
                 "COPY %s %s REPLACE", "COPY %s %s DB 1", "COPY %s %s DB 0 REPLACE"), keys, keys).as(String::formatted);

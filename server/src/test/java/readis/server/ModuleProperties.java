@@ -80,21 +80,21 @@ class ModuleProperties {
 
     @Property(tries = 30)
     @Law("SRV-15")
-    void whatIsRefusedOrUnloadedLeavesNothing(@ForAll("stories") List<String> story) {
-        leavesNothing(server, story);
+    void whatIsRefusedOrUnloadedLeavesNothing(@ForAll("scenarios") List<String> scenario) {
+        leavesNothing(server, scenario);
     }
 
     @Example
     @Rejects("SRV-15")
     void rejectsAServerThatForgetsToUnload() {
         Function<Request, Reply> forgetful = request -> request.equals(UNLOAD_HALF) ? Reply.OK : server.apply(request);
-        Mutants.assertRejected(stories(), story -> leavesNothing(forgetful, story));
+        Mutants.assertRejected(scenarios(), scenario -> leavesNothing(forgetful, scenario));
     }
 
     /// Each module is loaded, if it can be, and unloaded again.
-    private static void leavesNothing(Function<Request, Reply> server, List<String> story) {
+    private static void leavesNothing(Function<Request, Reply> server, List<String> scenario) {
         List<Reply> before = ABOUT_THE_SERVER.stream().map(server).toList();
-        for (String name : story) {
+        for (String name : scenario) {
             if (server.apply(Request.of("MODULE", "LOAD", jar(name).toString())).equals(Reply.OK)) {
                 assertThat(name).isIn("notes", "half");
                 assertThat(server.apply(Request.of("MODULE", "UNLOAD", name))).isEqualTo(Reply.OK);
@@ -104,7 +104,7 @@ class ModuleProperties {
     }
 
     @Provide
-    static Arbitrary<List<String>> stories() {
+    static Arbitrary<List<String>> scenarios() {
         List<String> names = Stream.concat(BrokenModules.ALL.stream().map(BrokenModules.Case::toString),
                 Stream.of("notes", "half", "half", "nothing", "two", "text", "missing")).toList();
         return Arbitraries.of(names).list().ofMinSize(1).ofMaxSize(6);

@@ -37,7 +37,7 @@ class DeterminismProperties {
 
     @Property(tries = 300)
     @Law("STO-15")
-    void aReplicaWithOtherEncodingsGetsTheSameData(@ForAll("conversations") List<Step> steps, @ForAll("setups") Setup one,
+    void aReplicaWithOtherEncodingsGetsTheSameData(@ForAll("scenarios") List<Step> steps, @ForAll("setups") Setup one,
             @ForAll("setups") Setup other) {
         Conversation master = new Conversation(one.rooms());
         Conversation replica = new Conversation(other.rooms(), _ -> _ -> false, new SipHash(3, 4), Session.forReplay());
@@ -51,7 +51,7 @@ class DeterminismProperties {
     /// SPOP and trimming with `~` are free to choose. The bytes of a HyperLogLog are its encoding.
     @Property(tries = 200)
     @Law("STO-15")
-    void aMasterWithOtherEncodingsComputesTheSameData(@ForAll("conversations") List<Step> steps) {
+    void aMasterWithOtherEncodingsComputesTheSameData(@ForAll("scenarios") List<Step> steps) {
         Conversation compact = new Conversation(new Setup(128, 3000).rooms());
         Conversation large = new Conversation(new Setup(1, 3000).rooms(), clock -> deadline -> clock.millis() > deadline,
                 new SipHash(3, 4), new Session(1, true));
@@ -86,9 +86,9 @@ class DeterminismProperties {
     }
 
     @Provide
-    Arbitrary<List<Step>> conversations() {
+    Arbitrary<List<Step>> scenarios() {
         return Arbitraries.frequencyOf(Tuple.of(3, StepArbitraries.conversationsOnTopics(StepArbitraries.steps())),
                 Tuple.of(1, StreamSteps.conversations(StepArbitraries.passes())),
-                Tuple.of(6, AmbiguousSteps.conversations())).withoutEdgeCases();
+                Tuple.of(6, AmbiguousSteps.scenarios())).withoutEdgeCases();
     }
 }

@@ -13,7 +13,7 @@ class HousekeepingTest {
     private static final int MANY = 20_000;
 
     private Storage storage;
-    private final Conversation talk = new Conversation((keyspace, clock) -> {
+    private final Conversation client = new Conversation((keyspace, clock) -> {
         storage = new Storage(keyspace, clock, Seed.random(), () -> Rooms.LONGEST_STRING, () -> { });
         storage.directives().stream().filter(directive -> directive.name().equals("databases")).findFirst().orElseThrow()
                 .set("100000");
@@ -22,66 +22,67 @@ class HousekeepingTest {
 
     @Test
     void onlyDatabasesThatAreUsedAreLookedAfter() {
-        ContentsInUse inUse = talk.keyspace().contentsInUse();
-        long weight = talk.keyspace().weight();
+        ContentsInUse inUse = client.keyspace().contentsInUse();
+        long weight = client.keyspace().weight();
         assertThat(inUse.size()).isZero();
-        talk.ask("SET a x");
-        talk.ask("SELECT 99999");
-        talk.ask("SET a x");
+        client.ask("SET a x");
+        client.ask("SELECT 99999");
+        client.ask("SET a x");
         assertThat(inUse.size()).isEqualTo(2);
-        assertThat(talk.keyspace().weight()).isGreaterThan(weight);
+        assertThat(client.keyspace().weight()).isGreaterThan(weight);
         storage.tick();
         assertThat(inUse.size()).isZero();
-        talk.ask("FLUSHALL");
-        assertThat(talk.keyspace().weight()).isEqualTo(weight);
+        client.ask("FLUSHALL");
+        assertThat(client.keyspace().weight()).isEqualTo(weight);
     }
 
     @Test
     void aDatabaseThatLostItsKeysBecomesSmall() {
         for (int i = 0; i < MANY; i++) {
-            talk.ask("SET " + i + " x");
+            client.ask("SET " + i + " x");
         }
         for (int i = 1; i < MANY; i++) {
-            talk.ask("DEL " + i);
+            client.ask("DEL " + i);
         }
         tickUntilAllIsAtRest();
-        assertThat(talk.keyspace().databases().getFirst().keyFigures()).extracting(TableFigures::buckets).containsExactly(4);
-        assertThat(talk.ask("SCAN 0")).hasToString(talk.ask("SCAN 0 COUNT 1000000").toString());
+        assertThat(client.keyspace().databases().getFirst().keyFigures())
+                .extracting(TableFigures::buckets).containsExactly(4);
+        assertThat(client.ask("SCAN 0")).hasToString(client.ask("SCAN 0 COUNT 1000000").toString());
     }
 
     @Test
     void aValueThatLostItsElementsBecomesSmall() {
         for (int i = 0; i < MANY; i++) {
-            talk.ask("SADD set m" + i);
-            talk.ask("HSET hash f" + i + " x");
-            talk.ask("ZADD zset 1 m" + i);
+            client.ask("SADD set m" + i);
+            client.ask("HSET hash f" + i + " x");
+            client.ask("ZADD zset 1 m" + i);
         }
         for (int i = 1; i < MANY; i++) {
-            talk.ask("SREM set m" + i);
-            talk.ask("HDEL hash f" + i);
-            talk.ask("ZREM zset m" + i);
+            client.ask("SREM set m" + i);
+            client.ask("HDEL hash f" + i);
+            client.ask("ZREM zset m" + i);
         }
         tickUntilAllIsAtRest();
-        talk.keyspace().databases().getFirst().forEach((key, value) ->
+        client.keyspace().databases().getFirst().forEach((key, value) ->
                 assertThat(value.table().orElseThrow().buckets()).as("%s", key).isEqualTo(4));
     }
 
     @Test
     void aValueThatIsGoneIsForgotten() {
         for (int i = 0; i < MANY; i++) {
-            talk.ask(Request.of("SADD", "set", "m" + i));
+            client.ask(Request.of("SADD", "set", "m" + i));
         }
-        Value set = talk.keyspace().databases().getFirst().peek(Bytes.of("set")).orElseThrow();
+        Value set = client.keyspace().databases().getFirst().peek(Bytes.of("set")).orElseThrow();
         for (int i = 0; !set.table().orElseThrow().isRehashing(); i++) {
-            talk.ask("SADD set n" + i);
+            client.ask("SADD set n" + i);
         }
-        talk.ask("DEL set");
+        client.ask("DEL set");
         storage.tick();
-        assertThat(talk.keyspace().contentsInUse().size()).isZero();
+        assertThat(client.keyspace().contentsInUse().size()).isZero();
     }
 
     private void tickUntilAllIsAtRest() {
-        for (int ticks = 0; talk.keyspace().contentsInUse().size() > 0; ticks++) {
+        for (int ticks = 0; client.keyspace().contentsInUse().size() > 0; ticks++) {
             assertThat(ticks).isLessThan(100);
             storage.tick();
         }

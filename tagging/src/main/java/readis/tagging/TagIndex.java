@@ -78,15 +78,15 @@ final class TagIndex {
 
     /// Adds `tag` to `key`. Returns false if the key already has it.
     boolean add(Bytes key, Bytes tag) {
-        Set<Bytes> borne = tags(key);
-        if (borne.contains(tag)) {
+        Set<Bytes> current = tags(key);
+        if (current.contains(tag)) {
             return false;
         }
         Bearers bearers = keys.find(tag).orElseGet(() -> added(tag));
-        if (borne.isEmpty()) {
+        if (current.isEmpty()) {
             tags.put(key, bearers.tagAlone());
-        } else if (borne.size() == 1) {
-            tags.put(key, new TreeSet<>(List.of(borne.iterator().next(), bearers.tag())));
+        } else if (current.size() == 1) {
+            tags.put(key, new TreeSet<>(List.of(current.iterator().next(), bearers.tag())));
         } else {
             tags.find(key).orElseThrow().add(bearers.tag());
         }
@@ -103,14 +103,14 @@ final class TagIndex {
 
     /// Removes `tag` from `key`. Returns false if the key does not have it.
     boolean remove(Bytes key, Bytes tag) {
-        Set<Bytes> borne = tags.find(key).orElse(Set.of());
-        if (!borne.contains(tag)) {
+        Set<Bytes> current = tags.find(key).orElse(Set.of());
+        if (!current.contains(tag)) {
             return false;
         }
-        if (borne.size() == 1) {
+        if (current.size() == 1) {
             tags.remove(key);
         } else {
-            borne.remove(tag);
+            current.remove(tag);
         }
         removeKey(tag, key);
         return true;
@@ -118,7 +118,7 @@ final class TagIndex {
 
     /// Removes all tags from `key`.
     void clear(Bytes key) {
-        tags.remove(key).ifPresent(borne -> borne.forEach(tag -> removeKey(tag, key)));
+        tags.remove(key).ifPresent(current -> current.forEach(tag -> removeKey(tag, key)));
     }
 
     /// Calls `deletion` for each key with `tag`, and removes those that it reports as deleted. If all are, the tag is
@@ -130,9 +130,9 @@ final class TagIndex {
         for (Bytes key : bearers) {
             if (deletion.test(key)) {
                 gone.add(key);
-                Set<Bytes> borne = tags.remove(key).orElse(alone);
-                if (borne != alone) {
-                    borne.stream().filter(other -> !other.equals(tag)).forEach(other -> removeKey(other, key));
+                Set<Bytes> current = tags.remove(key).orElse(alone);
+                if (current != alone) {
+                    current.stream().filter(other -> !other.equals(tag)).forEach(other -> removeKey(other, key));
                 }
             }
         }

@@ -67,7 +67,7 @@ class RestrictedUserTest {
     }
 
     private static List<String> page(Reply step) {
-        return TaggedStory.bulks(((Reply.Array) step).items().getLast());
+        return TaggedScenario.bulks(((Reply.Array) step).items().getLast());
     }
 
     private List<String> effectsAtMasterWith(User user) {

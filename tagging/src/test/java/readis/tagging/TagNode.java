@@ -52,7 +52,7 @@ final class TagNode implements ModuleHarness {
     }
 
     List<String> keys() {
-        return TaggedStory.bulks(ask("KEYS *"));
+        return TaggedScenario.bulks(ask("KEYS *"));
     }
 
     void deliver() {

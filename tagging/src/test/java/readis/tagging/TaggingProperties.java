@@ -52,9 +52,9 @@ class TaggingProperties {
 
     @Property(tries = 200)
     @Law("TAG-1")
-    void tagsAreWhereTheirKeysAre(@ForAll("stories") List<String> story) {
-        tagsFollow(story, Tagging::new);
-        Statistics.label("a key gets another name").collect(story.stream().anyMatch(line -> line.startsWith("RENAME")));
+    void tagsAreWhereTheirKeysAre(@ForAll("scenarios") List<String> scenario) {
+        tagsFollow(scenario, Tagging::new);
+        Statistics.label("a key gets another name").collect(scenario.stream().anyMatch(line -> line.startsWith("RENAME")));
         Statistics.label("a key gets another name").coverage(seen -> seen.check(true).percentage(share -> share > 10));
     }
 
@@ -66,21 +66,21 @@ class TaggingProperties {
             public void onCopy(Place from, Place to) {
             }
         });
-        Mutants.assertRejected(stories(), story -> tagsFollow(story, mutant));
+        Mutants.assertRejected(scenarios(), scenario -> tagsFollow(scenario, mutant));
     }
 
     private static void tagsFollow(List<String> lines, Supplier<Tagging> module) {
-        TaggedStory story = new TaggedStory(module.get());
+        TaggedScenario scenario = new TaggedScenario(module.get());
         for (String line : lines) {
-            story.tell(line);
-            Reply.Array scan = (Reply.Array) story.talk().ask("TAGSCAN 0 COUNT 100");
-            Map<String, String> values = story.values();
-            assertThat(TaggedStory.bulks(scan.items().getLast())).as("TAGSCAN after %s of %s", line, lines)
-                    .hasSameElementsAs(TaggedStory.TAGS.stream().filter(values.values().toString()::contains).toList());
-            assertThat(story.tags()).as("TAGS after %s of %s", line, lines).isEqualTo(values);
-            for (String tag : TaggedStory.TAGS) {
+            scenario.run(line);
+            Reply.Array scan = (Reply.Array) scenario.client().ask("TAGSCAN 0 COUNT 100");
+            Map<String, String> values = scenario.values();
+            assertThat(TaggedScenario.bulks(scan.items().getLast())).as("TAGSCAN after %s of %s", line, lines)
+                    .hasSameElementsAs(TaggedScenario.TAGS.stream().filter(values.values().toString()::contains).toList());
+            assertThat(scenario.tags()).as("TAGS after %s of %s", line, lines).isEqualTo(values);
+            for (String tag : TaggedScenario.TAGS) {
                 List<String> bearers = values.keySet().stream().filter(key -> values.get(key).contains(tag)).toList();
-                assertThat(TaggedStory.bulks(story.talk().ask("TAGKEYS " + tag)))
+                assertThat(TaggedScenario.bulks(scenario.client().ask("TAGKEYS " + tag)))
                         .as("TAGKEYS %s after %s of %s", tag, line, lines).containsExactlyInAnyOrderElementsOf(bearers);
             }
         }
@@ -88,82 +88,82 @@ class TaggingProperties {
 
     @Property(tries = 200)
     @Law("TAG-2")
-    void invalidateDeletesTheKeysThatBearTheTag(@ForAll("stories") List<String> story) {
-        onlyTheirKeysGo(story, Tagging::new);
+    void invalidateDeletesTheKeysThatBearTheTag(@ForAll("scenarios") List<String> scenario) {
+        onlyTheirKeysGo(scenario, Tagging::new);
     }
 
     @Example
     @Rejects("TAG-2")
     void rejectsAnIndexThatRemembersKeysThatHadTheTagOnce() {
         Supplier<Tagging> mutant = observing(keyspace -> leaking(keyspace, _ -> true));
-        Mutants.assertRejected(stories(), story -> onlyTheirKeysGo(story, mutant));
+        Mutants.assertRejected(scenarios(), scenario -> onlyTheirKeysGo(scenario, mutant));
     }
 
     private static void onlyTheirKeysGo(List<String> lines, Supplier<Tagging> module) {
-        TaggedStory story = new TaggedStory(module.get());
-        lines.forEach(story::tell);
-        Map<String, String> left = new TreeMap<>(story.values());
+        TaggedScenario scenario = new TaggedScenario(module.get());
+        lines.forEach(scenario::run);
+        Map<String, String> left = new TreeMap<>(scenario.values());
         int before = left.size();
         left.values().removeIf(tags -> tags.contains("x") || tags.contains("y"));
-        assertThat(story.tell("INVALIDATE x y")).as("after %s", lines).isEqualTo(Reply.integer(before - left.size()));
-        assertThat(story.values()).as("after %s", lines).isEqualTo(left);
+        assertThat(scenario.run("INVALIDATE x y")).as("after %s", lines).isEqualTo(Reply.integer(before - left.size()));
+        assertThat(scenario.values()).as("after %s", lines).isEqualTo(left);
     }
 
     @Property(tries = 200)
     @Law("TAG-3")
-    void whatBearsNoTagTakesNoMemory(@ForAll("stories") List<String> story) {
-        nothingIsLeft(story, Tagging::new);
+    void whatBearsNoTagTakesNoMemory(@ForAll("scenarios") List<String> scenario) {
+        nothingIsLeft(scenario, Tagging::new);
     }
 
     @Example
     @Rejects("TAG-3")
     void rejectsAnIndexThatForgetsOnlyWhatIsDeleted() {
-        Mutants.assertRejected(stories(), story -> nothingIsLeft(story,
+        Mutants.assertRejected(scenarios(), scenario -> nothingIsLeft(scenario,
                 observing(keyspace -> leaking(keyspace, event -> event.name().equals("expired")))));
     }
 
     private static void nothingIsLeft(List<String> lines, Supplier<Tagging> module) {
-        TaggedStory story = new TaggedStory(module.get());
-        lines.forEach(story::tell);
+        TaggedScenario scenario = new TaggedScenario(module.get());
+        lines.forEach(scenario::run);
         long keys = 0;
         long tags = 0;
         for (int database = 0; database < 2; database++) {
-            story.tell("SELECT " + database);
+            scenario.run("SELECT " + database);
             for (String key : List.of("a", "b", "c")) {
-                story.talk().ask("GET " + key);
+                scenario.client().ask("GET " + key);
             }
-            Map<String, String> values = story.values();
-            keys += values.values().stream().filter(borne -> !borne.isEmpty()).count();
+            Map<String, String> values = scenario.values();
+            keys += values.values().stream().filter(current -> !current.isEmpty()).count();
             tags += String.join("", values.values()).chars().distinct().count();
         }
-        assertThat(story.figures()).as("after %s", lines).startsWith("{={tags=%d, keys=%d, ".formatted(tags, keys))
+        assertThat(scenario.figures()).as("after %s", lines).startsWith("{={tags=%d, keys=%d, ".formatted(tags, keys))
                 .matches(keys > 0 ? ".*memory=[1-9].*" : ".*");
     }
 
     @Property(tries = 200)
     @Law("TAG-4")
-    void replicasHaveTheSameTags(@ForAll("stories") List<String> story) {
-        replayLeadsThere(story, _ -> true);
+    void replicasHaveTheSameTags(@ForAll("scenarios") List<String> scenario) {
+        replayLeadsThere(scenario, _ -> true);
     }
 
     @Example
     @Rejects("TAG-4")
     void rejectsASettagThatOnlyAddsTags() {
-        Mutants.assertRejected(stories(), story -> replayLeadsThere(story,
+        Mutants.assertRejected(scenarios(), scenario -> replayLeadsThere(scenario,
                 effect -> !effect.request().name().equalsIgnoreCase("UNTAG")));
     }
 
     /// @param isRepeated which effects reach the replica
     private static void replayLeadsThere(List<String> lines, Predicate<Effect> isRepeated) {
-        TaggedStory master = new TaggedStory(new Tagging());
-        TaggedStory replica = new TaggedStory(new Tagging());
-        lines.forEach(master::tell);
+        TaggedScenario master = new TaggedScenario(new Tagging());
+        TaggedScenario replica = new TaggedScenario(new Tagging());
+        lines.forEach(master::run);
         for (int database = 0; database < 2; database++) {
-            master.tell("SELECT " + database);
+            master.run("SELECT " + database);
             Map<String, String> tags = master.tags();
-            List.of("a", "b", "c").forEach(key -> master.talk().ask("GET " + key));
-            repeat(master.talk(), replica.talk(), isRepeated);
-            replica.tell("SELECT " + database);
+            List.of("a", "b", "c").forEach(key -> master.client().ask("GET " + key));
+            repeat(master.client(), replica.client(), isRepeated);
+            replica.run("SELECT " + database);
             assertThat(replica.tags()).as("after %s", lines).isEqualTo(tags);
             assertThat(replica.values()).as("after %s", lines).isEqualTo(master.values());
         }
@@ -172,8 +172,8 @@ class TaggingProperties {
     @Property(tries = 200)
     @Law("TAG-4")
     void rewrittenCommandsLeaveTheSameTagsOnAReplica(@ForAll("rewritten") List<String> lines) {
-        Conversation master = new TaggedStory(new Tagging()).talk();
-        Conversation replica = new TaggedStory(new Tagging()).talk();
+        Conversation master = new TaggedScenario(new Tagging()).client();
+        Conversation replica = new TaggedScenario(new Tagging()).client();
         List.of("SET string 1", "ZADD zset 5 m", "SADD set m n").forEach(master::ask);
         for (String line : lines) {
             master.ask("TAG k t");
@@ -199,7 +199,7 @@ class TaggingProperties {
     }
 
     @Provide
-    static Arbitrary<List<String>> stories() {
-        return TaggedStory.stories();
+    static Arbitrary<List<String>> scenarios() {
+        return TaggedScenario.scenarios();
     }
 }

@@ -75,10 +75,10 @@ final class ReplicationBacklog {
         throw new UnsupportedOperationException("08a task 3: What a lost replica needed is let go");
     }
 
-    /// A view of at most `most` bytes from `offset` on, ending with their chunk at the latest.
+    /// A view of at most `max` bytes from `offset` on, ending with their chunk at the latest.
     ///
     /// @param offset of a retained byte
-    ByteBuffer read(long offset, int most) {
+    ByteBuffer read(long offset, int max) {
         throw new UnsupportedOperationException("08a task 1: The ring keeps the last bytes");
     }
 

@@ -46,7 +46,7 @@ final class HotKeys {
     private static final long LARGEST_COUNT = 64;
 
     /// A hot key has at least one in this many requests. A rarer key may hold a counter by chance.
-    private static final double MOST_REQUESTS = 1000;
+    private static final double MAX_REQUESTS_PER_HIT = 1000;
 
     private static final Reply.Error OFF =
             Reply.error("ERR hot keys are not counted. To begin, type: CONFIG SET hotkeys-tracking yes");
@@ -191,7 +191,7 @@ final class HotKeys {
         tick();
         AllowedKeys readable = session.permissions().readableKeys(request);
         return new Reply.Array(sketch.hottest(Integer.MAX_VALUE).stream()
-                .filter(hot -> hot.count() * MOST_REQUESTS >= sketch.all() && isVisible(hot.key(), readable))
+                .filter(hot -> hot.count() * MAX_REQUESTS_PER_HIT >= sketch.all() && isVisible(hot.key(), readable))
                 .limit(limit).<Reply>map(this::described).toList());
     }
 

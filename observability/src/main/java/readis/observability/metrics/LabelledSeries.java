@@ -19,7 +19,7 @@ final class LabelledSeries {
 
     private static final double MICROS = 1e6;
     private static final double MILLIS = 1e3;
-    private static final int MOST_EMPTY_DATABASES = 1024;
+    private static final int MAX_EMPTY_DATABASES = 1024;
     /// The labels of redis_exporter's `instance_info`.
     private static final List<String> INSTANCE = List.of("role", "redis_version", "redis_build_id", "redis_mode", "os",
             "maxmemory_policy", "tcp_port", "run_id", "process_id", "master_replid");
@@ -90,7 +90,7 @@ final class LabelledSeries {
 
     /// INFO omits empty databases, but a series that disappears cannot be compared with 0.
     private void addEmptyDatabases() {
-        int count = Math.min(MOST_EMPTY_DATABASES, Integer.parseInt(fields.getOrDefault("config_databases", "0")));
+        int count = Math.min(MAX_EMPTY_DATABASES, Integer.parseInt(fields.getOrDefault("config_databases", "0")));
         IntStream.range(0, count).forEach(index -> addKeys(Labels.of("db", "db" + index), 0, 0));
     }
 

@@ -24,7 +24,7 @@ final class BrowserHarness implements AutoCloseable {
             Playwright.create(new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
     private final Browser browser =
             playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(chromium()));
-    private final List<String> complaints = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
     private final List<String> addresses = new ArrayList<>();
 
     private static Path chromium() {
@@ -36,26 +36,26 @@ final class BrowserHarness implements AutoCloseable {
     /// Opens a part of the console in a new window; an older one closes.
     Page open(AdminHarness pages, String part, int width) {
         browser.contexts().forEach(BrowserContext::close);
-        complaints.clear();
+        errors.clear();
         addresses.clear();
         BrowserContext window = browser.newContext(new Browser.NewContextOptions().setViewportSize(width, 900)
                 .setColorScheme(ColorScheme.DARK));
         Page page = window.newPage();
-        page.onPageError(complaints::add);
+        page.onPageError(errors::add);
         page.onConsoleMessage(message -> {
             if (message.type().equals("error")) {
-                complaints.add(message.text());
+                errors.add(message.text());
             }
         });
-        page.onDialog(dialog -> complaints.add("a text was run: " + dialog.message()));
+        page.onDialog(dialog -> errors.add("a text was run: " + dialog.message()));
         page.onRequest(request -> addresses.add(request.url()));
         page.navigate("http://127.0.0.1:" + pages.port() + "/#" + part);
         return page;
     }
 
     /// The errors that the page has reported.
-    List<String> complaints() {
-        return complaints;
+    List<String> errors() {
+        return errors;
     }
 
     /// All requested URLs.

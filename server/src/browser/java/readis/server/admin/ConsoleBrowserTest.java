@@ -56,7 +56,7 @@ class ConsoleBrowserTest {
             page.locator("#largest a").click();
             assertThat(page.locator("#key-detail h2")).hasText("user:1");
             assertThat(page.locator("#key-detail table")).containsText("Ada");
-            assertThat(browser.complaints()).isEmpty();
+            assertThat(browser.errors()).isEmpty();
             assertThat(browser.addresses()).allMatch(address -> address.startsWith("http://127.0.0.1:"));
         }
     }
@@ -113,7 +113,7 @@ class ConsoleBrowserTest {
                 page.locator("#key-list button", new Page.LocatorOptions().setHasText(key)).click();
                 assertThat(page.locator("#key-detail table")).containsText("<script>alert(1)</script>");
             }
-            assertThat(browser.complaints()).isEmpty();
+            assertThat(browser.errors()).isEmpty();
         }
     }
 
@@ -168,7 +168,7 @@ class ConsoleBrowserTest {
             assertThat(page.locator(".way")).containsText("string as embstr");
             type(page, "DEL k");
             assertThat(page.locator(".way").last()).containsText("event del k");
-            assertThat(browser.complaints()).isEmpty();
+            assertThat(browser.errors()).isEmpty();
         }
     }
 

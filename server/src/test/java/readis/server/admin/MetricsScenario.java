@@ -4,13 +4,13 @@ import java.util.List;
 
 /// A scenario that changes some series of `/metrics`.
 ///
-/// @param happens commands, in order; `2>` is another client, which does not wait for its replies, and
+/// @param actions commands, in order; `2>` is another client, which does not wait for its replies, and
 ///     `-- 9 s pass --` advances the clock
 /// @param moves the series that are different afterwards, without `redis_`
-record MetricsScenario(List<String> happens, List<String> moves) {
+record MetricsScenario(List<String> actions, List<String> moves) {
 
-    private static MetricsScenario of(String happens, String moves) {
-        return new MetricsScenario(List.of(happens.split("; ")), List.of(moves.split(" ")));
+    private static MetricsScenario of(String actions, String moves) {
+        return new MetricsScenario(List.of(actions.split("; ")), List.of(moves.split(" ")));
     }
 
     static final List<MetricsScenario> ALL = List.of(

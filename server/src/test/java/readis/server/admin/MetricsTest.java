@@ -62,7 +62,7 @@ class MetricsTest {
                 "--enable-debug-command", "yes", "--repl-diskless-sync-delay", "0")) {
             for (MetricsScenario scenario : MetricsScenario.ALL) {
                 Map<String, String> before = metrics(pages);
-                scenario.happens().forEach(line -> happen(pages, line));
+                scenario.actions().forEach(line -> perform(pages, line));
                 awaitMoves(scenario, before, () -> metricsLater(pages));
             }
             assertThat(names(metrics(pages))).containsAll(Files.readAllLines(EXPORTER_SERIES));
@@ -104,9 +104,9 @@ class MetricsTest {
         }
     }
 
-    private static void awaitMove(AdminHarness replica, String series, String before, Runnable happens) {
+    private static void awaitMove(AdminHarness replica, String series, String before, Runnable action) {
         awaitMoves(new MetricsScenario(List.of(), List.of(series)), Map.of(series, before), () -> {
-            happens.run();
+            action.run();
             return metrics(replica);
         });
     }
@@ -147,7 +147,7 @@ class MetricsTest {
     private static void awaitMoves(MetricsScenario scenario, Map<String, String> before,
             Supplier<Map<String, String>> look) {
         Set<String> missing = new HashSet<>(scenario.moves());
-        await(() -> missing + " move after " + scenario.happens(), () -> {
+        await(() -> missing + " move after " + scenario.actions(), () -> {
             Map<String, String> now = look.get();
             missing.removeIf(series -> !of(series, now).equals(of(series, before)));
             return missing.isEmpty();
@@ -159,7 +159,7 @@ class MetricsTest {
                 : name(entry.getKey()).equals(series)).collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    private void happen(AdminHarness pages, String line) {
+    private void perform(AdminHarness pages, String line) {
         if (line.matches("\\d> .*")) {
             others.computeIfAbsent(line.substring(0, 1), _ -> pages.server().connect()).send(request(line.substring(3)));
         } else if (line.startsWith("--")) {

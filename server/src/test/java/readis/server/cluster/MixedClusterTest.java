@@ -48,7 +48,7 @@ class MixedClusterTest {
         List<String> words = new ArrayList<>(List.of("create", "--cluster-replicas", "1", "--cluster-yes"));
         nodes.forEach(node -> words.add(address(node)));
         redisCli(words.toArray(String[]::new));
-        awaitCalm();
+        awaitStable();
     }
 
     private ServerProcess start(Kind kind) {
@@ -89,7 +89,7 @@ class MixedClusterTest {
     }
 
     /// Waits until all nodes report the cluster as up, and each master has a replica that is in sync.
-    private void awaitCalm() {
+    private void awaitStable() {
         for (ServerProcess node : nodes) {
             node.await("the cluster serves", () -> node.call("CLUSTER INFO").toString().contains("cluster_state:ok"));
             node.await("it has a replica, or a master", () -> !isMaster(node)
@@ -123,7 +123,7 @@ class MixedClusterTest {
                 writes.awaitWrites(1000);
                 writes.pause();
                 writes.check();
-                awaitCalm();
+                awaitStable();
                 ServerProcess victim = anyMaster();
                 String id = id(victim);
                 victim.kill();
@@ -133,7 +133,7 @@ class MixedClusterTest {
                 } else {
                     replace(victim, id);
                 }
-                awaitCalm();
+                awaitStable();
                 writes.check();
             }
         }

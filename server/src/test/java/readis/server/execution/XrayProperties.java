@@ -28,12 +28,12 @@ class XrayProperties {
     private static final class Observed {
         final Server server = new Server(new HandClock(), Seed.random());
         final Session session = server.newSession();
-        final List<String> told = new ArrayList<>();
+        final List<String> events = new ArrayList<>();
 
         Observed() {
             server.configuration().load(ConfigurationLine.ofArguments(List.of("--enable-xray-command", "yes")));
-            server.keyspace().listen(event -> told.add(event.toString()));
-            server.keyspace().effects().listen(group -> told.add(group.toString()));
+            server.keyspace().listen(event -> events.add(event.toString()));
+            server.keyspace().effects().listen(group -> events.add(group.toString()));
         }
 
         Reply ask(String line) {
@@ -47,14 +47,14 @@ class XrayProperties {
 
     @Property(tries = 30)
     @Law("SRV-17")
-    void aWatchedCommandIsTheSameCommand(@ForAll("conversations") List<String> lines) {
+    void aWatchedCommandIsTheSameCommand(@ForAll("scenarios") List<String> lines) {
         changesTheSame(XrayProperties::xray, lines);
     }
 
     @Example
     @Rejects("SRV-17")
     void rejectsAnXrayThatRunsTheCommandOnceMore() {
-        Mutants.assertRejected(conversations(), lines -> changesTheSame((server, line) -> {
+        Mutants.assertRejected(scenarios(), lines -> changesTheSame((server, line) -> {
             xray(server, line);
             return xray(server, line);
         }, lines));
@@ -71,12 +71,12 @@ class XrayProperties {
         for (String line : lines) {
             assertThat(watched.ask(one, line)).as(line).isEqualTo(other.ask(line));
         }
-        assertThat(one.told).isEqualTo(other.told);
+        assertThat(one.events).isEqualTo(other.events);
         assertThat(one.ask("DBSIZE")).isEqualTo(other.ask("DBSIZE"));
     }
 
     @Provide
-    static Arbitrary<List<String>> conversations() {
+    static Arbitrary<List<String>> scenarios() {
         return Arbitraries.of("SET a 1", "SET b x EX 10", "INCR a", "INCR b", "GET a", "DEL a b", "RPUSH l x y", "LPOP l",
                 "MSET a 1 b 2", "GETEX a PERSIST", "RENAME a b", "EXPIRE b 0", "HSET a f 1",
                 "SPOP s", "SADD s m", "GET", "LMOVE l l LEFT RIGHT", "PUBLISH news hello").list().ofMaxSize(12);

@@ -102,8 +102,8 @@ class XrayTest {
 
     @Test
     void withoutTheSettingItIsOff() {
-        try (TestServer closed = TestServer.start(); WireClient stranger = closed.connect()) {
-            assertThat(stranger.call("XRAY GET k").toString()).contains("ERR XRAY command not allowed");
+        try (TestServer closed = TestServer.start(); WireClient remote = closed.connect()) {
+            assertThat(remote.call("XRAY GET k").toString()).contains("ERR XRAY command not allowed");
         }
     }
 

@@ -17,7 +17,7 @@ import readis.storage.HandClock;
 
 class ClientLimitsTest {
 
-    private final InetSocketAddress stranger = at(203, 0, 113, 7);
+    private final InetSocketAddress remote = at(203, 0, 113, 7);
     private final ServerSettings settings = ServerSettings.defaults();
     private final Clients clients = new Clients();
 
@@ -26,15 +26,15 @@ class ClientLimitsTest {
         ClientLimits open = new ClientLimits(settings, clients, () -> true, () -> false, _ -> 0, () -> 0);
         assertThat(open.refusal(at(127, 0, 0, 1))).isEmpty();
         assertThat(open.refusal(UnixDomainSocketAddress.of("/tmp/readis.sock"))).isEmpty();
-        assertThat(open.refusal(stranger)).get().asString().contains("DENIED Redis is running in protected mode");
+        assertThat(open.refusal(remote)).get().asString().contains("DENIED Redis is running in protected mode");
     }
 
     @Test
     void aPasswordOrAWordOpensTheDoorToTheNetwork() {
-        assertThat(new ClientLimits(settings, clients, () -> false, () -> true, _ -> 0, () -> 0).refusal(stranger))
+        assertThat(new ClientLimits(settings, clients, () -> false, () -> true, _ -> 0, () -> 0).refusal(remote))
                 .isEmpty();
         settings.protectedMode().set("no");
-        assertThat(new ClientLimits(settings, clients, () -> true, () -> false, _ -> 0, () -> 0).refusal(stranger))
+        assertThat(new ClientLimits(settings, clients, () -> true, () -> false, _ -> 0, () -> 0).refusal(remote))
                 .isEmpty();
     }
 

@@ -63,9 +63,9 @@ class LocalClusterTest {
                 cluster.start(port);
                 awaitListening(port);
             }
-            tell(master, "CLUSTER", "SET-CONFIG-EPOCH", "1");
-            tell(master, "CLUSTER", "ADDSLOTSRANGE", "0", "16383");
-            tell(master, "CLUSTER", "MEET", "127.0.0.1", ports.get(1).toString());
+            call(master, "CLUSTER", "SET-CONFIG-EPOCH", "1");
+            call(master, "CLUSTER", "ADDSLOTSRANGE", "0", "16383");
+            call(master, "CLUSTER", "MEET", "127.0.0.1", ports.get(1).toString());
         }
         try (LocalCluster cluster = new LocalCluster(folder, ports, 1, ServerCommandLine.readis())) {
             cluster.startAll();
@@ -73,7 +73,7 @@ class LocalClusterTest {
         }
     }
 
-    private static void tell(int port, String... words) throws IOException {
+    private static void call(int port, String... words) throws IOException {
         try (BlockingClient client = new BlockingClient(port)) {
             client.ask(words);
         }
@@ -81,7 +81,7 @@ class LocalClusterTest {
 
     private static void awaitListening(int port) throws IOException {
         retry(ConnectException.class, () -> new BlockingClient(port)).close();
-        tell(port, "PING");
+        call(port, "PING");
     }
 
     /// With 78 masters its sum is off by one.

@@ -40,7 +40,7 @@ class WatchedServersTest {
         try (WatchedServers servers = new WatchedServers(folder, ports, program, program)) {
             servers.startAll();
             for (int port : servers.sentinels()) {
-                hurry(port);
+                shortenIntervals(port);
             }
             servers.awaitReadiness();
             Set<String> sentinels = servers.sentinels().stream().map(port -> "127.0.0.1:" + port)
@@ -58,7 +58,7 @@ class WatchedServersTest {
     }
 
     /// Shortens a sentinel's polling intervals.
-    private static void hurry(int sentinel) throws IOException {
+    private static void shortenIntervals(int sentinel) throws IOException {
         try (BlockingClient client = new BlockingClient(sentinel)) {
             client.ask("SENTINEL", "DEBUG", "info-period", "200", "publish-period", "200", "default-down-after", "1000");
         }

@@ -31,7 +31,7 @@ class AcknowledgedWritesTest {
     private static final int KEYS = 2000;
     private static final int LONGEST_VALUE = 4000;
 
-    private enum Trouble { KILL, NO_MEMORY, NO_DISK }
+    private enum Fault { KILL, NO_MEMORY, NO_DISK }
 
     @TempDir
     private Path directory;
@@ -56,25 +56,25 @@ class AcknowledgedWritesTest {
         try (ServerProcess server = new ServerProcess(ServerProcess.Kind.READIS, directory, "--appendonly", "yes",
                 "--appendfsync", "always", "--auto-aof-rewrite-min-size", "1mb", "--auto-aof-rewrite-percentage", "50")) {
             for (int round = 0; round < rounds; round++) {
-                Trouble trouble = Trouble.values()[round % Trouble.values().length];
-                if (trouble == Trouble.NO_DISK) {
+                Fault fault = Fault.values()[round % Fault.values().length];
+                if (fault == Fault.NO_DISK) {
                     server.kill();
                     server.startWithFilesUpTo(random.nextInt(300, 900));
                 }
-                write(server, trouble);
+                write(server, fault);
                 server.kill();
                 server.start();
-                check(server, trouble);
+                check(server, fault);
             }
         }
     }
 
     /// Writes until the fault occurs, or for a while if the fault is a kill.
-    private void write(ServerProcess server, Trouble trouble) {
-        long end = writes + (trouble == Trouble.KILL ? random.nextInt(1, 10_000) : 100_000);
-        Thread greed = Thread.ofPlatform().unstarted(() -> exhaust(server));
-        if (trouble == Trouble.NO_MEMORY) {
-            greed.start();
+    private void write(ServerProcess server, Fault fault) {
+        long end = writes + (fault == Fault.KILL ? random.nextInt(1, 10_000) : 100_000);
+        Thread allocator = Thread.ofPlatform().unstarted(() -> exhaust(server));
+        if (fault == Fault.NO_MEMORY) {
+            allocator.start();
         }
         try (WireClient client = WireClient.to(server.port())) {
             boolean isTaken = true;
@@ -84,11 +84,11 @@ class AcknowledgedWritesTest {
                 isTaken = client.call(Request.of("SET", "key:" + unanswered, value())).equals(Reply.OK);
                 acknowledged[unanswered] = isTaken ? writes : acknowledged[unanswered];
             }
-            assertThat(isTaken).isEqualTo(trouble == Trouble.KILL);
+            assertThat(isTaken).isEqualTo(fault == Fault.KILL);
         } catch (UncheckedIOException | IllegalStateException gone) {
-            assertThat(trouble).isNotEqualTo(Trouble.KILL);
+            assertThat(fault).isNotEqualTo(Fault.KILL);
         }
-        join(greed);
+        join(allocator);
     }
 
     private static void join(Thread thread) {
@@ -113,7 +113,7 @@ class AcknowledgedWritesTest {
     }
 
     /// The last write may have been applied without being acknowledged.
-    private void check(ServerProcess server, Trouble trouble) {
+    private void check(ServerProcess server, Fault fault) {
         Request everything = Request.of(Stream.concat(Stream.of(Bytes.of("MGET")),
                 IntStream.range(0, KEYS).mapToObj(key -> Bytes.of("key:" + key))).toList());
         try (WireClient client = WireClient.to(server.port())) {
@@ -122,7 +122,7 @@ class AcknowledgedWritesTest {
             if (found[unanswered] == writes) {
                 acknowledged[unanswered] = writes;
             }
-            assertThat(found).as("after %s, %d writes:%n%s", trouble, writes, server.log()).isEqualTo(acknowledged);
+            assertThat(found).as("after %s, %d writes:%n%s", fault, writes, server.log()).isEqualTo(acknowledged);
         }
     }
 

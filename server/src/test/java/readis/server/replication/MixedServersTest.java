@@ -65,7 +65,7 @@ class MixedServersTest {
 
     @ParameterizedTest
     @EnumSource
-    void killsDoNoHarm(Kind master) {
+    void killsLoseNoData(Kind master) {
         survivesKills(master, FEW);
     }
 

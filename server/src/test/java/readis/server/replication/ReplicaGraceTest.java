@@ -59,7 +59,7 @@ class ReplicaGraceTest {
     }
 
     @Test
-    void nowWaitsForNobody() {
+    void nowDoesNotWaitForReplicas() {
         try (ReplicaServer master = new ReplicaServer(one); ReplicaServer replica = lateReplica(master);
                 WireClient administrator = WireClient.to(master.port())) {
             administrator.send(Request.of("SHUTDOWN", "NOSAVE", "NOW"));

@@ -11,7 +11,7 @@ import java.util.Deque;
 /// Owned by the command thread.
 final class ContentsInUse {
 
-    private static final int MOST_A_TICK = 16;
+    private static final int MAX_PER_TICK = 16;
     private static final int BUCKETS_A_TICK = 4096;
 
     private final Deque<Contents> inUse = new ArrayDeque<>();
@@ -57,7 +57,7 @@ final class ContentsInUse {
 
     /// Continues incremental rehashing, so that it finishes even without accesses.
     void tick() {
-        for (int left = Math.min(MOST_A_TICK, inUse.size()); left > 0; left--) {
+        for (int left = Math.min(MAX_PER_TICK, inUse.size()); left > 0; left--) {
             Contents contents = inUse.removeFirst();
             if (contents.rehash(BUCKETS_A_TICK)) {
                 inUse.add(contents);

@@ -27,7 +27,7 @@ public final class EffectEncoder {
     }
 
     /// Forces a SELECT before the next effect, for a new reader that does not know the current database.
-    public void selectAnew() {
+    public void forgetSelectedDatabase() {
         database = NONE;
     }
 

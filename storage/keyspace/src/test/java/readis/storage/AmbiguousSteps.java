@@ -18,7 +18,7 @@ public final class AmbiguousSteps {
     }
 
     /// Fills `a` and `b`, then runs a few such writes on them.
-    public static Arbitrary<List<Step>> conversations() {
+    public static Arbitrary<List<Step>> scenarios() {
         Arbitrary<String> scored = words(Arbitraries.of("0.1", "0.2", "0.3", "1e16"), MEMBER);
         Arbitrary<String> placed = words(Arbitraries.of("15 37", "15 37", "15.1 37", "13.361389 38.115556"), MEMBER);
         return Arbitraries.oneOf(

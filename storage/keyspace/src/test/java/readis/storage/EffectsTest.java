@@ -10,20 +10,20 @@ import readis.protocol.Request;
 class EffectsTest {
 
     private final Effects effects = new Effects();
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> received = new ArrayList<>();
 
     /// The expired keys that SCAN finds are deleted independently, except inside a transaction.
     @Test
     void deadKeysAreGroupsOfTheirOwnUnlessACommandRunsInside() {
-        effects.listen(group -> heard.add(String.valueOf(group.size())));
-        meetTwoDeadKeys();
+        effects.listen(group -> received.add(String.valueOf(group.size())));
+        accessTwoExpiredKeys();
         effects.begin();
-        meetTwoDeadKeys();
+        accessTwoExpiredKeys();
         effects.end(0, Request.of("EXEC"));
-        assertThat(heard).containsExactly("1", "1", "2");
+        assertThat(received).containsExactly("1", "1", "2");
     }
 
-    private void meetTwoDeadKeys() {
+    private void accessTwoExpiredKeys() {
         effects.begin();
         effects.also(0, Request.of("DEL", "a"));
         effects.also(0, Request.of("DEL", "b"));
@@ -33,7 +33,7 @@ class EffectsTest {
 
     @Test
     void whatACommandLeftHalfDoneIsNotHandedOut() {
-        effects.listen(group -> heard.addAll(group.stream().map(effect -> effect.request().name().toString()).toList()));
+        effects.listen(group -> received.addAll(group.stream().map(effect -> effect.request().name().toString()).toList()));
         effects.begin();
         effects.changed(1);
         effects.end(0, Request.of("SET", "a", "1"));
@@ -42,6 +42,6 @@ class EffectsTest {
         effects.also(0, Request.of("DEL", "b"));
         effects.abandon();
         effects.end(0, Request.of("RENAME", "a", "b"));
-        assertThat(heard).containsExactly("SET");
+        assertThat(received).containsExactly("SET");
     }
 }

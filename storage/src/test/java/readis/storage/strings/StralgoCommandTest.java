@@ -14,45 +14,45 @@ import readis.storage.Rooms;
 /// The replies are those of redis-server 6.2.
 class StralgoCommandTest {
 
-    private final Conversation talk = new Conversation(Rooms.STORAGE);
+    private final Conversation client = new Conversation(Rooms.STORAGE);
 
     @Test
     void usage() {
-        talk.ask("MSET a ohmytext b mynewtext");
-        assertThat(talk.ask("STRALGO LCS KEYS a b")).isEqualTo(Reply.bulk("mytext"));
-        assertThat(talk.ask("stralgo lcs LEN strings ohmytext mynewtext")).isEqualTo(Reply.integer(6));
-        assertThat(talk.ask("STRALGO LCS KEYS a nothing")).isEqualTo(Reply.bulk(""));
+        client.ask("MSET a ohmytext b mynewtext");
+        assertThat(client.ask("STRALGO LCS KEYS a b")).isEqualTo(Reply.bulk("mytext"));
+        assertThat(client.ask("stralgo lcs LEN strings ohmytext mynewtext")).isEqualTo(Reply.integer(6));
+        assertThat(client.ask("STRALGO LCS KEYS a nothing")).isEqualTo(Reply.bulk(""));
     }
 
     @Test
     void optionsStandBeforeOrBehindTheStrings() {
-        Reply ranges = talk.ask("STRALGO LCS IDX STRINGS ohmytext mynewtext MINMATCHLEN 4 WITHMATCHLEN");
-        talk.ask("MSET a ohmytext b mynewtext");
-        assertThat(ranges).isEqualTo(talk.ask("LCS a b IDX MINMATCHLEN 4 WITHMATCHLEN"));
-        assertThat(talk.ask("STRALGO LCS KEYS a b IDX MINMATCHLEN 4 WITHMATCHLEN")).isEqualTo(ranges);
+        Reply ranges = client.ask("STRALGO LCS IDX STRINGS ohmytext mynewtext MINMATCHLEN 4 WITHMATCHLEN");
+        client.ask("MSET a ohmytext b mynewtext");
+        assertThat(ranges).isEqualTo(client.ask("LCS a b IDX MINMATCHLEN 4 WITHMATCHLEN"));
+        assertThat(client.ask("STRALGO LCS KEYS a b IDX MINMATCHLEN 4 WITHMATCHLEN")).isEqualTo(ranges);
     }
 
     @Test
     void theFirstMistakeIsTold() {
-        talk.ask("SADD s x");
+        client.ask("SADD s x");
         Reply twice = Reply.error("ERR Either use STRINGS or KEYS");
         Reply none = Reply.error("ERR Please specify two strings: STRINGS or KEYS options are mandatory");
         Reply noString = Reply.error("ERR The specified keys must contain string values");
-        assertThat(talk.ask("STRALGO LCS KEYS a b STRINGS x y")).isEqualTo(twice);
-        assertThat(talk.ask("STRALGO LCS STRINGS x y KEYS s s")).isEqualTo(twice);
-        assertThat(talk.ask("STRALGO LCS")).isEqualTo(none);
-        assertThat(talk.ask("STRALGO LCS LEN IDX")).isEqualTo(none);
-        assertThat(talk.ask("STRALGO LCS KEYS s a FOO")).isEqualTo(noString);
-        assertThat(talk.ask("STRALGO LCS LEN IDX STRINGS x y").toString()).contains("just use IDX");
+        assertThat(client.ask("STRALGO LCS KEYS a b STRINGS x y")).isEqualTo(twice);
+        assertThat(client.ask("STRALGO LCS STRINGS x y KEYS s s")).isEqualTo(twice);
+        assertThat(client.ask("STRALGO LCS")).isEqualTo(none);
+        assertThat(client.ask("STRALGO LCS LEN IDX")).isEqualTo(none);
+        assertThat(client.ask("STRALGO LCS KEYS s a FOO")).isEqualTo(noString);
+        assertThat(client.ask("STRALGO LCS LEN IDX STRINGS x y").toString()).contains("just use IDX");
         for (String wrong : List.of("FOO", "LCS FOO KEYS s a", "LCS KEYS a", "LCS KEYS a b MINMATCHLEN")) {
-            assertThat(talk.ask("STRALGO " + wrong)).as(wrong).isEqualTo(Errors.SYNTAX);
+            assertThat(client.ask("STRALGO " + wrong)).as(wrong).isEqualTo(Errors.SYNTAX);
         }
-        assertThat(talk.ask("STRALGO LCS MINMATCHLEN KEYS a b")).isEqualTo(Errors.NOT_AN_INTEGER);
+        assertThat(client.ask("STRALGO LCS MINMATCHLEN KEYS a b")).isEqualTo(Errors.NOT_AN_INTEGER);
     }
 
     @Test
     void aClusterFindsTheKeysAndLeavesStringsAlone() {
-        Command row = talk.table().find(request("STRALGO")).orElseThrow();
+        Command row = client.table().find(request("STRALGO")).orElseThrow();
         assertThat(row.keyPositions(request("STRALGO LCS LEN KEYS a b"))).contains(List.of(4, 5));
         assertThat(row.keyPositions(request("STRALGO LCS STRINGS keys a IDX"))).contains(List.of());
         assertThat(row.keyPositions(request("STRALGO LCS KEYS a"))).contains(List.of());

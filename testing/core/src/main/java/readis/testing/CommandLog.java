@@ -19,8 +19,8 @@ import readis.protocol.command.Spelling;
 /// Written by the command thread, read by tests.
 final class CommandLog {
 
-    private static final int MOST_COMMANDS = 10_000;
-    private static final long MOST_LETTERS = 16L << 20;
+    private static final int MAX_COMMANDS = 10_000;
+    private static final long MAX_CHARACTERS = 16L << 20;
     private static final Set<String> GROUPS_OF_LIBRARIES = Set.of("connection", "cluster");
 
     private final Deque<String> lines = new ArrayDeque<>();
@@ -35,7 +35,7 @@ final class CommandLog {
     private synchronized void add(String line) {
         lines.add(line);
         letters += line.length();
-        while (lines.size() > MOST_COMMANDS || letters > MOST_LETTERS) {
+        while (lines.size() > MAX_COMMANDS || letters > MAX_CHARACTERS) {
             letters -= lines.remove().length();
         }
     }

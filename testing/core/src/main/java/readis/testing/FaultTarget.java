@@ -81,12 +81,12 @@ public final class FaultTarget {
     /// The commands run after `delay` in real time, or when the faults end. Calls from scripts are not delayed.
     public void delayReplies(Duration delay) {
         long millis = delay.toMillis();
-        faults.entrance().add(gate(session -> faults.entrance().delay(session, millis)));
+        faults.interceptor().add(gate(session -> faults.interceptor().delay(session, millis)));
     }
 
     /// The connection that sends such a command is closed, and the command does not run.
     public void cutConnection() {
-        faults.entrance().add(gate(session -> {
+        faults.interceptor().add(gate(session -> {
             session.closeAfterReply();
             return new Gate.Verdict.Answer(Reply.NONE);
         }));
@@ -94,7 +94,7 @@ public final class FaultTarget {
 
     private Gate gate(Function<Session, Gate.Verdict> fault) {
         AtomicLong left = new AtomicLong(times);
-        return (session, command, request) -> Entrance.isApplication(session, command) && filter.test(command, request)
-                && left.getAndDecrement() > 0 ? fault.apply(session) : Gate.Verdict.PASS;
+        return (session, command, request) -> RequestInterceptor.isApplication(session, command)
+                && filter.test(command, request) && left.getAndDecrement() > 0 ? fault.apply(session) : Gate.Verdict.PASS;
     }
 }

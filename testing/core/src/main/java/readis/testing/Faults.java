@@ -11,14 +11,14 @@ import readis.server.execution.FaultInjector;
 public final class Faults {
 
     private final TestRedis redis;
-    private final Entrance entrance;
+    private final RequestInterceptor interceptor;
     private final List<Gate> gates = new ArrayList<>();
     private boolean isLoading;
     private boolean isOutOfMemory;
 
-    Faults(TestRedis redis, Entrance entrance) {
+    Faults(TestRedis redis, RequestInterceptor interceptor) {
         this.redis = redis;
-        this.entrance = entrance;
+        this.interceptor = interceptor;
     }
 
     /// Refuses new connections, as if the server were down. Existing ones stay open; see [#cutConnections].
@@ -34,7 +34,7 @@ public final class Faults {
 
     /// Delays every command. The delay is in real time, unaffected by [TestRedis#advance].
     public void delayReplies(Duration delay) {
-        entrance.delayAll(delay.toMillis());
+        interceptor.delayAll(delay.toMillis());
     }
 
     /// Commands that need the data get the error `LOADING`, as from a server that has just started.
@@ -74,7 +74,7 @@ public final class Faults {
         isOutOfMemory = false;
         gates.clear();
         inject();
-        entrance.clear();
+        interceptor.clear();
         redis.listenOn(redis.port());
         redis.server().drain();
         redis.replicaSet().failBack();
@@ -85,8 +85,8 @@ public final class Faults {
                 && found.getFirst() instanceof Reply.Array;
     }
 
-    Entrance entrance() {
-        return entrance;
+    RequestInterceptor interceptor() {
+        return interceptor;
     }
 
     synchronized void addToGates(Gate gate) {

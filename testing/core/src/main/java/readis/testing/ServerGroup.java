@@ -15,7 +15,7 @@ import readis.server.EmbeddedServer;
 /// Servers that share a clock: a master and its replicas, the nodes of a cluster, or a single server.
 final class ServerGroup {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long PAUSE_NS = 1_000_000;
 
     private final TestClock clock = new TestClock();
@@ -72,10 +72,10 @@ final class ServerGroup {
     ///
     /// @throws IllegalStateException with `failure` on timeout
     static void await(String failure, BooleanSupplier condition) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new IllegalStateException(failure + " after " + PATIENCE.toSeconds() + " s");
+                throw new IllegalStateException(failure + " after " + TIMEOUT.toSeconds() + " s");
             }
             LockSupport.parkNanos(PAUSE_NS);
         }

@@ -38,8 +38,8 @@ public final class TestRedis implements AutoCloseable {
     private final ServerGroup group;
     private final TestSettings settings;
     private final CommandLog commands = new CommandLog();
-    private final Entrance entrance = new Entrance(commands, session -> server().resume(session));
-    private final Faults faults = new Faults(this, entrance);
+    private final RequestInterceptor interceptor = new RequestInterceptor(commands, session -> server().resume(session));
+    private final Faults faults = new Faults(this, interceptor);
     private final TestFolder folder;
     private final EmbeddedServer server;
     private final int port;
@@ -52,7 +52,7 @@ public final class TestRedis implements AutoCloseable {
         this.settings = settings;
         folder = TestFolder.create();
         try {
-            server = EmbeddedServer.start(group.clock(), settings.lines(folder.path()), entrance);
+            server = EmbeddedServer.start(group.clock(), settings.lines(folder.path()), interceptor);
         } catch (IOException | RuntimeException failed) {
             folder.delete();
             throw failed;

@@ -23,7 +23,7 @@ class TestRedisMutantsTest {
 
     @Test
     void resetKeepsDelayedCommands() {
-        PlantedBug.in("testing.Entrance").replace("delayed.keySet().forEach(resume); delayed.clear();", "")
+        PlantedBug.in("testing.RequestInterceptor").replace("delayed.keySet().forEach(resume); delayed.clear();", "")
                 .assertCaughtBy("FaultsMachineProperties#noDelayedWriteOutlivesReset");
     }
 

@@ -160,10 +160,10 @@ final class Durability {
     }
 
     private void checkLength(int key) {
-        long least = states.stream().skip(promised).mapToLong(state -> state.lengths().get(key)).min().orElseThrow();
+        long min = states.stream().skip(promised).mapToLong(state -> state.lengths().get(key)).min().orElseThrow();
         long length = node.inspector().length(Workload.KEYS.get(key));
-        if (length < least) {
-            violate(Workload.KEYS.get(key) + " of length " + length + " instead of " + least);
+        if (length < min) {
+            violate(Workload.KEYS.get(key) + " of length " + length + " instead of " + min);
         }
     }
 

@@ -90,7 +90,7 @@ record Liveness(World world, Resharding resharding) {
     }
 
     /// A disk that was full can still make a node exit, or refuse writes until its next save point.
-    private void attend(Node node) {
+    private void recover(Node node) {
         node.start();
         if (node.isUp() && node.hadFullDisk() && !node.isSentinel()
                 && node.report("INFO", "persistence").contains("rdb_last_bgsave_status:err")) {
@@ -101,7 +101,7 @@ record Liveness(World world, Resharding resharding) {
 
     private boolean eventually(BooleanSupplier condition, long millis) {
         return world.violation().isPresent() || world.runUntil(() -> {
-            world.nodes.forEach(this::attend);
+            world.nodes.forEach(this::recover);
             return condition.getAsBoolean();
         }, millis, POLL_MS);
     }

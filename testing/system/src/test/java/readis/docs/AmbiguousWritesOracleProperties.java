@@ -50,7 +50,7 @@ class AmbiguousWritesOracleProperties {
 
     @Property(tries = 200, shrinking = ShrinkingMode.OFF)
     @Law("STO-15")
-    void aRedisReplicaGetsTheSameData(@ForAll("conversations") List<Step> steps, @ForAll("limits") int mine,
+    void aRedisReplicaGetsTheSameData(@ForAll("scenarios") List<Step> steps, @ForAll("limits") int mine,
             @ForAll("limits") int theirs) {
         String limits = "CONFIG SET set-max-intset-entries %1$d set-max-listpack-entries %1$d "
                 + "zset-max-listpack-entries %1$d";
@@ -64,8 +64,8 @@ class AmbiguousWritesOracleProperties {
     }
 
     @Provide
-    static Arbitrary<List<Step>> conversations() {
-        return AmbiguousSteps.conversations();
+    static Arbitrary<List<Step>> scenarios() {
+        return AmbiguousSteps.scenarios();
     }
 
     @Provide

@@ -44,8 +44,8 @@ class NamespacesOnServerProperties {
     private static final Set<String> ABOUT_THE_SERVER = Set.of("time", "client", "command", "acl", "lolwut");
 
     @Property(tries = 20)
-    void usersDoNotNoticeEachOther(@ForAll("stories") List<Line> story) {
-        nobodyNotices("namespaces", story);
+    void usersDoNotNoticeEachOther(@ForAll("scenarios") List<Line> scenario) {
+        usersAreIsolated("namespaces", scenario);
     }
 
     /// Allows one command that its row does not allow.
@@ -72,13 +72,13 @@ class NamespacesOnServerProperties {
         Path mutant = Files.createTempFile("mutant", ".jar");
         try {
             ModuleJars.naming(mutant, AllowsFlushall.class);
-            Mutants.assertRejected(stories(), story -> nobodyNotices(mutant.toString(), story));
+            Mutants.assertRejected(scenarios(), scenario -> usersAreIsolated(mutant.toString(), scenario));
         } finally {
             Files.delete(mutant);
         }
     }
 
-    private static void nobodyNotices(String module, List<Line> story) {
+    private static void usersAreIsolated(String module, List<Line> scenario) {
         long secret = Seed.random().nextLong();
         World together = new World(secret, "--loadmodule", module);
         List<World> alone = IntStream.range(0, USERS).mapToObj(_ -> new World(secret, "--databases", "1")).toList();
@@ -86,13 +86,13 @@ class NamespacesOnServerProperties {
             together.administer("NSCREATE space%1$d DB %1$d".formatted(user));
             together.administer("ACL SETUSER user%1$d namespace=space%1$d".formatted(user));
         }
-        for (Line line : story) {
+        for (Line line : scenario) {
             Reply reply = together.ask(line);
             boolean isDenied = reply instanceof Reply.Error(Bytes text) && text.toString().startsWith("NOPERM");
             Reply expected = alone.get(line.client()).ask(isDenied ? new Line(line.client(), Request.of("DENIED")) : line);
             if (!isDenied && !ABOUT_THE_SERVER.contains(line.request().name().toLowerCase().toString())) {
                 assertThat(new SameAnswers(DIFFERENCES, 0).same(line.request(), Answer.of(expected), Answer.of(reply)))
-                        .as("%s: %s instead of %s in%s", line, reply, expected, Line.said(story)).isTrue();
+                        .as("%s: %s instead of %s in%s", line, reply, expected, Line.said(scenario)).isTrue();
             }
         }
     }
@@ -134,10 +134,10 @@ class NamespacesOnServerProperties {
     }
 
     @Provide
-    static Arbitrary<List<Line>> stories() {
+    static Arbitrary<List<Line>> scenarios() {
         Server any = new World(0).server;
-        ConversationArbitraries conversations = new ConversationArbitraries(any.table());
-        Arbitrary<Request> requests = Arbitraries.frequencyOf(Tuple.of(4, conversations.request()),
+        ConversationArbitraries generator = new ConversationArbitraries(any.table());
+        Arbitrary<Request> requests = Arbitraries.frequencyOf(Tuple.of(4, generator.request()),
                 Tuple.of(3, Arbitraries.oneOf(ConversationArbitraries.topics())),
                 Tuple.of(3, SyntaxArbitraries.requests(any.table())),
                 Tuple.of(1, Requests.lines("SETTAG a 1 t", "SETTAG b 1 t u", "TAGKEYS t", "TAGCOUNT t", "INVALIDATE t")),

@@ -15,7 +15,7 @@ class VersionsOracleTest extends OnBothServers {
         super("--enable-debug-command", "yes");
     }
 
-    static Stream<List<String>> conversations() {
+    static Stream<List<String>> scenarios() {
         return Stream.of(
                 List.of("ZADD z 3.1 a 100000000000000000 b", "ZSCORE z a", "ZSCORE z b", "DEBUG DIGEST-VALUE z", "HELLO 3",
                         "ZSCORE z a", "EVAL \"redis.setresp(3); return {double=3.1}\" 0"),
@@ -36,7 +36,7 @@ class VersionsOracleTest extends OnBothServers {
 
     /// HELLO only selects the protocol here, because its reply contains versions and connection IDs.
     @ParameterizedTest
-    @MethodSource("conversations")
+    @MethodSource("scenarios")
     void bothAnswerAlike(List<String> conversation) {
         for (String line : conversation) {
             Reply expected = toRedis.call(line);

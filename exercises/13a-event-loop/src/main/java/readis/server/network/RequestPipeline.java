@@ -27,7 +27,7 @@ public final class RequestPipeline {
     private static final int TURN = 1 << 20;
 
     /// The output limit that applies even if none is configured.
-    private static final int MOST_WAITING = 1 << 30;
+    private static final int MAX_PENDING_OUTPUT = 1 << 30;
     private static final int KEPT_WHILE_WAITING = 64 * 1024;
 
     /// More than replication sends before it waits for the output to drain.
@@ -138,7 +138,7 @@ public final class RequestPipeline {
         } else if (aboveSoftSince.isEmpty()) {
             aboveSoftSince = OptionalLong.of(now);
         }
-        overLimit = overLimit || output.length() > MOST_WAITING || limit.isExceeded(counted(), aboveSoftSince, now);
+        overLimit = overLimit || output.length() > MAX_PENDING_OUTPUT || limit.isExceeded(counted(), aboveSoftSince, now);
     }
 
     /// Updates the peak output size.

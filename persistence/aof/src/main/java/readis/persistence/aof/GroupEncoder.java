@@ -23,7 +23,7 @@ final class GroupEncoder {
 
     /// The next effect goes to another file, which says by itself which database is meant.
     void beginFile() {
-        effects.selectAnew();
+        effects.forgetSelectedDatabase();
     }
 
     /// Appends `group`, as far as it is for the log, to `out`.

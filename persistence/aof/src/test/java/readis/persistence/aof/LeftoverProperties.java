@@ -50,23 +50,23 @@ class LeftoverProperties {
     private static void leavesNothing(Rewriting rewriting, UnaryOperator<Disk> mutant) {
         LosingDisk machine = new LosingDisk();
         BreakingDisk disk = new BreakingDisk(mutant.apply(machine), -1);
-        LogHouse house = LogHouse.on(disk, "appendonly", rewriting.firstLog ? "no" : "yes");
-        house.say("SET a 1");
+        LogHouse server = LogHouse.on(disk, "appendonly", rewriting.firstLog ? "no" : "yes");
+        server.say("SET a 1");
         disk.breakAfter(rewriting.faultAfter);
-        begin(house, rewriting);
+        begin(server, rewriting);
         assertThat(named(machine)).containsAll(machine.list(LogHouse.DIRECTORY));
         disk.breakAfter(-1);
-        begin(house, rewriting);
-        house.tick();
-        assertThat(house.figure("aof_last_bgrewrite_status")).isEqualTo("ok");
+        begin(server, rewriting);
+        server.tick();
+        assertThat(server.figure("aof_last_bgrewrite_status")).isEqualTo("ok");
     }
 
-    private static void begin(LogHouse house, Rewriting rewriting) {
+    private static void begin(LogHouse server, Rewriting rewriting) {
         try {
             if (rewriting.firstLog) {
-                house.set("appendonly", "yes");
+                server.set("appendonly", "yes");
             } else {
-                house.rewrite();
+                server.rewrite();
             }
         } catch (RuntimeException refused) {
             assertThat(refused).hasMessageMatching("(?s).*(Unable to turn on AOF|Can't execute).*");

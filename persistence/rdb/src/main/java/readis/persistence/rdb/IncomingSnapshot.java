@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 public final class IncomingSnapshot extends InputStream {
 
     /// The number of unread bytes at which backpressure starts.
-    private static final int MOST_UNREAD = 16 << 20;
+    private static final int MAX_UNREAD = 16 << 20;
 
     private final Consumer<Boolean> hold;
     private final List<byte[]> pieces = new ArrayList<>();
@@ -65,7 +65,7 @@ public final class IncomingSnapshot extends InputStream {
     }
 
     private void regulate() {
-        boolean isFull = unread > MOST_UNREAD && isReady();
+        boolean isFull = unread > MAX_UNREAD && isReady();
         if (isFull != isHeld && !isComplete) {
             isHeld = isFull;
             hold.accept(isFull);

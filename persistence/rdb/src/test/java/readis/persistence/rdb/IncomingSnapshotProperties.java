@@ -30,20 +30,20 @@ class IncomingSnapshotProperties {
 
     @Property(tries = 100)
     @Law("PER-10")
-    void anyPiecesGiveTheSameKeyspace(@ForAll("stories") Story story, @ForAll @IntRange(min = 1, max = 300) int piece) {
-        givesTheSame(story, piece, 1);
+    void anyPiecesGiveTheSameKeyspace(@ForAll("scenarios") Story scenario, @ForAll @IntRange(min = 1, max = 300) int piece) {
+        givesTheSame(scenario, piece, 1);
     }
 
     @Example
     @Rejects("PER-10")
     void rejectsASenderThatSendsAPieceTwice() {
-        Arbitrary<Tuple.Tuple2<Story, Integer>> inputs = stories().flatMap(story ->
-                Arbitraries.integers().between(1, 300).map(piece -> Tuple.of(story, piece)));
+        Arbitrary<Tuple.Tuple2<Story, Integer>> inputs = scenarios().flatMap(scenario ->
+                Arbitraries.integers().between(1, 300).map(piece -> Tuple.of(scenario, piece)));
         Mutants.assertRejected(inputs, input -> givesTheSame(input.get1(), input.get2(), 2));
     }
 
-    private static void givesTheSame(Story story, int piece, int times) {
-        Conversation original = story.told();
+    private static void givesTheSame(Story scenario, int piece, int times) {
+        Conversation original = scenario.told();
         Bytes file = Archive.save(original);
         Conversation copy = new Conversation(Archive.rooms());
         IncomingSnapshot snapshot = new IncomingSnapshot(_ -> { });
@@ -57,7 +57,7 @@ class IncomingSnapshotProperties {
         snapshot.complete();
         assertThat(readOn(reader, snapshot)).isTrue();
         assertThat(reader.position()).isEqualTo(file.length());
-        assertThat(copy.contents()).isEqualTo(story.load(file).contents());
+        assertThat(copy.contents()).isEqualTo(scenario.load(file).contents());
     }
 
     private static RdbReader reader(Conversation copy, IncomingSnapshot snapshot) {
@@ -139,7 +139,7 @@ class IncomingSnapshotProperties {
     }
 
     @Provide
-    Arbitrary<Story> stories() {
+    Arbitrary<Story> scenarios() {
         return Story.stories();
     }
 }

@@ -15,9 +15,9 @@ import readis.persistence.Sink;
 /// Owned by the command thread, except for the work that it hands to the background thread.
 final class SnapshotFile implements SnapshotTarget {
 
-    private static final int MOST_UNDERWAY = 8 << 20;
+    private static final int MAX_BYTES_IN_FLIGHT = 8 << 20;
     /// Keeps each fsync short, because an fsync of the AOF may have to wait for it.
-    private static final int MOST_UNSYNCED = 4 << 20;
+    private static final int MAX_UNSYNCED = 4 << 20;
 
     private final Disk disk;
     private final Background background;
@@ -46,7 +46,7 @@ final class SnapshotFile implements SnapshotTarget {
 
     @Override
     public boolean isReady() {
-        return underway < MOST_UNDERWAY;
+        return underway < MAX_BYTES_IN_FLIGHT;
     }
 
     @Override
@@ -62,7 +62,7 @@ final class SnapshotFile implements SnapshotTarget {
     private void write(ByteBuffer chunk) throws IOException {
         unsynced += chunk.remaining();
         output().writeAll(chunk);
-        if (unsynced >= MOST_UNSYNCED) {
+        if (unsynced >= MAX_UNSYNCED) {
             output().sync();
             unsynced = 0;
         }

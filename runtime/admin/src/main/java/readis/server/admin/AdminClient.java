@@ -27,7 +27,7 @@ final class AdminClient implements ClientConnection, AutoCloseable {
 
     private static final Log LOG = Log.of(AdminClient.class);
     private static final Bytes NAME = Bytes.of("admin-page");
-    private static final long PATIENCE_S = 10;
+    private static final long TIMEOUT_SECONDS = 10;
 
     /// Commands that are run one after the other, and their replies so far.
     private record Batch(List<Request> requests, List<Reply> replies, CompletableFuture<List<Reply>> answer) {
@@ -78,10 +78,11 @@ final class AdminClient implements ClientConnection, AutoCloseable {
 
     private static <T> T awaited(CompletableFuture<T> answer) {
         try {
-            return answer.get(PATIENCE_S, TimeUnit.SECONDS);
+            return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException late) {
             throw new AdminException(AdminException.UNAVAILABLE,
-                    "The server has not answered for %d seconds: it is busy, or the command waits.".formatted(PATIENCE_S));
+                    "The server has not answered for %d seconds: it is busy, or the command waits."
+                            .formatted(TIMEOUT_SECONDS));
         } catch (ExecutionException failed) {
             throw new AdminException(AdminException.UNAVAILABLE, failed.getCause().getMessage());
         } catch (InterruptedException interrupted) {

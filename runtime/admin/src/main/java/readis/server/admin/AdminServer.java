@@ -16,8 +16,8 @@ public final class AdminServer implements AutoCloseable {
 
     private static final Log LOG = Log.of(AdminServer.class);
 
-    private static final int MOST_REQUESTS = 200;
-    private static final int MOST_CONNECTIONS = 50_000;
+    private static final int MAX_REQUESTS = 200;
+    private static final int MAX_CONNECTIONS = 50_000;
     private static final int BACKLOG = 511;
 
     private final HttpServer server;
@@ -40,7 +40,7 @@ public final class AdminServer implements AutoCloseable {
         limit(descriptors);
         InetSocketAddress address = new InetSocketAddress(settings.address(), Math.toIntExact(settings.port().value()));
         HttpServer server = listen(address, settings.useTls(), tls);
-        RequestThreads threads = new RequestThreads(Thread.ofVirtual().name("admin-", 0).factory(), MOST_REQUESTS);
+        RequestThreads threads = new RequestThreads(Thread.ofVirtual().name("admin-", 0).factory(), MAX_REQUESTS);
         server.createContext("/", new AdminRouter(services)::answer);
         server.setExecutor(threads);
         // The dispatcher thread inherits the daemon status of its creator, and must not keep an embedding program alive.
@@ -54,7 +54,7 @@ public final class AdminServer implements AutoCloseable {
     /// idle connection costs little but its descriptor, so the limit only keeps most descriptors for clients and files.
     private static void limit(long descriptors) {
         Map<String, String> limits = Map.of(
-                "jdk.httpserver.maxConnections", String.valueOf(Math.min(descriptors / 4, MOST_CONNECTIONS)),
+                "jdk.httpserver.maxConnections", String.valueOf(Math.min(descriptors / 4, MAX_CONNECTIONS)),
                 "sun.net.httpserver.nodelay", "true",
                 "sun.net.httpserver.maxReqTime", "10",
                 "sun.net.httpserver.maxRspTime", "60");

@@ -16,8 +16,8 @@ import readis.protocol.Reply;
 /// stream ID. `0` marks the end.
 final class KeyContents {
 
-    private static final int USUAL_COUNT = 100;
-    private static final int MOST_ITEMS = 1000;
+    private static final int DEFAULT_COUNT = 100;
+    private static final int MAX_ITEMS = 1000;
     /// A string gets a larger excerpt, because it is the only item.
     private static final int PIECE = 4096;
 
@@ -33,7 +33,7 @@ final class KeyContents {
         this.query = query;
         excerpt = new Excerpt((int) query.number("bytes", Excerpt.USUAL_LENGTH, 1, Excerpt.LARGEST_ANSWER),
                 Excerpt.LARGEST_ANSWER - Json.size(key));
-        count = query.number("count", USUAL_COUNT, 1, MOST_ITEMS);
+        count = query.number("count", DEFAULT_COUNT, 1, MAX_ITEMS);
     }
 
     /// `length`, `items` or `text`, and the `cursor` for what comes next.
@@ -55,7 +55,7 @@ final class KeyContents {
     }
 
     private long place() {
-        return query.number("cursor", 0, 0, Long.MAX_VALUE - MOST_ITEMS - Excerpt.LARGEST_ANSWER);
+        return query.number("cursor", 0, 0, Long.MAX_VALUE - MAX_ITEMS - Excerpt.LARGEST_ANSWER);
     }
 
     private static String cursor(long next, long length) {
@@ -66,9 +66,9 @@ final class KeyContents {
     private Map<String, Object> string() {
         long length = length("STRLEN");
         long from = place();
-        int most = (int) query.number("bytes", PIECE, 4, Excerpt.LARGEST_ANSWER);
-        Bytes part = Excerpt.bytes(answer(client.ask("GETRANGE", key, from, from + most)));
-        Bytes shown = excerpt.prefix(part, most);
+        int max = (int) query.number("bytes", PIECE, 4, Excerpt.LARGEST_ANSWER);
+        Bytes part = Excerpt.bytes(answer(client.ask("GETRANGE", key, from, from + max)));
+        Bytes shown = excerpt.prefix(part, max);
         return ordered("length", length, "text", shown, "cursor", cursor(from + shown.length(), length));
     }
 

@@ -15,8 +15,8 @@ import readis.protocol.Request;
 /// `/keys` lists keys, `/key` shows one, and `/tags` lists tags or their keys. All paginate with a cursor, as SCAN does.
 final class KeyPages {
 
-    private static final int USUAL_COUNT = 100;
-    private static final int MOST_KEYS = 1000;
+    private static final int DEFAULT_COUNT = 100;
+    private static final int MAX_KEYS = 1000;
     private static final Bytes NONE = Bytes.of("none");
     private static final String FOREIGN_KEY = "NOPERM No permissions to access a key";
 
@@ -65,7 +65,7 @@ final class KeyPages {
     }
 
     private static long count(Query query) {
-        return query.number("count", USUAL_COUNT, 1, MOST_KEYS);
+        return query.number("count", DEFAULT_COUNT, 1, MAX_KEYS);
     }
 
     /// A key's metadata in a listing.

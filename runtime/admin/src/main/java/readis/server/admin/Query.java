@@ -51,14 +51,14 @@ record Query(Map<String, Bytes> values) {
                 "The parameter '%s' is missing.".formatted(name)));
     }
 
-    /// An integer from `least` to `most`, with the default `usual`.
-    long number(String name, long usual, long least, long most) {
+    /// An integer from `min` to `max`, with the default `fallback`.
+    long number(String name, long fallback, long min, long max) {
         Optional<Bytes> given = text(name);
         if (given.isEmpty()) {
-            return usual;
+            return fallback;
         }
-        return Integers.parse(given.get()).stream().filter(number -> number >= least && number <= most).findFirst()
+        return Integers.parse(given.get()).stream().filter(number -> number >= min && number <= max).findFirst()
                 .orElseThrow(() -> new AdminException(AdminException.BAD_REQUEST,
-                        "The parameter '%s' must be a whole number from %d to %d.".formatted(name, least, most)));
+                        "The parameter '%s' must be a whole number from %d to %d.".formatted(name, min, max)));
     }
 }

@@ -19,8 +19,8 @@ import readis.protocol.Request;
 /// The admin pages about the server itself.
 final class ServerPages {
 
-    private static final int USUAL_COUNT = 100;
-    private static final int MOST = 1000;
+    private static final int DEFAULT_COUNT = 100;
+    private static final int MAX_COUNT = 1000;
     /// The maximum offset into the slow log.
     private static final int OLDEST = 10_000;
     private static final int LARGEST_KEYS = 10;
@@ -103,7 +103,7 @@ final class ServerPages {
 
     /// The entries of CLIENT LIST, oldest first. The cursor is the ID after which the next page starts.
     static Object clients(AdminClient client, Query query) {
-        int count = (int) query.number("count", USUAL_COUNT, 1, MOST);
+        int count = (int) query.number("count", DEFAULT_COUNT, 1, MAX_COUNT);
         List<Long> ids = client.clientsAfter(query.number("cursor", 0, 0, Long.MAX_VALUE), count);
         if (ids.isEmpty()) {
             return ordered("clients", List.of(), "cursor", "0");
@@ -128,7 +128,7 @@ final class ServerPages {
     /// The reply of HOTKEYS, which is an error while tracking is off.
     static Object hotKeys(AdminClient client, Query query) {
         return ordered("reply", new Excerpt(Excerpt.USUAL_LENGTH).reply(
-                client.ask("HOTKEYS", "COUNT", query.number("count", HOT_KEYS, 1, MOST))));
+                client.ask("HOTKEYS", "COUNT", query.number("count", HOT_KEYS, 1, MAX_COUNT))));
     }
 
     /// The reply of CLUSTER SHARDS.
@@ -139,7 +139,7 @@ final class ServerPages {
     /// The slow log, newest first. The cursor is the number of entries to skip.
     static Object slowLog(AdminClient client, Query query) {
         int from = (int) query.number("cursor", 0, 0, OLDEST);
-        int count = (int) query.number("count", USUAL_COUNT, 1, MOST);
+        int count = (int) query.number("count", DEFAULT_COUNT, 1, MAX_COUNT);
         List<Reply> entries = items(answer(client.ask("SLOWLOG", "GET", from + count)));
         List<Reply> page = entries.subList(Math.min(from, entries.size()), entries.size());
         Excerpt excerpt = new Excerpt(Excerpt.USUAL_LENGTH);

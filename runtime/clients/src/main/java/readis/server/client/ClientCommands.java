@@ -60,20 +60,20 @@ public final class ClientCommands implements Subsystem {
                         .runs((session, _) -> Reply.integer(session.id())),
                 base("setname", "2.6.9", "Sets the connection name.").syntax("connection-name").arity(3)
                         .tips("request_policy:all_nodes", "response_policy:all_succeeded")
-                        .runs(telling((client, request) -> client.rename(request.word(2)))),
+                        .runs(updating((client, request) -> client.rename(request.word(2)))),
                 base("setinfo", "7.2.0", "Sets information specific to the client or connection.")
                         .syntax("<attr=LIB-NAME libname | LIB-VER libver>").arity(4)
                         .tips("request_policy:all_nodes", "response_policy:all_succeeded")
-                        .runs(telling((client, request) -> client.describeLibrary(request.word(2), request.word(3)))),
+                        .runs(updating((client, request) -> client.describeLibrary(request.word(2), request.word(3)))),
                 base("reply", "3.2.0", "Instructs the server whether to reply to commands.")
                         .syntax("<action=ON | OFF | SKIP>").arity(3).runs(this::reply),
                 base("no-touch", "7.2.0",
                         "Controls whether commands sent by the client affect the LRU/LFU of accessed keys.")
                         .syntax("<enabled=ON | OFF>").arity(3)
-                        .runs(telling((client, request) -> client.leaveUntouched(isOn(request.word(2))))),
+                        .runs(updating((client, request) -> client.leaveUntouched(isOn(request.word(2))))),
                 admin("no-evict", "7.0.0", "Sets the client eviction mode of the connection.")
                         .syntax("<enabled=ON | OFF>").arity(3)
-                        .runs(telling((client, request) -> client.protectFromEviction(isOn(request.word(2))))));
+                        .runs(updating((client, request) -> client.protectFromEviction(isOn(request.word(2))))));
     }
 
     private List<Command> aboutTheOthers() {
@@ -103,7 +103,7 @@ public final class ClientCommands implements Subsystem {
         return base(name, since, summary).flags(ADMIN, NOSCRIPT, LOADING, STALE);
     }
 
-    private static CommandHandler telling(BiConsumer<ClientState, Request> change) {
+    private static CommandHandler updating(BiConsumer<ClientState, Request> change) {
         return (session, request) -> {
             change.accept(ClientState.of(session), request);
             return Reply.OK;

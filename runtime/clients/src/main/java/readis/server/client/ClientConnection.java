@@ -53,10 +53,10 @@ public interface ClientConnection {
 
     /// Marks the client as a replica, which receives the replication stream in addition to replies.
     ///
-    /// @param whenHeard is called whenever it has sent something
+    /// @param onInput is called whenever it has sent something
     /// @param whenDrained is called whenever the output buffer has drained
     /// @param waiting the bytes of the stream not yet passed to this connection
-    default void streams(Runnable whenHeard, Runnable whenDrained, LongSupplier waiting) {
+    default void streams(Runnable onInput, Runnable whenDrained, LongSupplier waiting) {
     }
 
     /// Lets the operating system coalesce small writes into fewer packets (Nagle's algorithm).

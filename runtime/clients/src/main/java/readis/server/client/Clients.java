@@ -53,12 +53,12 @@ public final class Clients implements ClientNames {
 
     /// The largest recent input buffer of any client, in bytes.
     public long inputPeak() {
-        return inputPeak.most();
+        return inputPeak.max();
     }
 
     /// The largest recent output buffer of any client, in bytes.
     public long outputPeak() {
-        return outputPeak.most();
+        return outputPeak.max();
     }
 
     /// The memory of all client buffers, except those of replicas: as in Redis, these never cause an eviction.

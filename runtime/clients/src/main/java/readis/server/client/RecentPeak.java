@@ -30,7 +30,7 @@ final class RecentPeak {
         }
     }
 
-    long most() {
+    long max() {
         return Arrays.stream(slots).max().orElse(0);
     }
 }

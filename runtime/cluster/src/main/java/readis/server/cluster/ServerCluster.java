@@ -8,7 +8,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import readis.cluster.Cluster;
-import readis.cluster.Courier;
+import readis.cluster.MigrationPool;
 import readis.persistence.Disk;
 import readis.persistence.FileReplacement;
 import readis.persistence.UnrecoverableException;
@@ -53,7 +53,7 @@ public final class ServerCluster implements Cluster.Surroundings {
     private final Modules modules;
     private final Clients clients;
     private final ClientUnblocker unblocker;
-    private final MigrationLines lines;
+    private final SocketMigrationPool migrationConnections;
     private final NodesFileLock lock;
     private final ClientPause pause;
     private final BusSockets sockets;
@@ -75,7 +75,7 @@ public final class ServerCluster implements Cluster.Surroundings {
         this.clients = clients;
         this.unblocker = unblocker;
         lock = new NodesFileLock(disk);
-        lines = new MigrationLines(network, clock);
+        migrationConnections = new SocketMigrationPool(network, clock);
         this.pause = pause;
         sockets = new BusSockets(network, clock, () -> module().bus(), () -> module().announcedIp());
         module = new Cluster(this, sockets, keyspace, clock, random, ServerPersistence.NOTICES);
@@ -168,7 +168,7 @@ public final class ServerCluster implements Cluster.Surroundings {
     /// Closes the bus and unlocks `nodes.conf`.
     public void close() throws IOException {
         sockets.close();
-        lines.closeAll();
+        migrationConnections.closeAll();
         lock.release();
     }
 
@@ -261,8 +261,8 @@ public final class ServerCluster implements Cluster.Surroundings {
     }
 
     @Override
-    public Courier courier() {
-        return lines;
+    public MigrationPool migrationPool() {
+        return migrationConnections;
     }
 
     @Override

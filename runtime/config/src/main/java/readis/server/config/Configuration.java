@@ -198,9 +198,9 @@ public final class Configuration {
 
     private static Optional<String> refusal(ConfigurationLine line, Directive<?> directive, boolean isFurther) {
         try {
-            boolean goesOn = directive.isGathered() && isFurther && !line.values().equals(List.of(""));
+            boolean isContinuation = directive.isGathered() && isFurther && !line.values().equals(List.of(""));
             String value = directive.isOnlyInFiles() ? line.quotedValue() : line.value();
-            directive.set(goesOn ? (directive.text() + " " + value).strip() : value);
+            directive.set(isContinuation ? (directive.text() + " " + value).strip() : value);
             return Optional.empty();
         } catch (IllegalArgumentException refused) {
             return Optional.of(refused.getMessage()

@@ -21,7 +21,7 @@ final class IgnoredSettings {
     private static final String PROCESSORS = "the system chooses the processors";
     private static final String NO_SYSLOG = "it is for `syslog-enabled`, which cannot be switched on";
     private static final Log LOG = Log.of(IgnoredSettings.class);
-    private static final int MOST_ADJUSTMENT = 2000;
+    private static final int MAX_ADJUSTMENT = 2000;
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{|\\{([^}]*)}?");
 
     private static final Pattern LOCALE =
@@ -101,8 +101,8 @@ final class IgnoredSettings {
         return text(name, "", PROCESSORS).immutable().absentWhenEmpty().formerly(name.replace('_', '-'));
     }
 
-    private static Directive<?> number(String name, long value, long least, long most) {
-        return Directive.integer(name, value, least, most).withoutEffect(NO_DEFRAGMENTATION);
+    private static Directive<?> number(String name, long value, long min, long max) {
+        return Directive.integer(name, value, min, max).withoutEffect(NO_DEFRAGMENTATION);
     }
 
     private static Directive<Boolean> switched(String name, boolean value, String why) {
@@ -138,7 +138,7 @@ final class IgnoredSettings {
             throw new IllegalArgumentException("wrong number of arguments");
         }
         boolean fit = IntStream.range(0, words.length).allMatch(i -> Integers.parse(Bytes.of(words[i])).stream()
-                .anyMatch(number -> Math.abs(number) <= MOST_ADJUSTMENT));
+                .anyMatch(number -> Math.abs(number) <= MAX_ADJUSTMENT));
         if (!fit) {
             throw new IllegalArgumentException(
                     "Invalid oom-score-adj-values, elements must be between -2000 and 2000.");

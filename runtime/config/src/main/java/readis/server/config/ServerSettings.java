@@ -23,7 +23,7 @@ public record ServerSettings(Directive<String> bind, Directive<Long> port, Direc
         Directive<String> pidFile, Directive<String> propagationErrors, AdminSettings admin, TlsSettings tls,
         List<Directive<?>> others) {
 
-    private static final int MOST_ADDRESSES = 16;
+    private static final int MAX_ADDRESSES = 16;
     private static final long MEGABYTE = 1L << 20;
     private static final long UNSIGNED_INT = 0xffff_ffffL;
 
@@ -92,7 +92,7 @@ public record ServerSettings(Directive<String> bind, Directive<Long> port, Direc
     }
 
     private static String notTooMany(String addresses) {
-        if (addresses.split(" ", -1).length > MOST_ADDRESSES) {
+        if (addresses.split(" ", -1).length > MAX_ADDRESSES) {
             throw new IllegalArgumentException("Too many bind addresses specified.");
         }
         return addresses;

@@ -17,7 +17,7 @@ final class UnknownDirective {
     /// Never advises removing the line: nothing is known about what it protects.
     private static final String CAUTION =
             "If it holds a credential or a restriction, replace it with an equivalent from docs/settings.md.";
-    private static final int MOST_MISTAKES = 2;
+    private static final int MAX_EDIT_DISTANCE = 2;
 
     private UnknownDirective() {
     }
@@ -53,7 +53,7 @@ final class UnknownDirective {
         if (name.contains(".")) {
             return "No loaded module defines it: load one with loadmodule.";
         }
-        return known.stream().filter(other -> distance(name, other) <= MOST_MISTAKES)
+        return known.stream().filter(other -> distance(name, other) <= MAX_EDIT_DISTANCE)
                 .min(Comparator.comparingInt(other -> distance(name, other)))
                 .map(other -> "Did you mean '%s'?".formatted(other))
                 .orElse("Redis 7.2 does not have it either. " + CAUTION);

@@ -148,7 +148,7 @@ public final class DebugCommand implements Subsystem {
                     byName.values().stream().flatMap(DebugSubcommand::helpLines).toArray(String[]::new));
         }
         DebugSubcommand subcommand = byName.get(request.word(1).toLatin1().toUpperCase(Locale.ROOT));
-        if (subcommand == null || request.size() < subcommand.least() || request.size() > subcommand.most()) {
+        if (subcommand == null || request.size() < subcommand.min() || request.size() > subcommand.max()) {
             throw new CommandException(Errors.badSubcommandCall("debug", request));
         }
         return subcommand.handler().handle(session, request);

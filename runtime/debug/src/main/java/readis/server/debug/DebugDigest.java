@@ -9,7 +9,7 @@ import readis.storage.Value;
 /// A digest of all keys and values, equal on servers with equal data (Redis: `computeDatasetDigest`).
 public final class DebugDigest {
 
-    private static final Bytes MORTAL = Bytes.of("!!expire!!");
+    private static final Bytes TTL_MARKER = Bytes.of("!!expire!!");
 
     private DebugDigest() {
     }
@@ -37,8 +37,8 @@ public final class DebugDigest {
         return database.contents().deadline(key) != Value.NEVER;
     }
 
-    private static Fingerprint withValue(Fingerprint digest, Value value, boolean mortal) {
+    private static Fingerprint withValue(Fingerprint digest, Value value, boolean hasTtl) {
         value.addTo(digest);
-        return mortal ? digest.xor(MORTAL) : digest;
+        return hasTtl ? digest.xor(TTL_MARKER) : digest;
     }
 }

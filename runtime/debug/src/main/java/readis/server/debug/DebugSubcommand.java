@@ -6,9 +6,9 @@ import readis.protocol.command.CommandHandler;
 /// A DEBUG subcommand. As in Redis, these are not in the command table.
 ///
 /// @param usage how it is called, its name first
-/// @param least the minimum number of words in the request
+/// @param min the minimum number of words in the request
 /// @param help its text in DEBUG HELP, which omits subcommands without one
-record DebugSubcommand(String usage, int least, int most, CommandHandler handler, String... help) {
+record DebugSubcommand(String usage, int min, int max, CommandHandler handler, String... help) {
 
     String name() {
         return usage.split(" ", 2)[0];

@@ -140,7 +140,7 @@ public final class XrayCommand implements Subsystem {
         }
         trace.keys(command.keyPositions(decoded).orElse(List.of()).stream().map(decoded::word).toList());
         int written = written(trace, session, reply);
-        return trace.told(command.fullName(), new RequestTrace.Sizes(read, aofBytes.getAsLong() - aof,
+        return trace.toReply(command.fullName(), new RequestTrace.Sizes(read, aofBytes.getAsLong() - aof,
                 replicaBytes.getAsLong() - replicas, written), reply);
     }
 

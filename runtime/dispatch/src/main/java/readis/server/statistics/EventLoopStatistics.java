@@ -17,7 +17,7 @@ public final class EventLoopStatistics {
     private long rounds;
     private long nanos;
     private long longest;
-    private long mostCommands;
+    private long maxCommands;
     private long ticks;
     private long writing;
     private long begun;
@@ -56,7 +56,7 @@ public final class EventLoopStatistics {
         rounds++;
         nanos += duration;
         longest = Math.max(longest, duration);
-        mostCommands = Math.max(mostCommands, commands - commandsBefore);
+        maxCommands = Math.max(maxCommands, commands - commandsBefore);
     }
 
     void sample(long now) {
@@ -76,7 +76,7 @@ public final class EventLoopStatistics {
         page.add("Debug", "eventloop_duration_aof_sum", writing / NANOS_A_MICRO);
         page.add("Debug", "eventloop_duration_cron_sum", ticks / NANOS_A_MICRO);
         page.add("Debug", "eventloop_duration_max", longest / NANOS_A_MICRO);
-        page.add("Debug", "eventloop_cmd_per_cycle_max", mostCommands);
+        page.add("Debug", "eventloop_cmd_per_cycle_max", maxCommands);
     }
 
     /// Resets the counters.
@@ -84,7 +84,7 @@ public final class EventLoopStatistics {
         rounds = 0;
         nanos = 0;
         longest = 0;
-        mostCommands = 0;
+        maxCommands = 0;
         ticks = 0;
         writing = 0;
         roundRate.reset();

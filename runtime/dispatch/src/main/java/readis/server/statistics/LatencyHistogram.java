@@ -44,7 +44,7 @@ final class LatencyHistogram {
         for (long passed = cells[0]; passed < wanted; passed += cells[cell]) {
             cell++;
         }
-        return percent == 0 ? least(cell) : least(cell + 1) - 1;
+        return percent == 0 ? min(cell) : min(cell + 1) - 1;
     }
 
     /// Cumulative call counts by latency in µs, at each doubling of 1024 ns where the count increases.
@@ -58,7 +58,7 @@ final class LatencyHistogram {
                 counted += cells[next];
             }
             if (counted > before) {
-                upTo.put((least(next) - 1) / NANOS_A_MICRO, counted);
+                upTo.put((min(next) - 1) / NANOS_A_MICRO, counted);
             }
         }
         return new Distribution(total, upTo);
@@ -70,7 +70,7 @@ final class LatencyHistogram {
     }
 
     /// The lower bound of `cell`.
-    private static long least(int cell) {
+    private static long min(int cell) {
         int shift = Math.max(0, cell / CELLS_A_DOUBLING - 1);
         return (long) (cell - shift * CELLS_A_DOUBLING) << shift;
     }

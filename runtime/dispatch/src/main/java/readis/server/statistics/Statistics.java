@@ -19,7 +19,7 @@ import readis.protocol.command.InfoPage;
 /// Owned by the command thread.
 public final class Statistics implements CommandLatencies {
 
-    private static final int MOST_CODES = 128;
+    private static final int MAX_ERROR_CODES = 128;
 
     /// The counters of one command.
     private static final class Figures {
@@ -135,7 +135,7 @@ public final class Statistics implements CommandLatencies {
     public void failed(Reply.Error error) {
         errors++;
         String code = code(error.text());
-        if (errorsByCode.size() < MOST_CODES || errorsByCode.containsKey(code)) {
+        if (errorsByCode.size() < MAX_ERROR_CODES || errorsByCode.containsKey(code)) {
             errorsByCode.merge(code, 1L, Long::sum);
         }
     }

@@ -33,8 +33,8 @@ record MemoryDoctor(long used, long peak, long buffers, long clients, long limit
             + "the same pipeline. Please use the CLIENT LIST command in order to investigate the issue if it causes "
             + "problems in your instance, or to understand better why certain clients are using a big amount of "
             + "memory.\n\n";
-    private static final String PATIENT = "Sam, I detected a few issues in this Readis instance memory implants:\n\n";
-    private static final String FAREWELL = "I'm here to keep you safe, Sam. I want to help you.\n";
+    private static final String INTRODUCTION = "Sam, I detected a few issues in this Readis instance memory implants:\n\n";
+    private static final String CLOSING = "I'm here to keep you safe, Sam. I want to help you.\n";
 
     /// The text of the report.
     String diagnosis() {
@@ -42,7 +42,7 @@ record MemoryDoctor(long used, long peak, long buffers, long clients, long limit
             return EMPTY;
         }
         List<String> issues = issues();
-        return issues.isEmpty() ? HEALTHY : PATIENT + String.join("", issues) + FAREWELL;
+        return issues.isEmpty() ? HEALTHY : INTRODUCTION + String.join("", issues) + CLOSING;
     }
 
     private List<String> issues() {

@@ -31,7 +31,7 @@ final class OldGeneration {
     static final long GROWTH = 4 << 20;
 
     /// After this many young collections, a cycle may start even without growth.
-    static final int PATIENCE = 50;
+    static final int MAX_YOUNG_COLLECTIONS = 50;
 
     /// This much garbage is tolerated however small the data is.
     static final long LITTLE = 32 << 20;
@@ -50,7 +50,7 @@ final class OldGeneration {
     private final Executor background;
     private long averageData;
     private volatile boolean isCleaning;
-    private volatile long cleanedAt = -PATIENCE;
+    private volatile long cleanedAt = -MAX_YOUNG_COLLECTIONS;
     private volatile long smallest = Long.MAX_VALUE;
     private long lookedAt = System.nanoTime();
 
@@ -99,7 +99,7 @@ final class OldGeneration {
         smallest = Math.min(smallest, old);
         long collections = heap.collections() - cleanedAt;
         boolean grows = collections >= REAPING && old > smallest + GROWTH;
-        boolean rests = collections >= PATIENCE;
+        boolean rests = collections >= MAX_YOUNG_COLLECTIONS;
         if ((grows || rests) && outweighs(old - OWN, data) || rests && outweighs(heap.taken(), data)) {
             clean();
         }

@@ -75,7 +75,7 @@ class OldGenerationTest {
     void isHardlyEverLookedThroughAgainInVain() {
         heap.old = 3 * DATA;
         cleaned();
-        heap.collections += OldGeneration.PATIENCE - 1;
+        heap.collections += OldGeneration.MAX_YOUNG_COLLECTIONS - 1;
         assertThat(isCleaned()).isFalse();
         heap.collections++;
         assertThat(isCleaned()).isTrue();
@@ -88,7 +88,7 @@ class OldGenerationTest {
         assertThat(isCleaned()).isFalse();
         heap.taken += DATA / 10;
         cleaned();
-        heap.collections += OldGeneration.PATIENCE - 1;
+        heap.collections += OldGeneration.MAX_YOUNG_COLLECTIONS - 1;
         assertThat(isCleaned()).isFalse();
     }
 

@@ -14,14 +14,14 @@ public final class AddressText {
     private static final int GROUPS = 8;
     private static final Pattern IPV4 =
             Pattern.compile("(?:(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(?:\\.(?=\\d)|$)){4}");
-    private static final Pattern PERHAPS_IPV6 = Pattern.compile("[0-9a-fA-F:.]*:[0-9a-fA-F:.]*(?:%.+)?");
+    private static final Pattern IPV6_CANDIDATE = Pattern.compile("[0-9a-fA-F:.]*:[0-9a-fA-F:.]*(?:%.+)?");
 
     private AddressText() {
     }
 
     /// Parses an IP literal. Never looks up a name (Redis: `inet_pton`).
     public static Optional<InetAddress> literal(String text) {
-        if (!IPV4.matcher(text).matches() && !PERHAPS_IPV6.matcher(text).matches()) {
+        if (!IPV4.matcher(text).matches() && !IPV6_CANDIDATE.matcher(text).matches()) {
             return Optional.empty();
         }
         try {

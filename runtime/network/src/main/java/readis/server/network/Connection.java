@@ -27,7 +27,7 @@ final class Connection implements ClientConnection {
     private static final long MOMENT_MS = 1000;
 
     /// The maximum number of reads per round, so that other clients get their turn.
-    private static final int MOST_READS = 16;
+    private static final int MAX_READS = 16;
 
     private final TransportSocket socket;
     private final EventLoop loop;
@@ -39,7 +39,7 @@ final class Connection implements ClientConnection {
     private Interest interest = Interest.READ;
     private boolean awake;
     private boolean finishing;
-    private Runnable heard = () -> { };
+    private Runnable onInput = () -> { };
     private Runnable drained = () -> { };
 
     Connection(TransportSocket socket, EventLoop loop, ClientConnections connections, ClientServices services)
@@ -89,7 +89,7 @@ final class Connection implements ClientConnection {
     /// Reads again after a full buffer, because a large request needs many reads.
     private boolean read(ByteBuffer input) throws IOException {
         int count = input.capacity();
-        for (int i = 0; i < MOST_READS && count == input.capacity() && pipeline.takesInput(); i++) {
+        for (int i = 0; i < MAX_READS && count == input.capacity() && pipeline.takesInput(); i++) {
             input.clear();
             count = socket.read(input);
             if (count < 0) {
@@ -100,7 +100,7 @@ final class Connection implements ClientConnection {
             services.statistics().reads++;
             input.flip();
             pipeline.take(input);
-            heard.run();
+            onInput.run();
             if (!connections.countInput(count)) {
                 break;
             }
@@ -216,8 +216,8 @@ final class Connection implements ClientConnection {
     }
 
     @Override
-    public void streams(Runnable whenHeard, Runnable whenDrained, LongSupplier waiting) {
-        heard = whenHeard;
+    public void streams(Runnable onInput, Runnable whenDrained, LongSupplier waiting) {
+        this.onInput = onInput;
         drained = whenDrained;
         pipeline.countAlso(waiting);
     }

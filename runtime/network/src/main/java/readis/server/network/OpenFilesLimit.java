@@ -18,20 +18,20 @@ public final class OpenFilesLimit {
     ///
     /// @throws IOException when there is no descriptor for even one client
     public static void bound(Directive<Long> maxClients, long descriptors) throws IOException {
-        long most = descriptors - RESERVED;
-        if (most < 1) {
+        long max = descriptors - RESERVED;
+        if (max < 1) {
             throw new IOException(("Your current 'ulimit -n' of %d is not enough for the server to start. Please increase "
                     + "your open file limit to at least %d").formatted(descriptors, maxClients.value() + RESERVED));
         }
-        if (maxClients.value() > most) {
+        if (maxClients.value() > max) {
             LOG.warning("You requested maxclients of {}, for which there are not enough file descriptors. maxclients has "
-                    + "been reduced to {} to compensate for low ulimit.", maxClients.value(), most);
-            maxClients.take(String.valueOf(most));
+                    + "been reduced to {} to compensate for low ulimit.", maxClients.value(), max);
+            maxClients.take(String.valueOf(max));
         }
         maxClients.onChange(wanted -> {
-            if (wanted > most) {
+            if (wanted > max) {
                 throw new IllegalArgumentException("The operating system is not able to handle the specified number of "
-                        + "clients, try with " + most);
+                        + "clients, try with " + max);
             }
         });
     }

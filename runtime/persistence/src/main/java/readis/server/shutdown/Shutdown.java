@@ -151,9 +151,9 @@ public final class Shutdown implements Subsystem {
 
     private void goOn() {
         grace.end();
-        List<Session> told = List.copyOf(waiting);
+        List<Session> clients = List.copyOf(waiting);
         waiting.clear();
-        told.forEach(session -> unblocker.serve(session, ShutdownCommand.FAILED));
+        clients.forEach(session -> unblocker.serve(session, ShutdownCommand.FAILED));
     }
 
     @Override
@@ -204,8 +204,8 @@ public final class Shutdown implements Subsystem {
         return persistence.save();
     }
 
-    private static boolean permits(boolean forced, String trouble) {
-        LOG.warning(forced ? "{}. Exit anyway." : "{}, can't exit.", trouble);
+    private static boolean permits(boolean forced, String problem) {
+        LOG.warning(forced ? "{}. Exit anyway." : "{}, can't exit.", problem);
         return forced;
     }
 }

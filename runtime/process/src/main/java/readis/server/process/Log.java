@@ -22,7 +22,7 @@ public final class Log {
         }
     }
 
-    private static volatile Level least = Level.NOTICE;
+    private static volatile Level min = Level.NOTICE;
     private static final ThreadLocal<LogWriter> CAPTURE = new ThreadLocal<>();
 
     private final LogWriter beneath;
@@ -50,11 +50,11 @@ public final class Log {
 
     /// Sets the minimum level.
     public static void writeFrom(String level) {
-        least = Level.valueOf(level.toUpperCase(Locale.ROOT));
+        min = Level.valueOf(level.toUpperCase(Locale.ROOT));
     }
 
     static boolean writes(Level level) {
-        return level.compareTo(least) >= 0;
+        return level.compareTo(min) >= 0;
     }
 
     /// Logs `text`, replacing each `{}` with the next value.

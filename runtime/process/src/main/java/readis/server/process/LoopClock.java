@@ -58,11 +58,11 @@ public final class LoopClock implements TimeSource {
     }
 
     /// The time that TIME reports. It is the same for all commands of one script or transaction.
-    public Instant told() {
+    public Instant reported() {
         return heldInstant.orElseGet(this::now);
     }
 
-    /// Freezes [#told] at the start of a script or transaction. Returns false if it is frozen already.
+    /// Freezes [#reported] at the start of a script or transaction. Returns false if it is frozen already.
     public boolean holdInstant() {
         boolean isOutermost = heldInstant.isEmpty();
         if (isOutermost) {

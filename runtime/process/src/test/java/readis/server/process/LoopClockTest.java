@@ -14,12 +14,12 @@ class LoopClockTest {
         LoopClock clock = new LoopClock(() -> now);
         clock.holdInstant();
         now = now.plusSeconds(6);
-        assertThat(clock.told()).isEqualTo(Instant.EPOCH);
+        assertThat(clock.reported()).isEqualTo(Instant.EPOCH);
 
         clock.hold(true);
         clock.refresh();
         clock.hold(false);
-        assertThat(clock.told()).isEqualTo(now);
+        assertThat(clock.reported()).isEqualTo(now);
         assertThat(clock.millis()).isZero();
     }
 }

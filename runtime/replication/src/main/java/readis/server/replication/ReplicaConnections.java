@@ -43,7 +43,7 @@ final class ReplicaConnections {
             if (module.transfers().savesPackets().value()) {
                 client.connection().savePackets();
             }
-            client.connection().streams(() -> events.accept(new ReplicationEvent.ReplicaHeard(replica)),
+            client.connection().streams(() -> events.accept(new ReplicationEvent.ReplicaInputReceived(replica)),
                     () -> onDrained(replica), () -> module.replicas().unsent(replica));
         });
     }

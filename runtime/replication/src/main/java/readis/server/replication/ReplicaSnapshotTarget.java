@@ -29,7 +29,7 @@ final class ReplicaSnapshotTarget implements SnapshotTarget {
 
     @Override
     public void write(Sink chunk) {
-        replication.happen(new ReplicationEvent.SnapshotPiece(chunk.buffer()));
+        replication.handle(new ReplicationEvent.SnapshotPiece(chunk.buffer()));
     }
 
     /// The next snapshot may begin at once.
@@ -37,7 +37,7 @@ final class ReplicaSnapshotTarget implements SnapshotTarget {
     public void complete(Runnable done) {
         isComplete = true;
         done.run();
-        replication.happen(new ReplicationEvent.SnapshotCompleted(0));
+        replication.handle(new ReplicationEvent.SnapshotCompleted(0));
     }
 
     @Override
@@ -48,7 +48,7 @@ final class ReplicaSnapshotTarget implements SnapshotTarget {
     @Override
     public void close() {
         if (!isComplete) {
-            replication.happen(new ReplicationEvent.SnapshotFailed("The snapshot was given up."));
+            replication.handle(new ReplicationEvent.SnapshotFailed("The snapshot was given up."));
         }
     }
 }

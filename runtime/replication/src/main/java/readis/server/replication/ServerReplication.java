@@ -69,7 +69,7 @@ public final class ServerReplication implements Replication.Port {
         files = persistence.replicationFiles();
         module = new Replication(clock, settings::replicationPort, random, ServerPersistence.NOTICES, this, keyspace,
                 files.aof());
-        replicas = new ReplicaConnections(clients, files, module, this::happen, pid);
+        replicas = new ReplicaConnections(clients, files, module, this::handle, pid);
         masterClient = new MasterClient(module, lifecycle, pause, table, runner, errors, persistence.writeErrors(), clock);
         persistence.formats().standsAt(() -> module.position(masterClient.database()));
     }
@@ -86,9 +86,9 @@ public final class ServerReplication implements Replication.Port {
     }
 
     /// Events come from sockets and files, long after the round last read the clock.
-    private void happen(ReplicationEvent event) {
+    private void handle(ReplicationEvent event) {
         clock.refresh();
-        module.happen(event);
+        module.handle(event);
     }
 
     @Override
@@ -125,10 +125,10 @@ public final class ServerReplication implements Replication.Port {
         disconnect();
         try {
             master = Optional.of(new MasterConnection(address, module.announcedHost(), network, statistics,
-                    files.effects()::isRunning, this::happen));
+                    files.effects()::isRunning, this::handle));
         } catch (IOException failed) {
             LOG.warning("Unable to connect to MASTER: {}", failed.getMessage());
-            happen(new ReplicationEvent.MasterLost(failed.getMessage()));
+            handle(new ReplicationEvent.MasterLost(failed.getMessage()));
         }
     }
 
@@ -147,7 +147,7 @@ public final class ServerReplication implements Replication.Port {
 
     private void receive(boolean isSameHistory) {
         received = Optional.of(files.receive(module.transfers(), isSameHistory, this::holdMaster,
-                () -> happen(new ReplicationEvent.DatasetDiscarded()), this::replaced));
+                () -> handle(new ReplicationEvent.DatasetDiscarded()), this::replaced));
     }
 
     private void discard() {
@@ -165,7 +165,7 @@ public final class ServerReplication implements Replication.Port {
     /// data set.
     private void replaced(Optional<String> failure) {
         received = Optional.empty();
-        failure.ifPresentOrElse(reason -> happen(new ReplicationEvent.SnapshotUnusable(reason)), this::finishSync);
+        failure.ifPresentOrElse(reason -> handle(new ReplicationEvent.SnapshotUnusable(reason)), this::finishSync);
         if (failure.isEmpty() || module.isMaster()) {
             files.aof().reopen();
         }
@@ -175,7 +175,7 @@ public final class ServerReplication implements Replication.Port {
         masterClient.startIn(files.loader().position().map(ReplicationPosition::database).orElse(0));
         replicas.deleteUnneededFile();
         holdMaster(false);
-        happen(new ReplicationEvent.SnapshotLoaded());
+        handle(new ReplicationEvent.SnapshotLoaded());
     }
 
     @Override

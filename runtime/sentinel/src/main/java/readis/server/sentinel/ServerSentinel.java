@@ -53,7 +53,7 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
     private final Supplier<Configuration> configuration;
     private final RandomGenerator random;
     private final Sentinel module;
-    private final SentinelScripts scripts = new SentinelScripts(this::happen);
+    private final SentinelScripts scripts = new SentinelScripts(this::handle);
     private final Map<Long, ServerConnection> connections = new HashMap<>();
 
     public ServerSentinel(LoopClock clock, ServerSettings settings, PubSub messages, Supplier<Configuration> configuration,
@@ -110,12 +110,12 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
     /// Starts monitoring. There is no data to be saved.
     public void begin() {
         directive("save").set("");
-        happen(new SentinelEvent.Started());
+        handle(new SentinelEvent.Started());
     }
 
-    private void happen(SentinelEvent event) {
+    private void handle(SentinelEvent event) {
         clock.refresh();
-        module.happen(event);
+        module.handle(event);
     }
 
     /// Randomizes the tick rate. Sentinels that started together would otherwise stay in step and keep splitting the vote.
@@ -152,7 +152,7 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
         try {
             connections.put(number, network.connect(ip, port, new LinkListener(number)));
         } catch (IOException unreachable) {
-            happen(new SentinelEvent.Closed(number));
+            handle(new SentinelEvent.Closed(number));
         }
     }
 
@@ -168,18 +168,18 @@ public final class ServerSentinel implements SentinelEnvironment, Subsystem, Con
         @Override
         public void connected(String localAddress) {
             network.checkAnnounced(module.announcedIp(), localAddress);
-            happen(new SentinelEvent.Connected(number, localAddress));
+            handle(new SentinelEvent.Connected(number, localAddress));
         }
 
         @Override
         public void received(ByteBuffer bytes) {
-            happen(new SentinelEvent.Received(number, bytes));
+            handle(new SentinelEvent.Received(number, bytes));
         }
 
         @Override
         public void lost(String reason) {
             connections.remove(number);
-            happen(new SentinelEvent.Closed(number));
+            handle(new SentinelEvent.Closed(number));
         }
     }
 

@@ -28,7 +28,7 @@ final class MultiplePushCommand {
             Reply.error("ERR the elements are too many for so many lists: push them in several requests");
 
     /// The most data that one request may create, in bytes, including an overhead per element.
-    private static final long MOST = 512L << 20;
+    private static final long MAX_BYTES = 512L << 20;
     private static final int ELEMENT = 512;
 
     private final Keyspace keyspace;
@@ -56,7 +56,7 @@ final class MultiplePushCommand {
         int end = 2 + (int) number;
         List<Bytes> keys = request.words().subList(2, end);
         List<Bytes> elements = request.words().subList(end, request.size());
-        if (number * elements.stream().mapToLong(element -> element.length() + ELEMENT).sum() > MOST) {
+        if (number * elements.stream().mapToLong(element -> element.length() + ELEMENT).sum() > MAX_BYTES) {
             throw new CommandException(TOO_MUCH);
         }
         Database database = keyspace.of(session);

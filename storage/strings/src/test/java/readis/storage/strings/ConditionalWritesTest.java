@@ -12,15 +12,15 @@ import readis.storage.Rooms;
 /// SET with a comparison, DELEX, DELIFEQ and MSETEX. The replies are those of Redis 8.8 and Valkey 9.1.
 class ConditionalWritesTest {
 
-    private final Conversation talk = new Conversation(Rooms.STORAGE);
+    private final Conversation client = new Conversation(Rooms.STORAGE);
 
     @Test
     void usage() {
-        talk.ask("SET k 0");
-        assertThat(talk.ask("SET k 1 IFEQ 0")).isEqualTo(Reply.OK);
-        assertThat(talk.ask("SET k 2 IFEQ 0")).isEqualTo(Reply.NULL);
-        assertThat(talk.ask("DIGEST k")).isEqualTo(Reply.bulk("65cd25028f98f158"));
-        assertThat(talk.ask("DELEX k IFDEQ 65cd25028f98f158")).isEqualTo(Reply.integer(1));
+        client.ask("SET k 0");
+        assertThat(client.ask("SET k 1 IFEQ 0")).isEqualTo(Reply.OK);
+        assertThat(client.ask("SET k 2 IFEQ 0")).isEqualTo(Reply.NULL);
+        assertThat(client.ask("DIGEST k")).isEqualTo(Reply.bulk("65cd25028f98f158"));
+        assertThat(client.ask("DELEX k IFDEQ 65cd25028f98f158")).isEqualTo(Reply.integer(1));
     }
 
     @ParameterizedTest
@@ -30,18 +30,18 @@ class ConditionalWritesTest {
         "MSETEX 2 k 2 new 1 XX, ''",
         "MSETEX 2 k 2 n 1 EXAT 4102444800, SET k 2 PXAT 4102444800000; SET n 1 PXAT 4102444800000"})
     void effectsAreUnconditionalCommandsOfRedis72(String line, String effects) {
-        talk.ask("SET k 1");
-        talk.heardEffects();
-        talk.ask(line);
-        assertThat(String.join("; ", talk.heardReplay())).isEqualTo(effects);
+        client.ask("SET k 1");
+        client.heardEffects();
+        client.ask(line);
+        assertThat(String.join("; ", client.heardReplay())).isEqualTo(effects);
     }
 
     @Test
     void anExpiredValueMatchesNothing() {
-        talk.ask("MSETEX 2 a 1 b 1 PX 5");
-        talk.pass(6);
-        assertThat(talk.ask("SET a 2 IFEQ 1")).isEqualTo(Reply.NULL);
-        assertThat(talk.ask("DELIFEQ b 1")).isEqualTo(Reply.integer(0));
+        client.ask("MSETEX 2 a 1 b 1 PX 5");
+        client.pass(6);
+        assertThat(client.ask("SET a 2 IFEQ 1")).isEqualTo(Reply.NULL);
+        assertThat(client.ask("DELIFEQ b 1")).isEqualTo(Reply.integer(0));
     }
 
     @ParameterizedTest
@@ -49,8 +49,8 @@ class ConditionalWritesTest {
         "SET k 2 IFEQ 1 IFNE 2, syntax", "DELEX k IFEQ, wrong number", "DELEX k IF 1, Invalid condition",
         "MSETEX 2 k 2, key-value pairs", "MSETEX 99999999999 k 2, invalid numkeys", "MSETEX 1 k 2 IFEQ 1, syntax"})
     void aMistakeChangesNothing(String line, String error) {
-        talk.ask("SET k 1");
-        assertThat(talk.ask(line).toString()).contains(error);
-        assertThat(talk.ask("GET k")).isEqualTo(Reply.bulk("1"));
+        client.ask("SET k 1");
+        assertThat(client.ask(line).toString()).contains(error);
+        assertThat(client.ask("GET k")).isEqualTo(Reply.bulk("1"));
     }
 }

@@ -20,7 +20,7 @@ class ServerPerTestTest {
     final RedisExtension own = new RedisExtension();
 
     @BeforeEach
-    void nobodyElseHasIt() {
+    void serverIsNotShared() {
         assertThat(OPEN.add(own.port())).isTrue();
     }
 

@@ -25,7 +25,7 @@ import readis.server.process.ServerCommandLine;
 public final class ClusterCommand implements Callable<Integer> {
 
     private static final long POLL_MILLIS = 200;
-    private static final int MOST_NODES = 100;
+    private static final int MAX_NODES = 100;
 
     @CommandLine.Parameters(index = "0", paramLabel = "MASTERS", defaultValue = "3",
             description = "How many masters share the slots (${DEFAULT-VALUE}).")
@@ -54,8 +54,8 @@ public final class ClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (masters < 1 || replicas < 0 || (long) masters * (replicas + 1L) > MOST_NODES) {
-            System.err.println("cluster: needs at least one master, and at most " + MOST_NODES + " nodes.");
+        if (masters < 1 || replicas < 0 || (long) masters * (replicas + 1L) > MAX_NODES) {
+            System.err.println("cluster: needs at least one master, and at most " + MAX_NODES + " nodes.");
             return CommandLine.ExitCode.USAGE;
         }
         if (firstPort == null) {

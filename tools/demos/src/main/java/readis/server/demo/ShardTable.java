@@ -17,7 +17,7 @@ record ShardTable(List<Shard> shards) {
 
     private static final String COLUMNS = "%%-%ds %%-%ds %%s";
     private static final int LEAST_WIDTH = 14;
-    private static final int MOST_RANGES = 3;
+    private static final int MAX_RANGES = 3;
     /// A lag of one replication PING is normal and is not shown.
     private static final int PING_BYTES = 14;
 
@@ -66,8 +66,8 @@ record ShardTable(List<Shard> shards) {
         if (ranges.isEmpty()) {
             return new Shard(HashSlot.COUNT, "none", nodes);
         }
-        int more = ranges.size() - MOST_RANGES;
-        String brief = ranges.stream().limit(MOST_RANGES).map(ShardTable::range).collect(Collectors.joining(" "))
+        int more = ranges.size() - MAX_RANGES;
+        String brief = ranges.stream().limit(MAX_RANGES).map(ShardTable::range).collect(Collectors.joining(" "))
                 + (more > 0 ? " and %d more".formatted(more) : "");
         return new Shard(number(((Reply.Array) ranges.getFirst()).items().getFirst()), brief, nodes);
     }

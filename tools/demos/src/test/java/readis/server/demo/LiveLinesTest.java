@@ -79,11 +79,11 @@ class LiveLinesTest {
                 lines.set(row, line.substring(0, column) + part + line.substring(Math.min(end, line.length())));
                 column = end;
             } else {
-                obey(part.substring(part.length() - 1), count);
+                applyEscape(part.substring(part.length() - 1), count);
             }
         }
 
-        private void obey(String order, String count) {
+        private void applyEscape(String order, String count) {
             switch (order) {
                 case "F" -> {
                     row -= Integer.parseInt(count);

@@ -4,7 +4,7 @@ import {run} from './api.js';
 import {byId, element, visible} from './dom.js';
 import {drawWay, innerReply} from './xray.js';
 
-const MOST_LINES = 200;
+const MAX_LINES = 200;
 const earlier = [];
 let place = 0;
 let database = 0;
@@ -48,7 +48,7 @@ async function submit() {
     visible(line)));
   const log = byId('transcript');
   log.append(entry);
-  while (log.children.length > MOST_LINES) {
+  while (log.children.length > MAX_LINES) {
     log.firstChild.remove();
   }
   try {

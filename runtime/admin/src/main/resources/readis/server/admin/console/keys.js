@@ -7,7 +7,7 @@ import {amount, byId, bytes, count, duration, element, escaped, nothing, quoted,
 const TYPES = ['string', 'list', 'set', 'zset', 'hash', 'stream'];
 // So many are shown before a person wants more; so often an empty page is passed over.
 const PAGE = 100;
-const MOST_STEPS = 20;
+const MAX_STEPS = 20;
 
 let cursor = '0';
 let search = 0;
@@ -57,7 +57,7 @@ async function scan(own) {
     found += page.keys.length;
     cursor = page.cursor;
     steps++;
-  } while (cursor !== '0' && found < PAGE && steps < MOST_STEPS);
+  } while (cursor !== '0' && found < PAGE && steps < MAX_STEPS);
   const all = byId('key-list').children.length;
   byId('key-more').hidden = cursor === '0';
   byId('key-note').textContent = cursor === '0' ? (all === 0 ? 'No matching keys.' : amount(all, 'key'))

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
-import readis.cluster.Courier;
+import readis.cluster.MigrationPool;
 import readis.server.config.ServerSettings;
 import readis.server.network.Encryption;
 import readis.server.network.EventLoop;
@@ -16,7 +16,7 @@ import readis.server.network.InMemoryNetwork;
 import readis.server.network.PeerNetwork;
 
 /// The cache of MIGRATE's connections, against a target that accepts and never answers.
-class MigrationLinesTest {
+class SocketMigrationPoolTest {
 
     private static final String TARGET = "192.0.2.2";
 
@@ -24,23 +24,23 @@ class MigrationLinesTest {
     private final InMemoryNetwork network = new InMemoryNetwork(() -> now++);
     private final InMemoryNetwork.Host source = network.host("192.0.2.1");
     private final InMemoryNetwork.Host target = network.host(TARGET);
-    private final MigrationLines lines = new MigrationLines(
+    private final SocketMigrationPool connections = new SocketMigrationPool(
             new PeerNetwork(new EventLoop(source), ServerSettings.defaults(), mock(Encryption.class)),
             () -> Instant.ofEpochMilli(now));
 
-    private Courier.Line open(int port) throws IOException {
+    private MigrationPool.Connection open(int port) throws IOException {
         target.listen(new InetSocketAddress(target.resolve(TARGET), port), 1);
-        return lines.line(TARGET, port, 100);
+        return connections.connection(TARGET, port, 100);
     }
 
     @Test
     void aConnectionIsReusedUntilItHasBeenIdleForTenSeconds() throws IOException {
-        assertThat(open(1)).isSameAs(lines.line(TARGET, 1, 100));
+        assertThat(open(1)).isSameAs(connections.connection(TARGET, 1, 100));
         now += 10_000;
-        lines.closeIdle();
+        connections.closeIdle();
         assertThat(source.openSockets()).hasSize(1);
         now++;
-        lines.closeIdle();
+        connections.closeIdle();
         assertThat(source.openSockets()).isEmpty();
     }
 
@@ -54,13 +54,13 @@ class MigrationLinesTest {
 
     @Test
     void aSilentTargetTimesOut() throws IOException {
-        assertThatThrownBy(open(1)::receive).isInstanceOf(Courier.LateException.class);
+        assertThatThrownBy(open(1)::receive).isInstanceOf(MigrationPool.TimedOutException.class);
         assertThat(now).isBetween(100L, 110L);
     }
 
     @Test
     void aRefusedConnectionLeavesNoSocket() {
-        assertThatThrownBy(() -> lines.line(TARGET, 1, 100)).isInstanceOf(Courier.RefusedException.class);
+        assertThatThrownBy(() -> connections.connection(TARGET, 1, 100)).isInstanceOf(MigrationPool.RefusedException.class);
         assertThat(source.openSockets()).isEmpty();
     }
 }

@@ -20,51 +20,51 @@ import readis.storage.Conversation;
 
 /// A client that also stores each key's tags in its value, one letter per tag. Values follow their keys, so they model the
 /// expected tags.
-final class TaggedStory {
+final class TaggedScenario {
 
     static final List<String> TAGS = List.of("x", "y", "z");
 
     private final Tagging module;
-    private final Conversation talk;
+    private final Conversation client;
 
-    TaggedStory(Tagging module) {
+    TaggedScenario(Tagging module) {
         this.module = module;
-        talk = new Conversation(TaggingHarness.rooms(() -> module));
+        client = new Conversation(TaggingHarness.rooms(() -> module));
     }
 
-    Conversation talk() {
-        return talk;
+    Conversation client() {
+        return client;
     }
 
     /// Runs `line`, and updates the values if it changed only tags.
-    Reply tell(String line) {
+    Reply run(String line) {
         if (line.equals("WAIT")) {
-            talk.pass(6);
+            client.pass(6);
             return Reply.OK;
         }
         String[] words = line.split(" ", -1);
-        Reply reply = talk.ask(line);
+        Reply reply = client.ask(line);
         assertThat(reply.toString()).as(line).doesNotContain("unknown", "arguments", "syntax");
         if (words[0].equals("TAG") && reply.equals(Reply.integer(1))) {
-            talk.ask("APPEND " + words[1] + " " + words[2]);
+            client.ask("APPEND " + words[1] + " " + words[2]);
         } else if (words[0].equals("UNTAG") && reply.equals(Reply.integer(1))) {
             withoutLetter(words[1], words[2]);
         } else if (words[0].equals("TAGDEL")) {
-            bulks(talk.ask("KEYS *")).forEach(key -> withoutLetter(key, words[1]));
+            bulks(client.ask("KEYS *")).forEach(key -> withoutLetter(key, words[1]));
         }
         return reply;
     }
 
     private void withoutLetter(String key, String letter) {
-        String value = ((Reply.Bulk) talk.ask("GET " + key)).value().toString().replace(letter, "");
-        talk.ask(Request.of(List.of(Bytes.of("SET"), Bytes.of(key), Bytes.of(value), Bytes.of("KEEPTTL"))));
+        String value = ((Reply.Bulk) client.ask("GET " + key)).value().toString().replace(letter, "");
+        client.ask(Request.of(List.of(Bytes.of("SET"), Bytes.of(key), Bytes.of(value), Bytes.of("KEEPTTL"))));
     }
 
     /// The expected tags of each key in the selected database, read from the values.
     Map<String, String> values() {
         Map<String, String> values = new TreeMap<>();
-        for (String key : bulks(talk.ask("KEYS *"))) {
-            String value = ((Reply.Bulk) talk.ask("GET " + key)).value().toString();
+        for (String key : bulks(client.ask("KEYS *"))) {
+            String value = ((Reply.Bulk) client.ask("GET " + key)).value().toString();
             values.put(key, TAGS.stream().filter(value::contains).collect(Collectors.joining()));
         }
         return values;
@@ -73,7 +73,7 @@ final class TaggedStory {
     /// The reply of TAGS for each key.
     Map<String, String> tags() {
         Map<String, String> tags = new TreeMap<>();
-        bulks(talk.ask("KEYS *")).forEach(key -> tags.put(key, String.join("", bulks(talk.ask("TAGS " + key)))));
+        bulks(client.ask("KEYS *")).forEach(key -> tags.put(key, String.join("", bulks(client.ask("TAGS " + key)))));
         return tags;
     }
 
@@ -91,7 +91,7 @@ final class TaggedStory {
         return words;
     }
 
-    static Arbitrary<List<String>> stories() {
+    static Arbitrary<List<String>> scenarios() {
         Arbitrary<String> keys = Arbitraries.of("a", "b", "c");
         Arbitrary<String> tags = Arbitraries.of(TAGS);
         Arbitrary<String> settings = Combinators.combine(keys, tags.set().ofMinSize(1),

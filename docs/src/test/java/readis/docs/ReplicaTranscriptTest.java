@@ -12,7 +12,7 @@ import readis.server.InMemoryServer;
 import readis.server.InMemoryServers;
 
 /// Runs the session in which the replication chapter starts a replica and breaks its link.
-class ReplicaConversationTest {
+class ReplicaTranscriptTest {
 
     private static final String MASTER_IP = "192.0.2.1";
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import readis.cluster.Courier;
+import readis.cluster.MigrationPool;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.RespClient;
@@ -13,7 +13,7 @@ import readis.server.network.TransportSocket;
 import readis.server.network.TransportSocket.Interest;
 
 /// A blocking connection for MIGRATE. It stalls the command thread, so every step has a timeout, including writes.
-final class MigrationLine implements Courier.Line {
+final class MigrationConnection implements MigrationPool.Connection {
 
     private final TransportSocket socket;
     private final RespClient client = new RespClient(this::read, this::write);
@@ -21,7 +21,7 @@ final class MigrationLine implements Courier.Line {
     private int timeout;
 
     /// Waits until the connection is established.
-    MigrationLine(TransportSocket connecting, int timeout) throws IOException {
+    MigrationConnection(TransportSocket connecting, int timeout) throws IOException {
         this.timeout = timeout;
         socket = connecting;
         try {
@@ -30,7 +30,7 @@ final class MigrationLine implements Courier.Line {
             }
         } catch (ConnectException refused) {
             close();
-            throw new Courier.RefusedException(refused);
+            throw new MigrationPool.RefusedException(refused);
         } catch (IOException unreachable) {
             close();
             throw unreachable;
@@ -39,12 +39,12 @@ final class MigrationLine implements Courier.Line {
 
     private void await(Interest interest) throws IOException {
         if (!socket.await(interest, timeout)) {
-            throw new Courier.LateException();
+            throw new MigrationPool.TimedOutException();
         }
     }
 
     /// Sets the timeout of each step, in ms.
-    MigrationLine within(int milliseconds) {
+    MigrationConnection within(int milliseconds) {
         timeout = milliseconds;
         return this;
     }

@@ -6,10 +6,10 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 
 /// MIGRATE's connections to other servers. They block the command thread, so a key cannot change while it is in transit.
-public interface Courier {
+public interface MigrationPool {
 
     /// A step has timed out.
-    final class LateException extends IOException {
+    final class TimedOutException extends IOException {
         private static final long serialVersionUID = 1;
     }
 
@@ -23,7 +23,7 @@ public interface Courier {
     }
 
     /// A connection, cached for a few seconds because keys migrate in batches.
-    interface Line {
+    interface Connection {
 
         /// The database that was selected last; -1 when that is not known.
         long database();
@@ -33,12 +33,12 @@ public interface Courier {
 
         /// Sends the requests as one pipeline.
         ///
-        /// @throws LateException on a timeout
+        /// @throws TimedOutException on a timeout
         void send(List<Request> requests) throws IOException;
 
         /// Waits for the next reply.
         ///
-        /// @throws LateException when it does not come in time
+        /// @throws TimedOutException when it does not come in time
         Reply receive() throws IOException;
 
         /// Closes the connection.
@@ -48,7 +48,7 @@ public interface Courier {
     /// Returns a cached or new connection.
     ///
     /// @param timeout in ms, for connecting and for each later step
-    Line line(String host, int port, int timeout) throws IOException;
+    Connection connection(String host, int port, int timeout) throws IOException;
 
     /// Closes the connections that have been idle for too long.
     void closeIdle();

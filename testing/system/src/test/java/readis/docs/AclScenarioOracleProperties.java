@@ -27,7 +27,7 @@ import readis.server.WireClient;
 
 /// The user ann sends commands to redis-server and Readis while an administrator changes her rules. Requests, transactions
 /// and scripts get the same replies, and ACL LOG and INFO agree.
-class AclConversationOracleProperties {
+class AclScenarioOracleProperties {
 
     private static final String ADMIN = "ADMIN ";
 
@@ -88,13 +88,13 @@ class AclConversationOracleProperties {
     }
 
     @Property
-    void theSameIsRefused(@ForAll("conversations") List<String> lines) {
+    void theSameIsRefused(@ForAll("scenarios") List<String> lines) {
         compare(lines);
     }
 
     @Property(tries = 20_000)
     @Tag("long")
-    void theSameIsRefusedForLong(@ForAll("conversations") List<String> lines) {
+    void theSameIsRefusedForLong(@ForAll("scenarios") List<String> lines) {
         compare(lines);
     }
 
@@ -117,11 +117,11 @@ class AclConversationOracleProperties {
                         : queues && !List.of("EXEC", "DISCARD").contains(lines.get(i));
             }
         }
-        List<String> story = List.copyOf(lines);
-        sameForAdmin(story, "ACL LOG 100", AclConversationOracleProperties::logged);
+        List<String> scenario = List.copyOf(lines);
+        sameForAdmin(scenario, "ACL LOG 100", AclScenarioOracleProperties::logged);
         assertThat(denied(adminAtReadis) - before.getLast()).as("INFO after\n%s", String.join("\n", lines))
                 .isEqualTo(denied(adminAtRedis) - before.getFirst());
-        sameForAdmin(story, "ACL LIST", Reply::toString);
+        sameForAdmin(scenario, "ACL LIST", Reply::toString);
         Statistics.label("refused").collect(refused);
         Statistics.label("refused").coverage(seen -> seen.check(true).percentage(share -> share > 30));
     }
@@ -164,7 +164,7 @@ class AclConversationOracleProperties {
     }
 
     @Provide
-    static Arbitrary<List<String>> conversations() {
+    static Arbitrary<List<String>> scenarios() {
         Arbitrary<String> changes = Arbitraries.of(RULES).list().ofMinSize(1).ofMaxSize(3)
                 .map(rules -> ADMIN + "ACL SETUSER ann " + rules.stream()
                         .map(rule -> rule.contains(" ") ? "\"" + rule + "\"" : rule).collect(Collectors.joining(" ")));

@@ -11,7 +11,7 @@ import readis.server.InMemoryServers;
 import readis.server.cluster.InMemoryCluster;
 
 /// Runs the transcripts of the cluster chapter, in order, on the three masters A, B and C. `$B` stands for the ID of B.
-class ClusterConversationTest {
+class ClusterTranscriptTest {
 
     private static final Pattern ID = Pattern.compile("\\$([ABC])");
 
@@ -22,7 +22,7 @@ class ClusterConversationTest {
     }
 
     @Test
-    void theConversationIsTrue() {
+    void theTranscriptMatches() {
         Page chapter = Page.read(Repository.here().docs().resolve("09-cluster.md"));
         List<String> lines = chapter.fences().stream().filter(fence -> fence.info().equals("cluster"))
                 .flatMap(fence -> fence.lines().stream()).toList();

@@ -20,7 +20,7 @@ import readis.server.client.ClientState;
 /// connections.
 ///
 /// Used by the command thread, by timers and by tests.
-final class Entrance implements Gate {
+final class RequestInterceptor implements Gate {
 
     private static final Set<String> REPLICATION = Set.of("psync", "sync", "replconf");
     private static final Pattern SENTINEL_NAME = Pattern.compile("sentinel-\\p{XDigit}{8}-(cmd|pubsub)");
@@ -37,7 +37,7 @@ final class Entrance implements Gate {
     private long commonDelayMillis;
 
     /// @param resume retries a client's postponed request, without waiting for it
-    Entrance(CommandLog log, Consumer<Session> resume) {
+    RequestInterceptor(CommandLog log, Consumer<Session> resume) {
         this.log = log;
         this.resume = resume;
     }
