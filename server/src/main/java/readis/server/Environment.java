@@ -3,14 +3,14 @@ package readis.server;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 import readis.persistence.Disk;
+import readis.server.info.JvmMetrics;
+import readis.server.info.ProcessMetrics;
 import readis.server.network.NioTransport;
 import readis.server.network.Transport;
 import readis.server.process.BackgroundThread;
 import readis.server.process.BackgroundWorker;
 import readis.server.process.SystemTime;
 import readis.server.process.TimeSource;
-import readis.server.statistics.JvmMetrics;
-import readis.server.statistics.ProcessMetrics;
 
 /// The five *ports* through which everything nondeterministic reaches a [Server]. Given the same behaviour of its ports, a
 /// server does the same thing, so a test can run whole servers from a seed. Each server needs its own transport and worker.

@@ -58,16 +58,16 @@ import readis.server.cluster.ServerCluster;
 import readis.server.config.Configuration;
 import readis.server.config.ServerSettings;
 import readis.server.debug.DebugCommand;
+import readis.server.debug.XrayCommand;
 import readis.server.execution.CommandExecutor;
 import readis.server.execution.CommandGate;
 import readis.server.execution.CommandOrigin;
 import readis.server.execution.EventsWhileBlocked;
 import readis.server.execution.FaultInjector;
-import readis.server.execution.MemoryGate;
-import readis.server.execution.ModuleHooks;
-import readis.server.execution.RequestHandler;
-import readis.server.execution.TransactionGates;
-import readis.server.execution.XrayCommand;
+import readis.server.info.HeapGuard.Expendable;
+import readis.server.info.MemoryReport;
+import readis.server.info.ServerReport;
+import readis.server.info.UnusedMechanismsReport;
 import readis.server.modules.Modules;
 import readis.server.network.ClientLimits;
 import readis.server.network.ClientServices;
@@ -80,16 +80,11 @@ import readis.server.persistence.PropagationErrors;
 import readis.server.persistence.ServerPersistence;
 import readis.server.process.LoopClock;
 import readis.server.process.ServerMode;
-import readis.server.process.ServerScriptLog;
 import readis.server.process.Version;
 import readis.server.replication.ServerReplication;
 import readis.server.sentinel.ServerSentinel;
 import readis.server.shutdown.Shutdown;
-import readis.server.statistics.HeapGuard.Expendable;
-import readis.server.statistics.MemoryReport;
-import readis.server.statistics.ServerReport;
 import readis.server.statistics.Statistics;
-import readis.server.statistics.UnusedMechanismsReport;
 import readis.server.tls.ServerTls;
 import readis.storage.Keyspace;
 import readis.storage.SipHash;
@@ -191,7 +186,7 @@ public class Server {
     private final Configuration configuration = new Configuration(gathered(Subsystem::directives));
     private final TransactionGates contents =
             new TransactionGates(transactions, pause, replication.module().gates(), loading);
-    private final FaultInjector faults = new FaultInjector(eviction, loading);
+    private final FaultInjector faults = new FaultInjector(eviction::simulateFull, loading::simulate);
     private final CommandExecutor executor = new CommandExecutor(table, xray.watching(gates()),
             new ModuleHooks(transactions, pubSub, observability, scripting), keyspace, clock, statistics);
     private final RequestHandler requests =

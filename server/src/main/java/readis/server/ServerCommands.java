@@ -23,12 +23,12 @@ import readis.protocol.command.Subsystem;
 import readis.server.client.ProtectedAction;
 import readis.server.config.ConfigCommands;
 import readis.server.config.Configuration;
+import readis.server.info.InfoCommand;
 import readis.server.introspection.CommandCommands;
 import readis.server.persistence.ServerPersistence;
 import readis.server.process.LoopClock;
 import readis.server.process.ServerMode;
 import readis.server.process.Version;
-import readis.server.statistics.InfoCommand;
 
 /// The commands about the server itself: the containers COMMAND and CONFIG, INFO, TIME and LOLWUT.
 final class ServerCommands implements Subsystem {

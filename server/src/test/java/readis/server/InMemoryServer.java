@@ -22,6 +22,8 @@ import readis.protocol.Reply;
 import readis.protocol.ReplyDecoder;
 import readis.protocol.command.Subsystem;
 import readis.server.config.ConfigurationLine;
+import readis.server.info.HeapGuard.Expendable;
+import readis.server.info.ProcessMetrics;
 import readis.server.network.InMemoryNetwork;
 import readis.server.network.InMemorySocket;
 import readis.server.network.Transport;
@@ -29,8 +31,6 @@ import readis.server.network.TransportSocket;
 import readis.server.network.TransportSocket.Interest;
 import readis.server.process.ServerMode;
 import readis.server.process.TimeSource;
-import readis.server.statistics.HeapGuard.Expendable;
-import readis.server.statistics.ProcessMetrics;
 
 /// One of the [InMemoryServers]: the production [Server] and [ServerLoop] on ports that touch nothing outside the heap.
 public final class InMemoryServer {

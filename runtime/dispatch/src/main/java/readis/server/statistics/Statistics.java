@@ -98,7 +98,7 @@ public final class Statistics implements CommandLatencies {
         return loop;
     }
 
-    List<Directive<?>> directives() {
+    public List<Directive<?>> directives() {
         return tracking.directives();
     }
 
@@ -147,7 +147,7 @@ public final class Statistics implements CommandLatencies {
     }
 
     /// Samples the rates.
-    void sample(long now) {
+    public void sample(long now) {
         commandRate.sample(now, commandsProcessed);
         inputRate.sample(now, bytesRead);
         outputRate.sample(now, bytesWritten);
@@ -156,7 +156,7 @@ public final class Statistics implements CommandLatencies {
         loop.sample(now);
     }
 
-    void report(InfoPage page) {
+    public void report(InfoPage page) {
         page.add("Stats", "total_connections_received", connectionsReceived);
         page.add("Stats", "total_commands_processed", commandsProcessed);
         page.add("Stats", "instantaneous_ops_per_sec", Math.round(commandRate.perSecond()));
@@ -212,7 +212,7 @@ public final class Statistics implements CommandLatencies {
     }
 
     /// Resets the counters.
-    void reset() {
+    public void reset() {
         connectionsReceived = 0;
         connectionsRejected = 0;
         commandsProcessed = 0;

@@ -1,4 +1,4 @@
-package readis.server.statistics;
+package readis.server.info;
 
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -17,6 +17,7 @@ import readis.server.config.Configuration;
 import readis.server.config.ServerSettings;
 import readis.server.process.ServerMode;
 import readis.server.process.Version;
+import readis.server.statistics.Statistics;
 
 /// The INFO fields for the process, its clients and its traffic.
 public final class ServerReport implements Subsystem {

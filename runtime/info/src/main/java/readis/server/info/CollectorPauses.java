@@ -1,4 +1,4 @@
-package readis.server.statistics;
+package readis.server.info;
 
 import com.sun.management.GarbageCollectorMXBean;
 import com.sun.management.GcInfo;

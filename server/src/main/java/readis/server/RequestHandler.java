@@ -1,4 +1,4 @@
-package readis.server.execution;
+package readis.server;
 
 import java.util.function.LongSupplier;
 import readis.protocol.Reply;
@@ -8,6 +8,9 @@ import readis.protocol.command.Session;
 import readis.server.client.ClientState;
 import readis.server.client.ClientType;
 import readis.server.client.ClientUnblocker;
+import readis.server.execution.ClientRequests;
+import readis.server.execution.CommandExecutor;
+import readis.server.execution.EventsWhileBlocked;
 import readis.server.persistence.PropagationErrors;
 import readis.server.process.Log;
 
@@ -15,7 +18,7 @@ import readis.server.process.Log;
 /// before the next request.
 ///
 /// Owned by the command thread.
-public final class RequestHandler implements ClientRequests {
+final class RequestHandler implements ClientRequests {
 
     private static final Log LOG = Log.of(RequestHandler.class);
 
@@ -26,7 +29,7 @@ public final class RequestHandler implements ClientRequests {
     private final LongSupplier streamOffset;
 
     /// @param streamOffset how far the replication stream has come
-    public RequestHandler(CommandExecutor executor, ClientUnblocker unblocker, EventsWhileBlocked events,
+    RequestHandler(CommandExecutor executor, ClientUnblocker unblocker, EventsWhileBlocked events,
             PropagationErrors errors, LongSupplier streamOffset) {
         this.executor = executor;
         this.unblocker = unblocker;

@@ -1,4 +1,4 @@
-package readis.server.execution;
+package readis.server.debug;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static readis.build.Await.await;

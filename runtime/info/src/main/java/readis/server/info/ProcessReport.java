@@ -1,4 +1,4 @@
-package readis.server.statistics;
+package readis.server.info;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package readis.server.execution;
+package readis.server;
 
 import static readis.protocol.command.CommandFlag.DENYOOM;
 
@@ -9,13 +9,14 @@ import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
+import readis.server.execution.EventsWhileBlocked;
 import readis.server.process.TimeSource;
 import readis.transactions.Transactions;
 
 /// The gate of `maxmemory`: makes room before a command runs, and refuses commands that need memory when there is none.
 ///
 /// @param events no key is evicted while a script is interrupted
-public record MemoryGate(Eviction eviction, Transactions transactions, EventsWhileBlocked events,
+record MemoryGate(Eviction eviction, Transactions transactions, EventsWhileBlocked events,
         LatencyMonitor latency, TimeSource clock) implements Gate {
 
     /// The commands allowed inside MULTI when memory is full.

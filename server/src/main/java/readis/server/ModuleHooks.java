@@ -1,4 +1,4 @@
-package readis.server.execution;
+package readis.server;
 
 import readis.cluster.SlotGates;
 import readis.observability.Observability;
@@ -9,11 +9,13 @@ import readis.protocol.command.Command;
 import readis.protocol.command.Session;
 import readis.pubsub.PubSub;
 import readis.scripting.Scripting;
+import readis.server.execution.CommandHooks;
+import readis.server.execution.CommandOrigin;
 import readis.transactions.Transactions;
 
 /// The modules that act around every command: a refused command dooms the transaction that it was meant for, the keys that
 /// a client reads are tracked for it, and observers see what runs and how long it takes.
-public record ModuleHooks(Transactions transactions, PubSub pubSub, Observability observability, Scripting scripting)
+record ModuleHooks(Transactions transactions, PubSub pubSub, Observability observability, Scripting scripting)
         implements CommandHooks {
 
     @Override

@@ -1,2 +1,2 @@
 /// The server's own metrics, and INFO, which combines them with every subsystem's report.
-package readis.server.statistics;
+package readis.server.info;

@@ -1,4 +1,4 @@
-package readis.server.execution;
+package readis.server;
 
 import static readis.protocol.command.CommandFlag.LOADING;
 import static readis.protocol.command.CommandFlag.MAY_REPLICATE;
@@ -19,11 +19,11 @@ import readis.transactions.Transactions;
 
 /// The gates that look into a transaction: to them an EXEC is what it holds. They are open nearly always, and then look at
 /// nothing.
-public record TransactionGates(Transactions transactions, ClientPause pause, ReplicationGates replication,
+record TransactionGates(Transactions transactions, ClientPause pause, ReplicationGates replication,
         Loading loading) {
 
     /// See [ClientPause#check]. Replicas are never paused: WAIT and failovers depend on their ACKs.
-    public Verdict checkPause(Session session, Command command, Request request) {
+    Verdict checkPause(Session session, Command command, Request request) {
         if (!pause.isOn() || ClientState.of(session).role() == ClientType.REPLICA) {
             return Verdict.PASS;
         }
@@ -32,19 +32,19 @@ public record TransactionGates(Transactions transactions, ClientPause pause, Rep
     }
 
     /// See [ReplicationGates#checkWrite].
-    public Verdict checkWrite(Session session, Command command, Request request) {
+    Verdict checkWrite(Session session, Command command, Request request) {
         return replication.takesWrites() ? Verdict.PASS
                 : replication.checkWrite(session, transactions.has(session, command, request, WRITE));
     }
 
     /// See [ReplicationGates#checkStale].
-    public Verdict checkStale(Session session, Command command, Request request) {
+    Verdict checkStale(Session session, Command command, Request request) {
         return !replication.isStale() ? Verdict.PASS
                 : replication.checkStale(session, transactions.lacks(session, command, request, STALE));
     }
 
     /// See [Loading#check]. A transaction may have been queued before the loading began.
-    public Verdict checkLoading(Session session, Command command, Request request) {
+    Verdict checkLoading(Session session, Command command, Request request) {
         return !loading.refusesCommands() ? Verdict.PASS
                 : loading.check(transactions.lacks(session, command, request, LOADING),
                         transactions.has(session, command, request, NO_ASYNC_LOADING));

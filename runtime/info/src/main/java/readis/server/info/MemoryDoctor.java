@@ -1,4 +1,4 @@
-package readis.server.statistics;
+package readis.server.info;
 
 import java.util.ArrayList;
 import java.util.List;

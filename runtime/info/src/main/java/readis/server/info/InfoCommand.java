@@ -1,4 +1,4 @@
-package readis.server.statistics;
+package readis.server.info;
 
 import static readis.protocol.command.AclCategory.DANGEROUS;
 import static readis.protocol.command.CommandFlag.LOADING;

@@ -1,4 +1,4 @@
-package readis.server.execution;
+package readis.server.debug;
 
 import static readis.protocol.command.CommandFlag.ADMIN;
 import static readis.protocol.command.CommandFlag.NOSCRIPT;
@@ -33,6 +33,8 @@ import readis.protocol.command.Session;
 import readis.protocol.command.Subsystem;
 import readis.server.client.ClientState;
 import readis.server.client.ProtectedAction;
+import readis.server.execution.CommandGate;
+import readis.server.execution.CommandOrigin;
 import readis.server.process.TimeSource;
 import readis.storage.Keyspace;
 

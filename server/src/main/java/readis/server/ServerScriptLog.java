@@ -1,20 +1,21 @@
-package readis.server.process;
+package readis.server;
 
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import readis.protocol.Reply;
 import readis.protocol.command.Command;
 import readis.scripting.ScriptLog;
+import readis.server.process.Log;
 
 /// Passes the log messages and errors of scripts to the server's log and statistics.
-public final class ServerScriptLog implements ScriptLog {
+final class ServerScriptLog implements ScriptLog {
 
     private static final Log LOG = Log.of(ServerScriptLog.class);
 
     private final BiConsumer<Optional<Command>, Reply.Error> refusals;
 
     /// @param refusals counts the calls that were refused
-    public ServerScriptLog(BiConsumer<Optional<Command>, Reply.Error> refusals) {
+    ServerScriptLog(BiConsumer<Optional<Command>, Reply.Error> refusals) {
         this.refusals = refusals;
     }
 

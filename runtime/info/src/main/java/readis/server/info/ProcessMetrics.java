@@ -1,11 +1,11 @@
-package readis.server.statistics;
+package readis.server.info;
 
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import readis.observability.LatencyMonitor;
 import readis.protocol.command.Subsystem;
-import readis.server.statistics.HeapGuard.Expendable;
+import readis.server.info.HeapGuard.Expendable;
 
 /// What a server knows about the process that it runs in. [JvmMetrics] measures it. A simulation supplies constants, because
 /// these figures decide when clients are evicted, and cross the network whenever a sentinel asks for INFO.

@@ -1,4 +1,4 @@
-package readis.server.statistics;
+package readis.server.info;
 
 import java.lang.ref.SoftReference;
 import java.util.List;

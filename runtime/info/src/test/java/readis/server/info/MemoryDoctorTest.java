@@ -1,4 +1,4 @@
-package readis.server.statistics;
+package readis.server.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

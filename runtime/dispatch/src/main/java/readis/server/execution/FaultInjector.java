@@ -1,9 +1,8 @@
 package readis.server.execution;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import readis.expiration.Eviction;
-import readis.persistence.Loading;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
@@ -23,14 +22,14 @@ public final class FaultInjector implements Gate {
         static final Plan NONE = new Plan(false, false, List.of());
     }
 
-    private final Eviction eviction;
-    private final Loading loading;
+    private final Consumer<Boolean> simulateFullMemory;
+    private final Consumer<Boolean> simulateLoading;
     private Plan plan = Plan.NONE;
     private boolean hasGate;
 
-    public FaultInjector(Eviction eviction, Loading loading) {
-        this.eviction = eviction;
-        this.loading = loading;
+    public FaultInjector(Consumer<Boolean> simulateFullMemory, Consumer<Boolean> simulateLoading) {
+        this.simulateFullMemory = simulateFullMemory;
+        this.simulateLoading = simulateLoading;
     }
 
     /// Replaces the current faults.
@@ -41,8 +40,8 @@ public final class FaultInjector implements Gate {
 
     private void apply(Plan next) {
         plan = next;
-        eviction.simulateFull(next.isOutOfMemory());
-        loading.simulate(next.isLoading());
+        simulateFullMemory.accept(next.isOutOfMemory());
+        simulateLoading.accept(next.isLoading());
     }
 
     /// Runs a command of the test itself, which no fault affects.

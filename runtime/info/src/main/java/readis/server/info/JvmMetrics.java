@@ -1,4 +1,4 @@
-package readis.server.statistics;
+package readis.server.info;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.GarbageCollectorMXBean;
@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import readis.observability.LatencyMonitor;
 import readis.protocol.command.Subsystem;
-import readis.server.statistics.HeapGuard.Expendable;
+import readis.server.info.HeapGuard.Expendable;
 
 /// The [ProcessMetrics] of this JVM.
 public final class JvmMetrics implements ProcessMetrics {
