@@ -3,6 +3,7 @@ package readis.expiration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import readis.protocol.command.Command;
@@ -18,6 +19,8 @@ public final class Expiration implements Subsystem {
     private final Keyspace keyspace;
     private final InstantSource clock;
     private final ActiveExpiry activeExpiry;
+    private final Consumer<Runnable> monitor;
+    private boolean isSuspended;
     private long forgottenKeys;
     private long forgottenFields;
 
@@ -26,6 +29,15 @@ public final class Expiration implements Subsystem {
     /// @param stopwatch a time that goes on while something runs, in ns
     /// @param ticksPerSecond how often [#tick()] is called (`hz`)
     public Expiration(Keyspace keyspace, InstantSource clock, LongSupplier stopwatch, LongSupplier ticksPerSecond) {
+        this(keyspace, clock, stopwatch, ticksPerSecond, Runnable::run);
+    }
+
+    /// The same for a server that monitors latency.
+    ///
+    /// @param monitor runs each tick's cycle of active expiry, and measures it
+    public Expiration(Keyspace keyspace, InstantSource clock, LongSupplier stopwatch, LongSupplier ticksPerSecond,
+            Consumer<Runnable> monitor) {
+        this.monitor = monitor;
         this.keyspace = keyspace;
         this.clock = clock;
         this.activeExpiry = new ActiveExpiry(keyspace, clock::millis, stopwatch, ticksPerSecond);
@@ -45,13 +57,17 @@ public final class Expiration implements Subsystem {
     /// Looks for dead keys.
     @Override
     public void tick() {
-        activeExpiry.slow();
+        if (!isSuspended) {
+            monitor.accept(activeExpiry::slow);
+        }
     }
 
     /// Looks for more of them, when the tick could not finish.
     @Override
     public void beforeSleep() {
-        activeExpiry.fast();
+        if (!isSuspended) {
+            activeExpiry.fast();
+        }
     }
 
     /// Lets dead keys lie until somebody touches them, or no longer (DEBUG SET-ACTIVE-EXPIRE).
@@ -59,8 +75,14 @@ public final class Expiration implements Subsystem {
         activeExpiry.activate(wanted);
     }
 
+    /// Suspends active expiry until [#deleteAllExpired]. It samples, so it would not delete in the order of the deadlines.
+    public void suspend() {
+        isSuspended = true;
+    }
+
     /// Deletes all expired keys and fields at once, however long that takes: for a clock that a test has put forward.
     public void deleteAllExpired() {
+        isSuspended = false;
         new FullExpiry(keyspace).run();
     }
 

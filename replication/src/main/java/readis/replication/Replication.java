@@ -80,9 +80,10 @@ public final class Replication implements Subsystem {
     private final AppendOnlyLog aof;
     private boolean isApplying;
 
+    /// @param timerMillis schedules reconnects, ACKs and pings; it may advance while `clock` is frozen
     /// @param listeningPort of this server
     /// @param random generates replication IDs
-    public Replication(InstantSource clock, LongSupplier listeningPort, RandomGenerator random,
+    public Replication(InstantSource clock, LongSupplier timerMillis, LongSupplier listeningPort, RandomGenerator random,
             Notices notices, Port port, Keyspace keyspace, AppendOnlyLog aof) {
         this.keyspace = keyspace;
         this.aof = aof;
@@ -90,7 +91,7 @@ public final class Replication implements Subsystem {
         this.port = port;
         Dataset dataset = new ServedDataset(keyspace, aof, port);
         node = new ReplicationNode(settings, listeningPort, port::hostOf, dataset, random, notices);
-        timer = new ReplicationTimer(node, port, clock::millis, this::handle);
+        timer = new ReplicationTimer(node, port, timerMillis, this::handle);
         writes = new AcknowledgedWrites(node, dataset);
         gates = new ReplicationGates(node, settings, replicaSettings, clock, keyspace::effects);
         report = new ReplicationReport(node, settings, replicaSettings, clock);
@@ -98,7 +99,6 @@ public final class Replication implements Subsystem {
         backlog = new BacklogMemory(node.history(), settings, this::handle);
         keyspace.effects().listen(new MetadataEffects(node, node.masterRole()::wraps));
         keyspace.listen(ownKeys);
-        aof.countBy(() -> node.history().offset());
     }
 
     /// Passes `event` to the state machine and performs the resulting actions.
@@ -276,11 +276,6 @@ public final class Replication implements Subsystem {
     @Override
     public void beforeSleep() {
         port.deliverDeferred();
-    }
-
-    /// Schedules reconnects, ACKs and pings by another clock, in ms, for a server whose wall clock can be frozen.
-    public void paceBy(LongSupplier millis) {
-        timer.paceBy(millis);
     }
 
     @Override

@@ -13,7 +13,7 @@ final class ReplicationTimer {
     private final ReplicationNode node;
     private final Replication.Port port;
     private final Consumer<ReplicationEvent> events;
-    private LongSupplier millis;
+    private final LongSupplier millis;
     private long lastSecond;
     private long flushedOffset;
 
@@ -22,10 +22,6 @@ final class ReplicationTimer {
         this.port = port;
         this.millis = millis;
         this.events = events;
-    }
-
-    void paceBy(LongSupplier otherMillis) {
-        millis = otherMillis;
     }
 
     void tick() {

@@ -67,7 +67,8 @@ final class ScriptedServer implements Replication.Port {
     final StringBuilder snapshot = new StringBuilder();
     final AofRoom aof = newAof();
     final Replication replication =
-            new Replication(clock, () -> 6379, new Random(1), new RecordedLog(log), this, keyspace, aof.log());
+            new Replication(clock, clock::millis, () -> 6379, new Random(1), new RecordedLog(log), this, keyspace,
+                    aof.log());
     int registrations;
     boolean isPaused;
     boolean isClusterFailover;
@@ -92,7 +93,7 @@ final class ScriptedServer implements Replication.Port {
         return new AofRoom(new AppendOnlyLog.Surroundings(keyspace.effects(), disk, LosingDisk::root, clock, Background.NONE,
                 Notices.NONE, new ForklessSnapshots(keyspace, disk, Background.NONE, () -> 0),
                 () -> fail("no RDB is written"), _ -> fail("no RDB is read"), FunctionLibraries.NONE, new Loading(clock),
-                (_, _) -> true));
+                (_, _) -> true), () -> this.replication.offset());
     }
 
     void set(String line) {

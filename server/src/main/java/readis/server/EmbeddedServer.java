@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import readis.persistence.FileDisk;
 import readis.protocol.Reply;
@@ -16,7 +16,6 @@ import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
 import readis.server.client.ClientState;
 import readis.server.config.ConfigurationLine;
-import readis.server.execution.ClientRequests;
 import readis.server.execution.FaultInjector;
 import readis.server.network.ClientServices;
 import readis.server.process.ServerMode;
@@ -37,13 +36,10 @@ public final class EmbeddedServer implements AutoCloseable {
     private final Session session = Session.forReplay();
     private final CompletableFuture<Void> end = new CompletableFuture<>();
 
-    private EmbeddedServer(Server server, Gate interceptor) throws IOException {
+    private EmbeddedServer(Server server) throws IOException {
         this.server = server;
         services = server.clientServices();
-        server.replication().module().paceBy(() -> TimeUnit.NANOSECONDS.toMillis(services.clock().nanoTime()));
-        ClientRequests requests = services.requests();
-        loop = new ServerLoop(server, services.answeredBy(
-                (client, request) -> answer(interceptor, requests, client, request)), 0);
+        loop = new ServerLoop(server, 0);
         Thread.ofPlatform().name("readis-" + port()).daemon().stackSize(STACK).start(this::serve);
     }
 
@@ -56,7 +52,7 @@ public final class EmbeddedServer implements AutoCloseable {
     /// @throws RuntimeException when its settings or files are invalid
     public static EmbeddedServer start(InstantSource time, List<ConfigurationLine> settings, Gate interceptor)
             throws IOException {
-        return start(new Server(time, new SecureRandom()), settings, interceptor);
+        return start(newServer(time, ServerMode.STANDALONE, interceptor), settings);
     }
 
     /// Like [#start], for a sentinel.
@@ -64,34 +60,25 @@ public final class EmbeddedServer implements AutoCloseable {
     /// @param file where it saves its state
     public static EmbeddedServer startSentinel(InstantSource time, List<ConfigurationLine> settings, Gate interceptor,
             Path file) throws IOException {
-        Server server = new Server(Environment.system(time, new SecureRandom(), new FileDisk()), ServerMode.SENTINEL);
+        Server server = newServer(time, ServerMode.SENTINEL, interceptor);
         server.configuration().readFrom(file);
-        return start(server, settings, interceptor);
+        return start(server, settings);
     }
 
-    private static EmbeddedServer start(Server server, List<ConfigurationLine> settings, Gate interceptor)
-            throws IOException {
+    private static Server newServer(InstantSource time, ServerMode mode, Gate interceptor) {
+        return new Server(Environment.system(time, new SecureRandom(), new FileDisk()), mode,
+                new Embedding(Optional.of(interceptor), true));
+    }
+
+    private static EmbeddedServer start(Server server, List<ConfigurationLine> settings) throws IOException {
         server.configuration().load(settings);
         server.security().start();
         server.settings().admin().check(server.security());
-        EmbeddedServer started = new EmbeddedServer(server, interceptor);
+        EmbeddedServer started = new EmbeddedServer(server);
         while (started.call(server.files()::isIncomplete)) {
             Thread.onSpinWait();
         }
         return started;
-    }
-
-    private Reply answer(Gate interceptor, ClientRequests requests, Session client, Request request) {
-        Gate.Verdict verdict = server.table().find(request).map(command -> interceptor.check(client, command, request))
-                .orElse(Gate.Verdict.PASS);
-        return switch (verdict) {
-            case Gate.Verdict.Pass() -> requests.handle(client, request);
-            case Gate.Verdict.Answer(Reply reply) -> reply;
-            case Gate.Verdict.Postpone() -> {
-                ClientState.of(client).postpone(request);
-                yield Reply.NONE;
-            }
-        };
     }
 
     private void serve() {
@@ -148,7 +135,7 @@ public final class EmbeddedServer implements AutoCloseable {
     /// Announces a jump of the clock. [#catchUp] must follow, and then expires the keys in the order of their deadlines.
     public void expectJump() {
         call(() -> {
-            server.housekeeping().expectJump();
+            server.clockJump().expect();
             return true;
         });
     }
@@ -157,7 +144,7 @@ public final class EmbeddedServer implements AutoCloseable {
     /// resulting messages have been sent.
     public void catchUp() {
         call(() -> {
-            server.housekeeping().catchUp();
+            server.clockJump().catchUp();
             return true;
         });
         awaitRound();

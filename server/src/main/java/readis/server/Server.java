@@ -19,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import readis.cluster.Cluster;
 import readis.expiration.ClockDeadlines;
 import readis.expiration.Eviction;
 import readis.expiration.Expiration;
@@ -28,12 +29,13 @@ import readis.persistence.Disk;
 import readis.persistence.FileDisk;
 import readis.persistence.Loading;
 import readis.persistence.Persistence;
+import readis.persistence.rdb.RdbSettings;
+import readis.persistence.rdb.ReplicationPosition;
 import readis.persistence.snapshot.ForklessSnapshots;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.CommandTable;
 import readis.protocol.command.Directive;
-import readis.protocol.command.Door;
 import readis.protocol.command.Session;
 import readis.protocol.command.Subsystem;
 import readis.pubsub.PubSub;
@@ -44,6 +46,7 @@ import readis.security.Security;
 import readis.server.client.Authentication;
 import readis.server.client.ClientCommands;
 import readis.server.client.ClientConnection;
+import readis.server.client.ClientControl;
 import readis.server.client.ClientEviction;
 import readis.server.client.ClientLifecycle;
 import readis.server.client.ClientList;
@@ -54,14 +57,16 @@ import readis.server.client.ClientUsers;
 import readis.server.client.Clients;
 import readis.server.client.ProtectedAction;
 import readis.server.client.PushSender;
+import readis.server.cluster.ClusterAware;
 import readis.server.cluster.ServerCluster;
 import readis.server.config.Configuration;
 import readis.server.config.ServerSettings;
 import readis.server.debug.DebugCommand;
+import readis.server.debug.DebugFiles;
+import readis.server.debug.DebugSwitches;
 import readis.server.debug.XrayCommand;
 import readis.server.execution.CommandExecutor;
 import readis.server.execution.CommandGate;
-import readis.server.execution.CommandOrigin;
 import readis.server.execution.EventsWhileBlocked;
 import readis.server.execution.FaultInjector;
 import readis.server.info.HeapGuard.Expendable;
@@ -69,18 +74,24 @@ import readis.server.info.MemoryReport;
 import readis.server.info.ServerReport;
 import readis.server.info.UnusedMechanismsReport;
 import readis.server.modules.Modules;
+import readis.server.network.ClientConnections;
 import readis.server.network.ClientLimits;
 import readis.server.network.ClientServices;
 import readis.server.network.EventLoop;
 import readis.server.network.PeerNetwork;
 import readis.server.persistence.AofReplay;
+import readis.server.persistence.DataDirectory;
 import readis.server.persistence.DiskAclFile;
 import readis.server.persistence.LibraryPayloads;
 import readis.server.persistence.PropagationErrors;
+import readis.server.persistence.ServerFunctionLibraries;
 import readis.server.persistence.ServerPersistence;
+import readis.server.persistence.WriteErrorGate;
+import readis.server.process.CommandThreadQueue;
 import readis.server.process.LoopClock;
 import readis.server.process.ServerMode;
 import readis.server.process.Version;
+import readis.server.replication.MasterClient;
 import readis.server.replication.ServerReplication;
 import readis.server.sentinel.ServerSentinel;
 import readis.server.shutdown.Shutdown;
@@ -94,10 +105,13 @@ import readis.transactions.Transactions;
 
 /// The composition root: creates the subsystems, connects them, and lists the gates that a command must pass.
 ///
-/// Read the fields from top to bottom. Each is built from those above it, which the compiler enforces. Some cycles are
-/// inherent in Redis and appear as callbacks into this class: EXEC, scripts and replication run commands, although they also
-/// contribute to the command table; `maxmemory` counts the memory of later subsystems; and whether a key may expire depends
-/// on the replication role. No callback is invoked during construction.
+/// Read the fields from top to bottom. Each is built from those above it, and gets all its collaborators through its
+/// constructor. Where one needs a part from further down, it gets a callback that it must not call while it is constructed:
+///
+/// - The command table, the configuration, the list of subsystems and the command runner come from [LateBound].
+/// - The other cycles are the `this::` callbacks. Replication decides whether a key may expire and what offset the files
+///   record; `maxmemory` counts the memory of later subsystems; a slow script serves other clients.
+/// - Modules may use any part, so [ServerModuleHost] gets the whole server, and they are loaded last.
 ///
 /// Constructing a server opens no socket and starts no thread. [ServerLoop] does that.
 ///
@@ -106,6 +120,8 @@ public class Server {
 
     private final Environment environment;
     private final ServerMode startMode;
+    private final Embedding embedding;
+    private final LateBound late = new LateBound(this::lateParts);
 
     // 1. Time, settings and connections.
     private final LoopClock clock = new LoopClock(environment.clock());
@@ -113,11 +129,12 @@ public class Server {
     private final Statistics statistics = new Statistics(clock::nanoTime);
     private final EventLoop loop = new EventLoop(environment.transport());
     private final Clients clients = new Clients();
-    private final ServerTls tls = new ServerTls(settings, () -> files().path(), loop, clients::count);
+    private final DataDirectory directory = new DataDirectory(environment.disk());
+    private final ServerTls tls = new ServerTls(settings, directory::path, loop, clients::count);
     private final PeerNetwork network = new PeerNetwork(loop, settings, tls);
     private final PushSender sender = new PushSender(clients);
     private final ClientPause pause = new ClientPause(clock);
-    private final EventsWhileBlocked events = new EventsWhileBlocked(clock);
+    private final EventsWhileBlocked events = new EventsWhileBlocked(clock, this::runNestedRound);
     private final Loading loading = new Loading(clock);
 
     // 2. The keyspace. Keys expire by the clock, except during a pause, during loading and on a replica. Sampling needs fast
@@ -125,60 +142,67 @@ public class Server {
     private final Keyspace keyspace = new Keyspace(SipHash.seededBy(environment.random()),
             new ReplicaExpirations(this::replicationModule, loading.sparing(pause.hiding(new ClockDeadlines(clock)))));
     private final RandomGenerator fastRandom = new SplittableRandom(environment.random().nextLong());
-    private final Expiration expiration = new Expiration(keyspace, clock, clock::nanoTime, settings.ticksPerSecond()::value);
+    private final Observability observability =
+            new Observability(clock::now, sender, clients, statistics, keyspace.hashing());
+    private final Expiration expiration = new Expiration(keyspace, clock, clock::nanoTime, settings.ticksPerSecond()::value,
+            cycle -> observability.latency().measure("expire-cycle", clock::nanoTime, cycle));
     private final Eviction eviction = new Eviction(keyspace, this::bytesBesideKeys, clock::nanoTime, fastRandom);
 
     // 3. What clients can do with it.
-    private final Transactions transactions = new Transactions(keyspace, runner(TRANSACTION));
+    private final Transactions transactions = new Transactions(keyspace, late.runner(TRANSACTION));
     private final PubSub pubSub =
             new PubSub(keyspace, sender, clients::session, session -> transactions.queued(session) >= 0);
-    private final Observability observability =
-            new Observability(clock::now, sender, clients, statistics, keyspace.hashing());
-    private final Scripting scripting = new Scripting(Version.REDIS, keyspace, this::table, runner(SCRIPT), clock::nanoTime,
-            events::run, eviction::isOutOfMemory, new ServerScriptLog(statistics::refused),
-            new LibraryPayloads(this::persistence));
+    private final RdbSettings rdbSettings = new RdbSettings();
+    private final Scripting scripting = new Scripting(Version.REDIS, keyspace, late::table, late.runner(SCRIPT),
+            clock::nanoTime, events::run, eviction::isOutOfMemory, new ServerScriptLog(statistics::refused),
+            new LibraryPayloads(rdbSettings));
     private final Modules modules = new Modules(clients,
-            new ServerModuleHost(this, clock, fastRandom, runner(MODULE), runner(AOF), sender, statistics),
+            new ServerModuleHost(this, clock, fastRandom, late.runner(MODULE), late.runner(AOF), sender, statistics),
             List.of(Tagging::new, Namespaces::new));
     private final MemoryReport memory = new MemoryReport(keyspace, eviction, clients, scripting, this::replicationModule,
-            () -> cluster().module(), () -> files().unwrittenBytes(), environment.process());
+            this::clusterModule, this::unwrittenAofBytes, environment.process());
     private final Storage storage = new Storage(keyspace, clock, fastRandom, loading.lifting(this::bulkLimit), memory);
 
     // 4. Files.
     private final PropagationErrors propagationErrors = new PropagationErrors(settings.propagationErrors(), statistics);
-    private final ServerPersistence files = new ServerPersistence(environment.disk(), environment.background(), storage,
-            keyspace, clock, loading, scripting, modules, transactions,
-            new AofReplay(this::table, runner(AOF), propagationErrors));
+    private final Persistence formats = new Persistence(Version.REDIS, keyspace, storage.encodings(), clock,
+            new ServerFunctionLibraries(scripting, modules), rdbSettings, this::replicationPosition);
+    private final ServerPersistence files = new ServerPersistence(directory, environment.background(), keyspace, formats,
+            clock, loading, new AofReplay(late::table, late.runner(AOF), propagationErrors), this::replicationOffset);
+    private final WriteErrorGate writeErrors = files.newWriteErrorGate(transactions);
 
     // 5. The life cycle of a client.
-    private final Security security = new Security(this::table, new ClientUsers(clients, transactions, clock),
-            new DiskAclFile(environment.disk(), files::path), clock, environment.random());
-    private final ClientUnblocker unblocker = new ClientUnblocker(keyspace.blockedClients(), clients, this::retry,
-            session -> modules.timeoutReply(session).orElseGet(() -> replicationModule().timeoutReply(session)),
-            (session, reply) -> executor().endWait(session, reply));
+    private final Security security = new Security(late::table, new ClientUsers(clients, transactions, clock),
+            new DiskAclFile(environment.disk(), directory::path), clock, environment.random());
+    private final ClientUnblocker unblocker =
+            new ClientUnblocker(keyspace.blockedClients(), clients, this::retry, this::timeoutReply, late::endWait);
+    private final ClientControl control = new ClientControl(clients, pause, unblocker);
     private final ClientLifecycle lifecycle =
-            new ClientLifecycle(clients, clock, security, transactions, pubSub, observability, unblocker, this::subsystems);
+            new ClientLifecycle(clients, clock, security, transactions, pubSub, observability, unblocker, late::subsystems);
     private final ClientEviction clientEviction =
             new ClientEviction(clients, clock, eviction::limit, environment.process().heapLimit());
 
     // 6. Other servers.
-    private final ServerReplication replication = new ServerReplication(clients, pause, this::table, runner(MASTER), clock,
-            settings, statistics, propagationErrors, environment.random(), network, keyspace, files, lifecycle, unblocker,
-            environment.process().pid());
-    private final ServerCluster cluster = new ServerCluster(environment.disk(), network, settings, files, keyspace,
-            replication.module(), transactions, scripting, pubSub, modules, clients, unblocker, pause, clock,
-            environment.random());
+    private final MasterClient masterClient =
+            new MasterClient(lifecycle, pause, late::table, late.runner(MASTER), propagationErrors, writeErrors, clock);
+    private final ServerReplication replication = new ServerReplication(this::newReplication, masterClient, control, network,
+            files.replicationFiles(), clock, statistics, environment.process().pid());
+    private final ServerCluster cluster = new ServerCluster(
+            new ClusterAware(keyspace, replication.module(), transactions, scripting, pubSub, modules),
+            control, network, settings, files, clock, environment.random());
     private final Optional<ServerSentinel> sentinel = startMode != ServerMode.SENTINEL ? Optional.empty()
-            : Optional.of(new ServerSentinel(clock, settings, pubSub, this::configuration, environment.random(), network));
+            : Optional.of(new ServerSentinel(clock, settings, pubSub, late::configuration, environment.random(), network));
 
     // 7. Administration.
     private final Shutdown shutdown = new Shutdown(files, replication.module(), pause, clock, keyspace.blockedClients(),
             unblocker, scripting::busyReply);
-    private final DebugCommand debug = new DebugCommand(keyspace, files, expiration::activate, scripting::allowEveryCommand,
-            storage::isolateElementsFrom, replication.module()::replicateAlone, this::configuration, fastRandom,
-            new ProtectedAction(settings.debugCommand(), clients), cluster.module(), clock);
-    private final XrayCommand xray = new XrayCommand(new ProtectedAction(settings.xrayCommand(), clients), this::table,
-            runner(XRAY), keyspace, files::unwrittenBytes, replication.module()::streamedBytes, clock);
+    private final DebugSwitches switches =
+            new DebugSwitches(expiration::activate, scripting::allowEveryCommand, storage::isolateElementsFrom);
+    private final DebugCommand debug = new DebugCommand(new ProtectedAction(settings.debugCommand(), clients), keyspace,
+            switches, new DebugFiles(files, late::configuration, clock), replication.module()::replicateAlone,
+            cluster.module(), fastRandom, clock);
+    private final XrayCommand xray = new XrayCommand(new ProtectedAction(settings.xrayCommand(), clients), late::table,
+            late.runner(XRAY), keyspace, files::unwrittenBytes, replication.module()::streamedBytes, clock);
 
     // 8. The commands, settings and gates of all of the above.
     private final List<Subsystem> subsystems = listSubsystems();
@@ -189,16 +213,32 @@ public class Server {
     private final FaultInjector faults = new FaultInjector(eviction::simulateFull, loading::simulate);
     private final CommandExecutor executor = new CommandExecutor(table, xray.watching(gates()),
             new ModuleHooks(transactions, pubSub, observability, scripting), keyspace, clock, statistics);
+    private final LateBound.Parts lateParts = new LateBound.Parts(subsystems, table, configuration, executor);
+
+    // 9. What the event loop calls.
     private final RequestHandler requests =
             new RequestHandler(executor, unblocker, events, propagationErrors, replication.module()::offset);
-    private final Housekeeping housekeeping = new Housekeeping(clock, subsystems, clients, settings, unblocker, pause, files,
-            eviction, debug, observability.latency(), expiration);
+    private final ClientLimits limits = new ClientLimits(settings, clients, security::isOpen, security::isRequired,
+            transactions::queuedBytes, replication.module().backlog()::size);
+    private final ClientServices services = new ClientServices(clients, clientEviction, lifecycle, limits,
+            embedding.intercept(requests, table), shutdown::isStopping, settings, clock, statistics);
+    private final ClientConnections connections = new ClientConnections(loop, services);
+    private final CommandThreadQueue adminQueue = new CommandThreadQueue(environment.transport()::wakeup, clock);
+    private final NestedRound nestedRound =
+            new NestedRound(loop, connections, adminQueue, executor, files, cluster.module(), shutdown);
+    private final Housekeeping housekeeping =
+            new Housekeeping(clock, subsystems, control, settings, files, eviction, switches, observability.latency());
 
     /// A server that reaches the outside world only through `environment`.
     public Server(Environment environment, ServerMode mode) {
+        this(environment, mode, Embedding.NONE);
+    }
+
+    Server(Environment environment, ServerMode mode, Embedding embedding) {
         this.environment = environment;
         this.startMode = mode;
-        super(); // The field initializers above run here, so they can use these two.
+        this.embedding = embedding;
+        super(); // The field initializers above run here, so they can use these three.
         sentinel.ifPresent(configuration::understand);
         modules.loadBundled();
     }
@@ -215,26 +255,31 @@ public class Server {
         this(Environment.system(time, random, disk), ServerMode.STANDALONE);
     }
 
+    private Replication newReplication(Replication.Port port) {
+        return new Replication(clock, embedding.timer(clock), settings::replicationPort, environment.random(),
+                ServerPersistence.NOTICES, port, keyspace, files.replicationFiles().aof());
+    }
+
     /// All subsystems, in the order of their INFO fields. Listing one here registers its commands, settings and tick.
     private List<Subsystem> listSubsystems() {
         Supplier<ServerMode> mode = () -> cluster.mode(startMode);
         List<Subsystem> all = new ArrayList<>(List.of(
-                new ServerReport(statistics, settings, clients, clock, environment.random(), this::configuration, mode,
+                new ServerReport(statistics, settings, clients, clock, environment.random(), late::configuration, mode,
                         environment.process()),
                 shutdown, new UnusedMechanismsReport(), memory,
                 storage, expiration, eviction, clientEviction, transactions, pubSub, observability,
-                scripting, files.formats(), files, replication.module(), cluster.module(),
+                scripting, formats, files, replication.module(), cluster.module(),
                 security, tls, debug, xray, modules,
                 new ConnectionCommands(new Authentication(security), pubSub::isListening, lifecycle::reset, mode,
                         replication.module()::isMaster),
                 new ClientCommands(new ClientList(clients, clock, security::user), pubSub.trackingCommands(), pause,
                         unblocker),
-                new ServerCommands(this::table, this::configuration,
-                        new ProtectedAction(settings.guardedSettings(), clients), files, this::subsystems, clock, mode)));
+                new ServerCommands(late::table, late::configuration,
+                        new ProtectedAction(settings.guardedSettings(), clients), files, late::subsystems, clock, mode)));
         ForklessSnapshots snapshots = files.replicationFiles().snapshots();
         all.addAll(environment.process().monitors(observability.latency(), memory::usedMemory, List.of(
                 new Expendable(cluster::hasLargeLinkBuffer, cluster::closeLargestLink),
-                new Expendable(replicationModule().backlog()::isLarge, replicationModule().backlog()::release),
+                new Expendable(replication.module().backlog()::isLarge, replication.module().backlog()::release),
                 new Expendable(snapshots::isRunning, snapshots::failForLackOfMemory))));
         sentinel.ifPresent(all::add);
         return List.copyOf(all);
@@ -258,8 +303,8 @@ public class Server {
                 gate("slot", cluster.module().gates()::checkModule, MODULE),
                 gate("memory", new MemoryGate(eviction, transactions, events, observability.latency(), clock),
                         CLIENT, UNBLOCKED, MASTER),
-                gate("disk", files.writeErrors()::check, CLIENT, UNBLOCKED),
-                gate("disk", files.writeErrors()::checkScript, SCRIPT, MODULE),
+                gate("disk", writeErrors::check, CLIENT, UNBLOCKED),
+                gate("disk", writeErrors::checkScript, SCRIPT, MODULE),
                 gate("read-only replica", contents::checkWrite, CLIENT, UNBLOCKED, SCRIPT, MODULE),
                 gate("replicas", replication.module().gates()::checkOldReplicas,
                         CLIENT, UNBLOCKED, SCRIPT, TRANSACTION, MODULE),
@@ -276,43 +321,62 @@ public class Server {
                 gate("queue", transactions::queue, CLIENT, AOF, MASTER));
     }
 
-    private long bytesBesideKeys() {
-        return clients.bufferBytes() + scripting.textBytes() + cluster.module().memoryUsage() + modules.memoryUsage()
-                + memory.backlog();
-    }
-
     private <T> List<T> gathered(Function<Subsystem, List<T>> part) {
         return subsystems.stream().map(part).flatMap(List::stream).toList();
     }
 
-    /// Lets a subsystem run commands, through the gates for `origin`.
-    private Door runner(CommandOrigin origin) {
-        return (session, command, request) -> executor.execute(origin, session, command, request);
-    }
+    // The callbacks by which a part reaches one that is built after it.
 
-    /// Retries the command of a blocked client.
-    private Reply retry(Session session, Request request) {
-        Reply reply = executor.execute(UNBLOCKED, session, table.find(request).orElseThrow(), request);
-        ClientState.of(session).ranUpTo(replication.module().offset());
-        return reply;
-    }
-
-    /// `proto-max-bulk-len` does not apply to a master's commands, which have passed the master's own limit.
-    private long bulkLimit() {
-        return replicationModule().isApplying() ? Integer.MAX_VALUE : settings.bulkLength().value();
-    }
-
-    private List<Subsystem> subsystems() {
-        return subsystems;
+    private LateBound.Parts lateParts() {
+        return lateParts;
     }
 
     private Replication replicationModule() {
         return replication.module();
     }
 
-    ServerReplication replication() {
-        return replication;
+    private long replicationOffset() {
+        return replication.module().offset();
     }
+
+    private Optional<ReplicationPosition> replicationPosition() {
+        return replication.position();
+    }
+
+    /// `proto-max-bulk-len` does not apply to a master's commands, which have passed the master's own limit.
+    private long bulkLimit() {
+        return replication.module().isApplying() ? Integer.MAX_VALUE : settings.bulkLength().value();
+    }
+
+    /// Retries the command of a blocked client.
+    private Reply retry(Session session, Request request) {
+        Reply reply = executor.execute(UNBLOCKED, session, table.find(request).orElseThrow(), request);
+        ClientState.of(session).ranUpTo(replicationOffset());
+        return reply;
+    }
+
+    private Reply timeoutReply(Session session) {
+        return modules.timeoutReply(session).orElseGet(() -> replication.module().timeoutReply(session));
+    }
+
+    private long bytesBesideKeys() {
+        return clients.bufferBytes() + scripting.textBytes() + cluster.module().memoryUsage() + modules.memoryUsage()
+                + memory.backlog();
+    }
+
+    private long unwrittenAofBytes() {
+        return files.unwrittenBytes();
+    }
+
+    private Cluster clusterModule() {
+        return cluster.module();
+    }
+
+    private boolean runNestedRound() {
+        return nestedRound.run();
+    }
+
+    // For embedding programs.
 
     /// Creates an in-process client, which has no connection and never disconnects.
     public Session newSession() {
@@ -337,7 +401,7 @@ public class Server {
 
     /// The file formats and their settings.
     public Persistence persistence() {
-        return files.formats();
+        return formats;
     }
 
     /// All commands.
@@ -352,14 +416,17 @@ public class Server {
 
     /// What connections need to serve their clients.
     public ClientServices clientServices() {
-        ClientLimits limits = new ClientLimits(settings, clients, security::isOpen, security::isRequired,
-                transactions::queuedBytes, replication.module().backlog()::size);
-        return new ClientServices(
-                clients, clientEviction, lifecycle, limits, requests, shutdown::isStopping, settings, clock, statistics);
+        return services;
     }
 
     public Configuration configuration() {
         return configuration;
+    }
+
+    // For the event loop and the module host.
+
+    ServerReplication replication() {
+        return replication;
     }
 
     Optional<ServerSentinel> sentinel() {
@@ -414,7 +481,15 @@ public class Server {
         return housekeeping;
     }
 
-    EventsWhileBlocked eventsWhileBlocked() {
-        return events;
+    ClockJump clockJump() {
+        return new ClockJump(clock, expiration, housekeeping);
+    }
+
+    ClientConnections connections() {
+        return connections;
+    }
+
+    CommandThreadQueue adminQueue() {
+        return adminQueue;
     }
 }

@@ -57,23 +57,18 @@ public final class ServerLoop implements Runnable {
     private final MemoryReserve memoryReserve = new MemoryReserve();
     private final long lastReplies;
     private final CountDownLatch finished = new CountDownLatch(1);
-    private volatile boolean stopRequested;
     private long nextTick;
 
     /// Listens on the configured addresses; port 0 picks a free one.
     ///
     /// @throws IOException when an address cannot be bound
     public ServerLoop(Server server) throws IOException {
-        this(server, server.clientServices(), LAST_REPLIES);
+        this(server, LAST_REPLIES);
     }
 
     /// @param lastReplies how long a shutdown waits for clients to read their replies, in nanoseconds
     ServerLoop(Server server, long lastReplies) throws IOException {
-        this(server, server.clientServices(), lastReplies);
-    }
-
-    /// @param services lets an [EmbeddedServer] intercept requests
-    ServerLoop(Server server, ClientServices services, long lastReplies) throws IOException {
+        ClientServices services = server.clientServices();
         this.server = server;
         server.tls().start();
         this.lastReplies = lastReplies;
@@ -84,13 +79,12 @@ public final class ServerLoop implements Runnable {
         clock = services.clock();
         loop = server.eventLoop();
         transport = loop.transport();
-        connections = new ClientConnections(loop, services);
+        connections = server.connections();
         pacing = new Pacing(clock, connections, server.replication().module().replicas(), server.files(), statistics);
         background = server.environment().background();
         signals = new Signals(transport::wakeup);
-        adminQueue = new CommandThreadQueue(transport::wakeup, clock);
+        adminQueue = server.adminQueue();
         tasks = new CommandThreadQueue(transport::wakeup, clock);
-        server.eventsWhileBlocked().servedBy(this::serveWhileBlocked);
         try {
             OpenFilesLimit.bound(server.settings().maxClients(), transport.descriptorLimit());
             sockets = ListeningSockets.open(server.settings(), server.files().path(), transport, server.tls(), connections);
@@ -151,7 +145,7 @@ public final class ServerLoop implements Runnable {
 
     /// Stops [#run] from another thread and waits for it to return. The server stops even if it cannot save.
     public void stop() throws InterruptedException {
-        stopRequested = true;
+        shutdown.requestStop();
         transport.wakeup();
         finished.await();
     }
@@ -170,7 +164,7 @@ public final class ServerLoop implements Runnable {
 
     /// False after SHUTDOWN, a signal or [#stop]; then only [#end] remains to be called.
     public boolean isRunning() {
-        return !stopRequested && !shutdown.isStopping();
+        return !shutdown.isEnding();
     }
 
     /// Runs one round: waits up to `timeoutMillis` for a socket, runs the tick if it is due, serves the ready sockets and
@@ -226,16 +220,6 @@ public final class ServerLoop implements Runnable {
         server.cluster().module().flush();
         connections.sendReplies();
         pacing.catchUp();
-    }
-
-    /// Serves the other clients during a slow script. Returns true if the server is to stop.
-    private boolean serveWhileBlocked() {
-        loop.serveNested();
-        adminQueue.run();
-        server.files().flush();
-        server.cluster().module().flush();
-        connections.sendReplies();
-        return !isRunning();
     }
 
     /// Called when the data set has been loaded.

@@ -40,10 +40,10 @@ class HousekeepingTest {
         keys.forEach(key -> ask("SET " + key + " x PX " + (keys.indexOf(key) + 1)));
         List<String> expired = new ArrayList<>();
         house.keyspace().listen(event -> expired.add(event.key().toString()));
-        house.housekeeping().expectJump();
+        house.clockJump().expect();
         clock.advance(Duration.ofMinutes(1));
         house.tick();
-        house.housekeeping().catchUp();
+        house.clockJump().catchUp();
         assertThat(expired).isEqualTo(keys);
         usage();
     }

@@ -33,10 +33,10 @@ public final class Persistence implements Subsystem {
     private final Encodings encodings;
     private final InstantSource clock;
     private final FunctionLibraries functions;
-    private final RdbSettings rdb = new RdbSettings();
+    private final RdbSettings rdb;
     private final ValuePayload payloads;
     private final DumpCommands dumps;
-    private Supplier<Optional<ReplicationPosition>> replication = Optional::empty;
+    private final Supplier<Optional<ReplicationPosition>> replication;
 
     /// Files of `keyspace`.
     ///
@@ -45,6 +45,16 @@ public final class Persistence implements Subsystem {
     /// @param clock by which keys die that come with a time to live
     public Persistence(String version, Keyspace keyspace, Encodings encodings, InstantSource clock,
             FunctionLibraries functions) {
+        this(version, keyspace, encodings, clock, functions, new RdbSettings(), Optional::empty);
+    }
+
+    /// The same for a server that replicates.
+    ///
+    /// @param replication the replication ID and offset to store in a snapshot, if there are any
+    public Persistence(String version, Keyspace keyspace, Encodings encodings, InstantSource clock,
+            FunctionLibraries functions, RdbSettings rdb, Supplier<Optional<ReplicationPosition>> replication) {
+        this.rdb = rdb;
+        this.replication = replication;
         this.version = version;
         this.keyspace = keyspace;
         this.encodings = encodings;
@@ -79,9 +89,9 @@ public final class Persistence implements Subsystem {
         return rdb;
     }
 
-    /// Names where snapshots learn at which place of its history the data set stands.
-    public void standsAt(Supplier<Optional<ReplicationPosition>> position) {
-        replication = position;
+    /// The function libraries that files contain besides the keys.
+    public FunctionLibraries functions() {
+        return functions;
     }
 
     /// A snapshot of the keyspace as it is now, which somebody else writes.

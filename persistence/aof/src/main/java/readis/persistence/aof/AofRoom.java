@@ -5,6 +5,7 @@ import static readis.protocol.command.CommandFlag.NOSCRIPT;
 import static readis.protocol.command.CommandFlag.NO_ASYNC_LOADING;
 
 import java.util.List;
+import java.util.function.LongSupplier;
 import readis.persistence.aof.AppendOnlyLog.State;
 import readis.persistence.aof.AppendOnlyLog.Surroundings;
 import readis.protocol.Reply;
@@ -32,9 +33,16 @@ public final class AofRoom implements Subsystem {
     private final AofSettings settings = AofSettings.defaults();
     private final AppendOnlyLog log;
 
+    /// An AOF without replication, whose offset is always 0.
     public AofRoom(Surroundings house) {
+        this(house, () -> 0);
+    }
+
+    /// @param offset the replication offset, in which [AppendOnlyLog#safePlace] is measured
+    public AofRoom(Surroundings house, LongSupplier offset) {
         this.house = house;
         log = new AppendOnlyLog(house, settings);
+        log.countBy(offset);
     }
 
     /// The log itself.

@@ -17,27 +17,20 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.Session;
-import readis.pubsub.PubSub;
 import readis.replication.MasterAddress;
 import readis.replication.Replication;
-import readis.scripting.Scripting;
 import readis.server.client.Client;
 import readis.server.client.ClientConnection;
-import readis.server.client.ClientPause;
-import readis.server.client.ClientUnblocker;
-import readis.server.client.Clients;
+import readis.server.client.ClientControl;
 import readis.server.config.ConfigurationException;
 import readis.server.config.ConfigurationText;
 import readis.server.config.ServerSettings;
-import readis.server.modules.Modules;
 import readis.server.network.PeerNetwork;
 import readis.server.persistence.ServerPersistence;
 import readis.server.process.LoopClock;
 import readis.server.process.ServerMode;
 import readis.storage.Database;
-import readis.storage.Keyspace;
 import readis.storage.Value;
-import readis.transactions.Transactions;
 
 /// Connects a [Cluster] to the other subsystems, its sockets and its `nodes.conf`. Owned by the command thread.
 public final class ServerCluster implements Cluster.Surroundings {
@@ -45,40 +38,27 @@ public final class ServerCluster implements Cluster.Surroundings {
     private final Disk disk;
     private final ServerSettings settings;
     private final ServerPersistence files;
-    private final Keyspace keyspace;
+    private final ClusterAware subsystems;
     private final Replication replication;
-    private final Transactions transactions;
-    private final Scripting scripting;
-    private final PubSub messages;
-    private final Modules modules;
-    private final Clients clients;
-    private final ClientUnblocker unblocker;
+    private final ClientControl control;
     private final SocketMigrationPool migrationConnections;
     private final NodesFileLock lock;
-    private final ClientPause pause;
     private final BusSockets sockets;
     private final Cluster module;
 
     /// Creates the adapter. It opens nothing until [#begin] is called.
-    public ServerCluster(Disk disk, PeerNetwork network, ServerSettings settings, ServerPersistence files, Keyspace keyspace,
-            Replication replication, Transactions transactions, Scripting scripting, PubSub messages, Modules modules,
-            Clients clients, ClientUnblocker unblocker, ClientPause pause, LoopClock clock, RandomGenerator random) {
-        this.disk = disk;
+    public ServerCluster(ClusterAware subsystems, ClientControl control, PeerNetwork network, ServerSettings settings,
+            ServerPersistence files, LoopClock clock, RandomGenerator random) {
+        this.subsystems = subsystems;
+        this.control = control;
         this.settings = settings;
         this.files = files;
-        this.keyspace = keyspace;
-        this.replication = replication;
-        this.transactions = transactions;
-        this.scripting = scripting;
-        this.messages = messages;
-        this.modules = modules;
-        this.clients = clients;
-        this.unblocker = unblocker;
+        replication = subsystems.replication();
+        disk = files.directory().disk();
         lock = new NodesFileLock(disk);
         migrationConnections = new SocketMigrationPool(network, clock);
-        this.pause = pause;
         sockets = new BusSockets(network, clock, () -> module().bus(), () -> module().announcedIp());
-        module = new Cluster(this, sockets, keyspace, clock, random, ServerPersistence.NOTICES);
+        module = new Cluster(this, sockets, subsystems.keyspace(), clock, random, ServerPersistence.NOTICES);
     }
 
     /// Returns cluster mode if it is enabled, otherwise `begun`.
@@ -98,9 +78,7 @@ public final class ServerCluster implements Cluster.Surroundings {
             return;
         }
         checkSettings();
-        replication.joinCluster();
-        scripting.joinCluster();
-        keyspace.keepOnlyFirst();
+        subsystems.joinCluster();
         try {
             boolean isThere = disk.exists(file());
             String nodes = isThere ? ConfigurationText.read(disk, file()).text() : "";
@@ -108,7 +86,7 @@ public final class ServerCluster implements Cluster.Surroundings {
                 throw taken();
             }
             module.begin(nodes);
-            messages.publishAlsoTo(module.bus()::publish);
+            subsystems.pubSub().publishAlsoTo(module.bus()::publish);
             listen();
         } catch (ConfigurationException unreadable) {
             throw end(unreadable.getMessage());
@@ -206,7 +184,8 @@ public final class ServerCluster implements Cluster.Surroundings {
 
     @Override
     public boolean isTls(Session session) {
-        return clients.find(session.id()).map(Client::connection).filter(connection -> connection != ClientConnection.NONE)
+        return control.clients().find(session.id()).map(Client::connection)
+                .filter(connection -> connection != ClientConnection.NONE)
                 .map(ClientConnection::isTls).orElseGet(this::isBusTls);
     }
 
@@ -222,27 +201,27 @@ public final class ServerCluster implements Cluster.Surroundings {
 
     @Override
     public void forEachQueued(Session session, BiConsumer<Command, Request> visitor) {
-        transactions.forEachQueued(session, visitor);
+        subsystems.transactions().forEachQueued(session, visitor);
     }
 
     @Override
     public boolean isInTransaction(Session session) {
-        return transactions.queued(session) >= 0;
+        return subsystems.transactions().queued(session) >= 0;
     }
 
     @Override
     public boolean mayScriptCrossSlots() {
-        return scripting.mayCrossSlots();
+        return subsystems.scripting().mayCrossSlots();
     }
 
     @Override
     public void endShardSubscriptions(Predicate<Bytes> isLost) {
-        messages.endShardSubscriptions(isLost);
+        subsystems.pubSub().endShardSubscriptions(isLost);
     }
 
     @Override
     public void unblock(Session session, Reply reply) {
-        unblocker.serve(session, reply);
+        control.unblocker().serve(session, reply);
     }
 
     @Override
@@ -257,7 +236,7 @@ public final class ServerCluster implements Cluster.Surroundings {
 
     @Override
     public List<Request> dataOfModules(Database database, Bytes key) {
-        return modules.saved(database.contents(), key);
+        return subsystems.modules().saved(database.contents(), key);
     }
 
     @Override
@@ -287,20 +266,20 @@ public final class ServerCluster implements Cluster.Surroundings {
 
     @Override
     public void holdWrites(boolean wanted) {
-        pause.holdWrites(ClientPause.Holder.FAILOVER, wanted);
+        control.holdWrites(wanted);
     }
 
     @Override
     public void receivedForModule(long module, Bytes message) {
-        modules.received(module, message);
+        subsystems.modules().received(module, message);
     }
 
     @Override
     public void publish(boolean isSharded, Bytes channel, Bytes text) {
         if (isSharded) {
-            messages.publishToShard(channel, text);
+            subsystems.pubSub().publishToShard(channel, text);
         } else {
-            messages.publish(channel, text);
+            subsystems.pubSub().publish(channel, text);
         }
     }
 }

@@ -12,10 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import readis.cluster.Cluster;
 import readis.protocol.Bytes;
@@ -29,13 +26,9 @@ import readis.protocol.command.CommandException;
 import readis.protocol.command.Errors;
 import readis.protocol.command.Gate;
 import readis.protocol.command.HelpText;
-import readis.protocol.command.MemorySize;
 import readis.protocol.command.Session;
 import readis.protocol.command.Subsystem;
 import readis.server.client.ProtectedAction;
-import readis.server.config.Configuration;
-import readis.server.config.ConfigurationException;
-import readis.server.persistence.ServerPersistence;
 import readis.server.process.Log;
 import readis.server.process.TimeSource;
 import readis.storage.Database;
@@ -47,17 +40,10 @@ public final class DebugCommand implements Subsystem {
 
     private static final Log LOG = Log.of(DebugCommand.class);
 
-    private static final Reply BAD_THRESHOLD =
-            Reply.error("ERR argument must be a memory value bigger than 1 and smaller than 4gb");
-    private static final long LARGEST_THRESHOLD = (1L << 32) - (1L << 20);
-    private static final Pattern ANY_NUMBER_BUT_0 = Pattern.compile("\\s*[-+]?0*[1-9]");
     private static final int MATCHES = 100_000;
     private static final int LONGEST_TEXT = 32;
 
     private final List<DebugSubcommand> own = List.of(
-            new DebugSubcommand("CONFIG-REWRITE-FORCE-ALL", 2, 2, (_, _) -> rewriteConfiguration(),
-                    "Like CONFIG REWRITE but writes all configuration options, including",
-                    "keywords not listed in original configuration file or default values."),
             new DebugSubcommand("DIGEST", 2, 2, (_, _) -> digest(),
                     "Output a hex signature representing the current DB content."),
             new DebugSubcommand("DIGEST-VALUE <key> [<key> ...]", 2, Integer.MAX_VALUE, this::values,
@@ -67,8 +53,6 @@ public final class DebugCommand implements Subsystem {
                     "unit tests to simulate Redis errors."),
             new DebugSubcommand("LOG <message>", 3, 3, (_, request) -> log(request.word(2)),
                     "Write <message> to the server log."),
-            new DebugSubcommand("PAUSE-CRON <0|1>", 3, 3, (_, request) -> pauseTicks(request.word(2)),
-                    "Stop periodic cron job processing."),
             new DebugSubcommand("POPULATE <count> [<prefix>] [<size>]", 3, 5, this::populate,
                     "Create <count> string keys named key:<num>. If <prefix> is specified then",
                     "it is used instead of the 'key' prefix. These are not propagated to",
@@ -78,16 +62,8 @@ public final class DebugCommand implements Subsystem {
                     "Reply with a test value of the specified type. <type> can be: string,",
                     "integer, double, bignum, null, array, set, map, attrib, push, verbatim,",
                     "true, false."),
-            new DebugSubcommand("QUICKLIST-PACKED-THRESHOLD <size>", 3, 3, (_, request) -> isolateElements(request.word(2)),
-                    "Sets the threshold for elements to be inserted as plain vs packed nodes",
-                    "Default value is 1GB, allows values up to 4GB. Setting to 0 restores to default."),
             new DebugSubcommand("REPLICATE <string>", 3, Integer.MAX_VALUE, (_, request) -> replicate(request),
                     "Replicates the provided string to replicas, allowing data divergence."),
-            new DebugSubcommand("SET-ACTIVE-EXPIRE <0|1>", 3, 3, (_, request) -> expireActively(request.word(2)),
-                    "Setting it to 0 disables expiring keys in background when they are not",
-                    "accessed (otherwise the Redis behavior). Setting it to 1 reenables back the",
-                    "default."),
-            new DebugSubcommand("SET-DISABLE-DENY-SCRIPTS <0|1>", 3, 3, (_, request) -> openToScripts(request.word(2))),
             new DebugSubcommand("SLEEP <seconds>", 3, 3, (_, request) -> sleep(request.word(2)),
                     "Stop the server for <seconds>. Decimals allowed."),
             new DebugSubcommand("STRINGMATCH-TEST", 2, 2, (_, _) -> matchAtRandom(),
@@ -95,36 +71,21 @@ public final class DebugCommand implements Subsystem {
     private final SortedMap<String, DebugSubcommand> byName = new TreeMap<>();
     private final TimeSource clock;
     private final Keyspace keyspace;
-    private final Consumer<Boolean> activeExpiry;
-    private final Consumer<Boolean> everyCommandInScripts;
-    private final LongConsumer isolation;
     private final Consumer<Request> replicas;
-    private final Supplier<Configuration> configuration;
     private final RandomGenerator random;
     private final ProtectedAction permission;
-    private boolean ticksArePaused;
 
-    /// @param activeExpiry enables or disables active expiry
-    /// @param everyCommandInScripts lets scripts call commands that are normally forbidden to them
-    /// @param isolation sets the size in bytes at which a list element gets its own node
-    /// @param replicas propagates a command to replicas only
-    /// @param configuration rewrites the configuration file
     /// @param permission decides which clients may use it
-    public DebugCommand(Keyspace keyspace, ServerPersistence files, Consumer<Boolean> activeExpiry,
-            Consumer<Boolean> everyCommandInScripts, LongConsumer isolation, Consumer<Request> replicas,
-            Supplier<Configuration> configuration, RandomGenerator random, ProtectedAction permission,
-            Cluster cluster, TimeSource clock) {
+    /// @param replicas propagates a command to replicas only
+    public DebugCommand(ProtectedAction permission, Keyspace keyspace, DebugSwitches switches, DebugFiles files,
+            Consumer<Request> replicas, Cluster cluster, RandomGenerator random, TimeSource clock) {
         this.clock = clock;
         this.keyspace = keyspace;
-        this.activeExpiry = activeExpiry;
-        this.everyCommandInScripts = everyCommandInScripts;
-        this.isolation = isolation;
         this.replicas = replicas;
-        this.configuration = configuration;
         this.random = random;
         this.permission = permission;
-        Stream.of(own, new DebugStructures(keyspace, files::savedLength, System.out).subcommands(),
-                new DebugFiles(files, clock).subcommands(), new DebugCluster(cluster).subcommands()).flatMap(List::stream)
+        Stream.of(own, switches.subcommands(), new DebugStructures(keyspace, files::savedLength, System.out).subcommands(),
+                files.subcommands(), new DebugCluster(cluster).subcommands()).flatMap(List::stream)
                 .forEach(subcommand -> byName.put(subcommand.name(), subcommand));
     }
 
@@ -184,48 +145,6 @@ public final class DebugCommand implements Subsystem {
         return Reply.OK;
     }
 
-    private Reply expireActively(Bytes wanted) {
-        activeExpiry.accept(isNotZero(wanted));
-        return Reply.OK;
-    }
-
-    private Reply openToScripts(Bytes wanted) {
-        everyCommandInScripts.accept(isNotZero(wanted));
-        return Reply.OK;
-    }
-
-    private Reply pauseTicks(Bytes wanted) {
-        ticksArePaused = isNotZero(wanted);
-        return Reply.OK;
-    }
-
-    /// Whether periodic tasks are paused.
-    public boolean ticksArePaused() {
-        return ticksArePaused;
-    }
-
-    /// As in C, non-numeric text parses as 0.
-    static boolean isNotZero(Bytes word) {
-        return ANY_NUMBER_BUT_0.matcher(word.toLatin1()).lookingAt();
-    }
-
-    private Reply isolateElements(Bytes size) {
-        try {
-            isolation.accept(threshold(size.toLatin1()));
-            return Reply.OK;
-        } catch (IllegalArgumentException | ArithmeticException noThreshold) {
-            return BAD_THRESHOLD;
-        }
-    }
-
-    private static long threshold(String size) {
-        long bytes = MemorySize.parse(size);
-        if (bytes > LARGEST_THRESHOLD) {
-            throw new IllegalArgumentException("more than " + LARGEST_THRESHOLD);
-        }
-        return bytes;
-    }
-
     /// Fuzzes glob matching with random strings and patterns; it must neither fail nor hang.
     private Reply matchAtRandom() {
         for (int i = 0; i < MATCHES; i++) {
@@ -264,15 +183,6 @@ public final class DebugCommand implements Subsystem {
     private static long size(Bytes word) {
         return Integers.parse(word).stream().filter(number -> number >= 0 && number <= Integer.MAX_VALUE).findFirst()
                 .orElseThrow(() -> new CommandException(Errors.NOT_POSITIVE));
-    }
-
-    private Reply rewriteConfiguration() {
-        try {
-            configuration.get().rewriteAll();
-            return Reply.OK;
-        } catch (ConfigurationException failed) {
-            return Reply.error("ERR CONFIG-REWRITE-FORCE-ALL failed: " + failed.getMessage().replaceAll("\\R", " "));
-        }
     }
 
     private Reply digest() {

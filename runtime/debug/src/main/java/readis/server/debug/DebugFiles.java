@@ -5,18 +5,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import readis.protocol.Bytes;
 import readis.protocol.Integers;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.CommandException;
 import readis.protocol.command.Session;
+import readis.server.config.Configuration;
+import readis.server.config.ConfigurationException;
 import readis.server.persistence.ServerPersistence;
 import readis.server.process.Log;
 import readis.server.process.TimeSource;
+import readis.storage.Value;
 
-/// The DEBUG subcommands that check persistence by reloading saved data.
-final class DebugFiles {
+/// The DEBUG subcommands that check persistence by rewriting and reloading files.
+public final class DebugFiles {
 
     private static final Log LOG = Log.of(DebugFiles.class);
     private static final Set<String> OPTIONS = Set.of("merge", "noflush", "nosave");
@@ -28,9 +32,11 @@ final class DebugFiles {
     private static final Reply.Error UNREAD = Reply.error("ERR Error trying to load the RDB dump, check server logs.");
 
     private final ServerPersistence files;
+    private final Supplier<Configuration> configuration;
     private final TimeSource clock;
 
-    DebugFiles(ServerPersistence files, TimeSource clock) {
+    public DebugFiles(ServerPersistence files, Supplier<Configuration> configuration, TimeSource clock) {
+        this.configuration = configuration;
         this.clock = clock;
         this.files = files;
     }
@@ -39,6 +45,9 @@ final class DebugFiles {
         return List.of(
                 new DebugSubcommand("AOF-FLUSH-SLEEP <microsec>", 3, 3, (_, request) -> delayAof(request.word(2)),
                         "Server will sleep before flushing the AOF, this is used for testing."),
+                new DebugSubcommand("CONFIG-REWRITE-FORCE-ALL", 2, 2, (_, _) -> rewriteConfiguration(),
+                        "Like CONFIG REWRITE but writes all configuration options, including",
+                        "keywords not listed in original configuration file or default values."),
                 new DebugSubcommand("LOADAOF", 2, 2, (_, _) -> reloadLog(),
                         "Flush the AOF buffers on disk and reload the AOF in memory."),
                 new DebugSubcommand("RELOAD [option ...]", 2, Integer.MAX_VALUE, this::reload,
@@ -54,6 +63,20 @@ final class DebugFiles {
                         "  existing RDB file.",
                         "* DEBUG RELOAD NOSAVE NOFLUSH MERGE: add the contents of an existing RDB",
                         "  file to the database."));
+    }
+
+    /// How many bytes `value` takes in an RDB file.
+    int savedLength(Value value) {
+        return files.savedLength(value);
+    }
+
+    private Reply rewriteConfiguration() {
+        try {
+            configuration.get().rewriteAll();
+            return Reply.OK;
+        } catch (ConfigurationException failed) {
+            return Reply.error("ERR CONFIG-REWRITE-FORCE-ALL failed: " + failed.getMessage().replaceAll("\\R", " "));
+        }
     }
 
     private Reply delayAof(Bytes micros) {

@@ -164,7 +164,7 @@ final class DebugStructures {
         if (!isQuicklist(value)) {
             return Reply.error("ERR Not a quicklist encoded object.");
         }
-        boolean detailed = request.size() > 3 && DebugCommand.isNotZero(request.word(3));
+        boolean detailed = request.size() > 3 && DebugSwitches.isNotZero(request.word(3));
         ListValue list = (ListValue) value;
         screen.printf("quicklist: %d elements in %d nodes%n", list.size(), list.nodes().size());
         list.nodes().forEach(node -> print(node, detailed));

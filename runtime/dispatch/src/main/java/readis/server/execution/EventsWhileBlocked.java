@@ -11,16 +11,13 @@ import readis.server.process.LoopClock;
 public final class EventsWhileBlocked {
 
     private final LoopClock clock;
-    private BooleanSupplier server = () -> false;
+    private final BooleanSupplier nestedRound;
     private boolean running;
 
-    public EventsWhileBlocked(LoopClock clock) {
+    /// @param nestedRound serves the clients that are ready, and returns whether the server must shut down
+    public EventsWhileBlocked(LoopClock clock, BooleanSupplier nestedRound) {
         this.clock = clock;
-    }
-
-    /// Sets the callback that serves clients and returns whether the server must shut down.
-    public void servedBy(BooleanSupplier eventLoop) {
-        server = eventLoop;
+        this.nestedRound = nestedRound;
     }
 
     /// Whether a script is being interrupted just now.
@@ -33,7 +30,7 @@ public final class EventsWhileBlocked {
         running = true;
         clock.hold(true);
         try {
-            return server.getAsBoolean();
+            return nestedRound.getAsBoolean();
         } finally {
             clock.hold(false);
             running = false;

@@ -14,9 +14,4 @@ import readis.server.statistics.Statistics;
 /// @param stopping whether the server is shutting down, in which case no further request runs
 public record ClientServices(Clients clients, ClientEviction eviction, ClientLifecycle lifecycle, ClientLimits limits,
         ClientRequests requests, BooleanSupplier stopping, ServerSettings settings, LoopClock clock, Statistics statistics) {
-
-    /// Returns a copy whose requests are handled by `others`.
-    public ClientServices answeredBy(ClientRequests others) {
-        return new ClientServices(clients, eviction, lifecycle, limits, others, stopping, settings, clock, statistics);
-    }
 }

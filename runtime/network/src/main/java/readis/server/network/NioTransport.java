@@ -117,7 +117,7 @@ public final class NioTransport implements Transport {
         Consumer<SelectionKey> collect = key -> events.add((Runnable) key.attachment());
         if (timeoutMillis > 0) {
             selector().select(collect, timeoutMillis);
-        } else {
+        } else if (selector.isPresent()) {
             selector().selectNow(collect);
         }
         return events;

@@ -1,22 +1,19 @@
 package readis.server.persistence;
 
 import java.util.List;
-import java.util.function.Supplier;
-import readis.persistence.Persistence;
 import readis.persistence.rdb.FunctionPayload;
+import readis.persistence.rdb.RdbSettings;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.command.CommandException;
 import readis.scripting.LibraryCodec;
 
 /// The format of FUNCTION DUMP, which is that of RDB files: the module `scripting` does not know the module `persistence`.
-///
-/// @param files has the settings of the format
-public record LibraryPayloads(Supplier<Persistence> files) implements LibraryCodec {
+public record LibraryPayloads(RdbSettings settings) implements LibraryCodec {
 
     @Override
     public Bytes pack(List<Bytes> sources) {
-        return FunctionPayload.of(sources, files.get().rdbSettings());
+        return FunctionPayload.of(sources, settings);
     }
 
     @Override

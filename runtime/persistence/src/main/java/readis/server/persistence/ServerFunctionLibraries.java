@@ -12,7 +12,7 @@ import readis.scripting.Scripting;
 ///
 /// @param scripting holds the libraries
 /// @param modules keep data of their own
-record ServerFunctionLibraries(Scripting scripting, ModuleState modules) implements FunctionLibraries {
+public record ServerFunctionLibraries(Scripting scripting, ModuleState modules) implements FunctionLibraries {
 
     @Override
     public List<Bytes> sources() {

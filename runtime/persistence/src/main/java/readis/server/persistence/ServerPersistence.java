@@ -4,13 +4,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import readis.persistence.Background;
 import readis.persistence.Disk;
 import readis.persistence.FunctionLibraries;
 import readis.persistence.Loading;
-import readis.persistence.ModuleState;
 import readis.persistence.Notices;
 import readis.persistence.Persistence;
 import readis.persistence.aof.AofRoom;
@@ -24,14 +23,11 @@ import readis.protocol.command.Command;
 import readis.protocol.command.Directive;
 import readis.protocol.command.InfoPage;
 import readis.protocol.command.Subsystem;
-import readis.scripting.Scripting;
 import readis.server.process.Log;
 import readis.server.process.LoopClock;
-import readis.server.process.Version;
 import readis.storage.Keyspace;
 import readis.storage.KeyspaceEvent;
 import readis.storage.KeyspaceListener;
-import readis.storage.Storage;
 import readis.storage.Value;
 import readis.transactions.Transactions;
 
@@ -66,43 +62,37 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
     private final AofRoom aof;
     private final SaveRoom saving;
     private final DatasetLoader loader;
-    private final WriteErrorGate writeErrors;
     private final ReplicationFiles replicationFiles;
-    private final Directive<String> directory;
+    private final DataDirectory directory;
     private Runnable beforeFlush = () -> { };
 
-    /// @param scripting has the functions, which are saved as well
-    /// @param modules have data of their own
     /// @param replay replays the commands of an AOF
-    public ServerPersistence(Disk disk, Background worker, Storage storage, Keyspace keyspace, LoopClock clock,
-            Loading loading, Scripting scripting, ModuleState modules, Transactions transactions, ReplayDoor replay) {
-        FunctionLibraries functions = new ServerFunctionLibraries(scripting, modules);
+    /// @param offset the replication offset, by which WAITAOF measures what the AOF has made durable
+    public ServerPersistence(DataDirectory directory, Background worker, Keyspace keyspace, Persistence formats,
+            LoopClock clock, Loading loading, ReplayDoor replay, LongSupplier offset) {
+        this.directory = directory;
         this.loading = loading;
-        persistence = new Persistence(Version.REDIS, keyspace, storage.encodings(), clock, functions);
-        directory = Directive.form("dir", ".", name -> existing(disk, name), Function.identity()).guarded().quoted()
-                .alwaysWritten().fixedWhileLoading();
+        persistence = formats;
+        Disk disk = directory.disk();
+        FunctionLibraries functions = formats.functions();
         snapshots = new ForklessSnapshots(keyspace, disk, worker, clock::nanoTime);
         loader = new DatasetLoader(disk, keyspace, functions, clock, loading, persistence, NOTICES);
         aof = new AofRoom(new AppendOnlyLog.Surroundings(keyspace.effects(), disk, this::path, clock, worker, NOTICES,
-                snapshots, () -> persistence.snapshot(true), loader::aofBaseReader, functions, loading, replay));
+                snapshots, () -> persistence.snapshot(true), loader::aofBaseReader, functions, loading, replay), offset);
         saving = new SaveRoom(new Saves.Surroundings(keyspace.effects(), disk, this::path, clock, NOTICES, snapshots,
                 () -> persistence.snapshot(false)));
-        writeErrors = new WriteErrorGate(saving.saves(), aof.log(), keyspace.effects(), transactions);
         replicationFiles = new ReplicationFiles(disk, worker, persistence, keyspace.effects(), saving.saves(), aof.log(),
                 snapshots, loader);
         keyspace.listen(this);
     }
 
-    private static String existing(Disk disk, String name) {
-        if (!disk.exists(Path.of(name))) {
-            throw new IllegalArgumentException("No such file or directory");
-        }
-        return name;
+    public DataDirectory directory() {
+        return directory;
     }
 
     /// The folder `dir`.
     public Path path() {
-        return Path.of(directory.value());
+        return directory.path();
     }
 
     /// Begins to read the files.
@@ -110,7 +100,7 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
     /// @param isReplica whether this server begins as one
     /// @param whenLoaded is called when all has been read
     public void start(boolean isReplica, Runnable whenLoaded) {
-        directory.set(path().toAbsolutePath().normalize().toString());
+        directory.makeAbsolute();
         loader.start(aof.log(), saving.saves(), isReplica, () -> {
             saving.saves().isSaved();
             aof.log().open();
@@ -137,8 +127,9 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
         return loader;
     }
 
-    public WriteErrorGate writeErrors() {
-        return writeErrors;
+    /// Creates the gate that rejects writes while saving or the AOF fails.
+    public WriteErrorGate newWriteErrorGate(Transactions transactions) {
+        return new WriteErrorGate(saving.saves(), aof.log(), replicationFiles.effects(), transactions);
     }
 
     public ReplicationFiles replicationFiles() {
@@ -252,7 +243,7 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
     public List<Directive<?>> directives() {
         List<Directive<?>> all = new ArrayList<>(saving.directives());
         all.addAll(aof.directives());
-        all.add(directory);
+        all.add(directory.setting());
         all.add(snapshots.slowness());
         all.add(loader.slowness());
         all.add(Directive.integer("loading-process-events-interval-bytes", 2 << 20, 1024, Integer.MAX_VALUE).hidden()

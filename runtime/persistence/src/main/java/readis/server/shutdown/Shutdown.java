@@ -57,6 +57,7 @@ public final class Shutdown implements Subsystem {
     private final List<Session> waiting = new ArrayList<>();
     private Set<Option> wanted = Set.of();
     private boolean stopping;
+    private volatile boolean isStopRequested;
 
     /// @param blocked where clients wait whose SHUTDOWN waits for replicas
     /// @param busy the error that clients get while a script takes too long
@@ -110,6 +111,16 @@ public final class Shutdown implements Subsystem {
     /// Whether the server ends once the running command is over.
     public boolean isStopping() {
         return stopping;
+    }
+
+    /// Ends the server after this round, even if it cannot save. May be called from any thread.
+    public void requestStop() {
+        isStopRequested = true;
+    }
+
+    /// True after SHUTDOWN, a signal or [#requestStop].
+    public boolean isEnding() {
+        return stopping || isStopRequested;
     }
 
     /// Ends the server, as the settings say for that signal. A user who sends a second SIGINT does not want to wait.

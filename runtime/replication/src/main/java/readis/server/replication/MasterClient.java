@@ -14,6 +14,7 @@ import readis.protocol.command.Errors;
 import readis.protocol.command.Session;
 import readis.replication.MetadataEffects;
 import readis.replication.Replication;
+import readis.replication.TransferSettings;
 import readis.server.client.Client;
 import readis.server.client.ClientLifecycle;
 import readis.server.client.ClientPause;
@@ -25,12 +26,11 @@ import readis.server.process.LoopClock;
 /// The master as a client of its replica: its commands run in a session, appear in CLIENT LIST, and obey CLIENT PAUSE.
 ///
 /// Owned by the command thread.
-final class MasterClient {
+public final class MasterClient {
 
     private static final Log LOG = Log.of(MasterClient.class);
     private static final long WARNING_INTERVAL_MS = 10_000;
 
-    private final Replication module;
     private final ClientLifecycle lifecycle;
     private final ClientPause pause;
     private final Supplier<CommandTable> table;
@@ -43,9 +43,8 @@ final class MasterClient {
     private long lastWarning;
 
     /// @param runner runs a command of the master, or queues it inside MULTI
-    MasterClient(Replication module, ClientLifecycle lifecycle, ClientPause pause, Supplier<CommandTable> table, Door runner,
+    public MasterClient(ClientLifecycle lifecycle, ClientPause pause, Supplier<CommandTable> table, Door runner,
             PropagationErrors errors, WriteErrorGate writeErrors, LoopClock clock) {
-        this.module = module;
         this.lifecycle = lifecycle;
         this.pause = pause;
         this.table = table;
@@ -78,6 +77,11 @@ final class MasterClient {
         client = Optional.empty();
     }
 
+    /// The command that a request in the stream calls, if this server knows it.
+    Optional<Command> command(Request request) {
+        return table.get().findReplayed(request);
+    }
+
     /// A pause applies to the master as to any client (Redis: `processCommand`). A transaction waits as a whole.
     boolean mustWait(List<Request> requests) {
         return pause.isOn() && pause.stops(writes(requests));
@@ -94,28 +98,28 @@ final class MasterClient {
     }
 
     private boolean writes(List<Request> requests) {
-        return requests.stream().flatMap(request -> table.get().findReplayed(MetadataEffects.unwrap(request)).stream())
+        return requests.stream().flatMap(request -> command(MetadataEffects.unwrap(request)).stream())
                 .anyMatch(command -> command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE));
     }
 
-    void apply(List<Request> requests) {
-        module.apply(() -> requests.forEach(request -> run(MetadataEffects.unwrap(request))));
+    void apply(Replication module, List<Request> requests) {
+        module.apply(() -> requests.forEach(request -> run(module, MetadataEffects.unwrap(request))));
     }
 
-    private void run(Request request) {
-        Optional<Command> found = table.get().findReplayed(request).filter(command -> command.accepts(request.size()));
-        found.ifPresent(this::checkDisk);
+    private void run(Replication module, Request request) {
+        Optional<Command> found = command(request).filter(command -> command.accepts(request.size()));
+        found.ifPresent(command -> checkDisk(command, module.transfers()));
         Reply reply = found.isEmpty() ? Errors.unknownCommand(request) : runner.run(session, found.get(), request);
         errors.check(PropagationErrors.Source.MASTER, found, request, reply, !module.isReadOnly());
     }
 
     /// A replica cannot reject its master's writes, so by default it exits when it cannot persist them.
-    private void checkDisk(Command command) {
+    private void checkDisk(Command command, TransferSettings settings) {
         Optional<String> failure = command.has(CommandFlag.WRITE) ? writeErrors.failure() : Optional.empty();
         if (failure.isEmpty()) {
             return;
         }
-        if (!module.transfers().ignoresDisk().value()) {
+        if (!settings.ignoresDisk().value()) {
             LOG.warning("Replica was unable to write command to disk: {}", failure.get());
             throw new UnrecoverableException(failure.get());
         }

@@ -4,33 +4,25 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
+import java.util.function.Function;
 import readis.persistence.rdb.ReplicationPosition;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
-import readis.protocol.command.CommandTable;
-import readis.protocol.command.Door;
 import readis.protocol.command.Session;
 import readis.replication.MasterAddress;
 import readis.replication.Replication;
 import readis.replication.ReplicationAction;
 import readis.replication.ReplicationEvent;
-import readis.server.client.ClientLifecycle;
+import readis.server.client.Client;
+import readis.server.client.ClientControl;
 import readis.server.client.ClientPause;
-import readis.server.client.ClientUnblocker;
-import readis.server.client.Clients;
-import readis.server.config.ServerSettings;
 import readis.server.network.PeerNetwork;
-import readis.server.persistence.PropagationErrors;
 import readis.server.persistence.ReceivedSnapshot;
 import readis.server.persistence.ReplicationFiles;
-import readis.server.persistence.ServerPersistence;
 import readis.server.process.Log;
 import readis.server.process.LoopClock;
 import readis.server.statistics.Statistics;
-import readis.storage.Keyspace;
 
 /// Performs the actions of [Replication] on sockets, files and the keyspace, and reports the results as events.
 ///
@@ -40,42 +32,39 @@ public final class ServerReplication implements Replication.Port {
     private static final Log LOG = Log.of(ServerReplication.class);
 
     private final PeerNetwork network;
-    private final Clients clients;
-    private final ClientPause pause;
-    private final Supplier<CommandTable> table;
+    private final ClientControl control;
     private final LoopClock clock;
     private final Statistics statistics;
     private final ReplicationFiles files;
-    private final ClientUnblocker unblocker;
     private final Replication module;
     private final ReplicaConnections replicas;
     private final MasterClient masterClient;
     private Optional<MasterConnection> master = Optional.empty();
     private Optional<ReceivedSnapshot> received = Optional.empty();
 
-    /// @param runner runs a command of the master, or queues it inside MULTI
-    /// @param random generates replication IDs
-    public ServerReplication(Clients clients, ClientPause pause, Supplier<CommandTable> table, Door runner, LoopClock clock,
-            ServerSettings settings, Statistics statistics, PropagationErrors errors, RandomGenerator random,
-            PeerNetwork network, Keyspace keyspace, ServerPersistence persistence, ClientLifecycle lifecycle,
-            ClientUnblocker unblocker, long pid) {
+    /// @param subsystem creates the subsystem whose port this is
+    /// @param masterClient runs the master's commands while this server is a replica
+    /// @param pid for the log
+    public ServerReplication(Function<Replication.Port, Replication> subsystem, MasterClient masterClient,
+            ClientControl control, PeerNetwork network, ReplicationFiles files, LoopClock clock, Statistics statistics,
+            long pid) {
+        this.masterClient = masterClient;
+        this.control = control;
         this.network = network;
-        this.clients = clients;
-        this.pause = pause;
-        this.table = table;
+        this.files = files;
         this.clock = clock;
         this.statistics = statistics;
-        this.unblocker = unblocker;
-        files = persistence.replicationFiles();
-        module = new Replication(clock, settings::replicationPort, random, ServerPersistence.NOTICES, this, keyspace,
-                files.aof());
-        replicas = new ReplicaConnections(clients, files, module, this::handle, pid);
-        masterClient = new MasterClient(module, lifecycle, pause, table, runner, errors, persistence.writeErrors(), clock);
-        persistence.formats().standsAt(() -> module.position(masterClient.database()));
+        module = subsystem.apply(this);
+        replicas = new ReplicaConnections(control.clients(), files, module, this::handle, pid);
     }
 
     public Replication module() {
         return module;
+    }
+
+    /// The replication ID and offset to store in a snapshot; see [Replication#position].
+    public Optional<ReplicationPosition> position() {
+        return module.position(masterClient.database());
     }
 
     /// Starts replication once the data has been loaded.
@@ -94,10 +83,11 @@ public final class ServerReplication implements Replication.Port {
     @Override
     public void perform(ReplicationAction action) {
         switch (action) {
-            case ReplicationAction.ChangeRole change -> change.master().ifPresent(_ -> unblocker.disconnectAll());
-            case ReplicationAction.HoldWrites(boolean wanted) -> pause.holdWrites(ClientPause.Holder.FAILOVER, wanted);
+            case ReplicationAction.ChangeRole change ->
+                    change.master().ifPresent(_ -> control.unblocker().disconnectAll());
+            case ReplicationAction.HoldWrites(boolean wanted) -> control.holdWrites(wanted);
             case ReplicationAction.Answer _ -> throw new IllegalArgumentException("an answer is the reply of its command");
-            case ReplicationAction.Unblock(Session client, Reply reply) -> unblocker.serve(client, reply);
+            case ReplicationAction.Unblock(Session client, Reply reply) -> control.unblocker().serve(client, reply);
             case ReplicationAction.Connect(MasterAddress address) -> connect(address);
             case ReplicationAction.SendToMaster(Request request) -> master.ifPresent(link -> link.send(request));
             case ReplicationAction.KeepMasterAlive() -> master.ifPresent(MasterConnection::sendNewline);
@@ -109,7 +99,7 @@ public final class ServerReplication implements Replication.Port {
             case ReplicationAction.DiscardSnapshot() -> discard();
             case ReplicationAction.RegisterMaster() -> master.ifPresent(masterClient::register);
             case ReplicationAction.Postpone(List<Request> requests) -> masterClient.postpone(requests);
-            case ReplicationAction.Apply(List<Request> requests) -> masterClient.apply(requests);
+            case ReplicationAction.Apply(List<Request> requests) -> masterClient.apply(module, requests);
             case ReplicationAction.RegisterReplica(long replica) -> replicas.attach(replica);
             case ReplicationAction.Send(long replica, ByteBuffer bytes) -> replicas.send(replica, bytes);
             case ReplicationAction.Drop(long replica) -> replicas.close(replica);
@@ -185,17 +175,17 @@ public final class ServerReplication implements Replication.Port {
 
     @Override
     public Optional<Command> command(Request request) {
-        return table.get().findReplayed(request);
+        return masterClient.command(request);
     }
 
     @Override
     public boolean isPaused() {
-        return pause.isOn();
+        return control.pause().isOn();
     }
 
     @Override
     public boolean isFailingOver() {
-        return pause.isHeldBy(ClientPause.Holder.FAILOVER);
+        return control.pause().isHeldBy(ClientPause.Holder.FAILOVER);
     }
 
     @Override
@@ -205,17 +195,21 @@ public final class ServerReplication implements Replication.Port {
 
     @Override
     public boolean hasPendingOutput(long client) {
-        return clients.find(client).filter(found -> found.connection().buffers().waiting() > 0).isPresent();
+        return client(client).filter(found -> found.connection().buffers().waiting() > 0).isPresent();
     }
 
     @Override
     public long lastOffset(long client) {
-        return clients.find(client).map(found -> found.state().streamOffset()).orElse(0L);
+        return client(client).map(found -> found.state().streamOffset()).orElse(0L);
     }
 
     @Override
     public String hostOf(long client) {
-        String address = clients.find(client).map(found -> found.connection().address()).orElse("");
+        String address = client(client).map(found -> found.connection().address()).orElse("");
         return address.substring(0, Math.max(0, address.lastIndexOf(':'))).replaceAll("[\\[\\]]", "");
+    }
+
+    private Optional<Client> client(long id) {
+        return control.clients().find(id);
     }
 }
