@@ -59,8 +59,9 @@ final class Ledger {
     /// one that knows it. True when there is one.
     boolean remove(Optional<Value> value) {
         if (value.isPresent()) {
-            if (value.get() instanceof Elastic) {
+            if (value.get() instanceof Elastic elastic) {
                 settle();
+                resizing.remove(elastic);
             }
             sum -= removedWeight(value.get());
         }
