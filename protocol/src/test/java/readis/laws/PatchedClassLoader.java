@@ -48,10 +48,11 @@ final class PatchedClassLoader extends URLClassLoader {
         return replacement == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(replacement);
     }
 
-    /// The parent already has JUnit's configuration, and JUnit warns about a second copy.
+    /// Adds no copy of a resource that the parent has: JUnit warns about a second configuration, and the test fixtures that
+    /// other modules register as services need classes that are not on the class path.
     @Override
     public Enumeration<URL> findResources(String name) throws IOException {
-        return name.equals("junit-platform.properties") ? Collections.emptyEnumeration() : super.findResources(name);
+        return getParent().getResource(name) != null ? Collections.emptyEnumeration() : super.findResources(name);
     }
 
     private byte[] original(String name) throws ClassNotFoundException {
