@@ -63,7 +63,7 @@ record ClusterSettings(Directive<Boolean> isEnabled, Directive<String> file, Dir
         return Directive.form(name, "", checked, UnaryOperator.identity());
     }
 
-    /// The name under which clients are told to reach `node`.
+    /// The name under which clients are directed to `node`.
     String endpointOf(ClusterNode node) {
         return switch (endpoint.value()) {
             case "ip" -> node.ip();

@@ -28,7 +28,7 @@ final class SlowLog {
     private static final int MAX_ARGUMENTS = 32;
     private static final int LONGEST_WORD = 128;
     private static final long DEFAULT_COUNT = 10;
-    private static final long NANOS_A_MICRO = 1000;
+    private static final long NANOS_PER_MICRO = 1000;
 
     private record Entry(long id, long seconds, long micros, List<Bytes> words, String address, Bytes name) {
         Reply reply() {
@@ -57,7 +57,7 @@ final class SlowLog {
     /// The shortest duration that is logged, in ns.
     long threshold() {
         long micros = threshold.value();
-        return micros < 0 ? Long.MAX_VALUE : Math.min(micros, Long.MAX_VALUE / NANOS_A_MICRO) * NANOS_A_MICRO;
+        return micros < 0 ? Long.MAX_VALUE : Math.min(micros, Long.MAX_VALUE / NANOS_PER_MICRO) * NANOS_PER_MICRO;
     }
 
     /// Adds an entry. A command called by a script has no client. Polling observers are ignored, because they would push
@@ -67,7 +67,7 @@ final class SlowLog {
             return;
         }
         boolean isScript = session.isScript();
-        entries.addFirst(new Entry(nextId++, clock.millis() / 1000, nanos / NANOS_A_MICRO,
+        entries.addFirst(new Entry(nextId++, clock.millis() / 1000, nanos / NANOS_PER_MICRO,
                 shortened(Redaction.of(command, request)), isScript ? "" : clients.address(session),
                 isScript ? Bytes.EMPTY : clients.name(session)));
         while (entries.size() > size.value()) {

@@ -355,7 +355,7 @@ final class SimulatedServer {
         }
     }
 
-    /// A connection that came in: perhaps that of a replica.
+    /// An incoming connection, which may be that of a replica.
     private final class Client implements Peer {
 
         private final long id = nextClient++;

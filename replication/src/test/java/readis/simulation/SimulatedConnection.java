@@ -13,7 +13,7 @@ public final class SimulatedConnection {
     private final String otherHost;
     private Peer peer;
     private Optional<SimulatedConnection> other = Optional.empty();
-    private byte[] underway = new byte[0];
+    private byte[] inFlight = new byte[0];
     private boolean isMoving;
     private boolean isClosing;
     private boolean isOpen = true;
@@ -60,10 +60,10 @@ public final class SimulatedConnection {
 
     /// Sends `bytes`; the other end gets them some time later.
     public void send(ByteBuffer bytes) {
-        int before = underway.length;
+        int before = inFlight.length;
         int count = bytes.remaining();
-        underway = Arrays.copyOf(underway, before + count);
-        bytes.get(underway, before, count);
+        inFlight = Arrays.copyOf(inFlight, before + count);
+        bytes.get(inFlight, before, count);
         resume();
     }
 
@@ -76,7 +76,7 @@ public final class SimulatedConnection {
 
     /// Goes on with what is underway.
     void resume() {
-        if (!isMoving && (underway.length > 0 || isClosing)) {
+        if (!isMoving && (inFlight.length > 0 || isClosing)) {
             isMoving = true;
             network.schedule(otherHost, network.delay(), this::arrive);
         }
@@ -88,21 +88,21 @@ public final class SimulatedConnection {
             return;
         }
         SimulatedConnection far = other.get();
-        if (underway.length == 0) {
+        if (inFlight.length == 0) {
             far.fail("Connection reset by peer");
             return;
         }
-        int count = network.untilCut(network.pieceOf(underway.length));
-        ByteBuffer piece = ByteBuffer.wrap(Arrays.copyOf(underway, count));
-        underway = Arrays.copyOfRange(underway, count, underway.length);
+        int count = network.untilCut(network.pieceOf(inFlight.length));
+        ByteBuffer piece = ByteBuffer.wrap(Arrays.copyOf(inFlight, count));
+        inFlight = Arrays.copyOfRange(inFlight, count, inFlight.length);
         if (far.isOpen) {
             far.peer.received(piece);
         }
         if (network.isCutDue()) {
             cut();
-        } else if (underway.length == 0 && isOpen) {
+        } else if (inFlight.length == 0 && isOpen) {
             network.schedule(host, 0, () -> {
-                if (isOpen && underway.length == 0) {
+                if (isOpen && inFlight.length == 0) {
                     peer.drained();
                 }
             });
@@ -110,12 +110,12 @@ public final class SimulatedConnection {
         resume();
     }
 
-    /// Breaks the connection: what is underway is lost, and both ends are told.
+    /// Breaks the connection: bytes in flight are lost, and both ends are notified.
     void cut() {
-        underway = new byte[0];
+        inFlight = new byte[0];
         isClosing = false;
         other.ifPresent(far -> {
-            far.underway = new byte[0];
+            far.inFlight = new byte[0];
             far.isClosing = false;
             network.schedule(far.host, 0, () -> far.fail("Connection reset by peer"));
         });

@@ -19,7 +19,7 @@ final class AccessLog {
 
     private static final int COMPARED = 10;
     private static final long SAME_MS = 60_000;
-    private static final double MS_A_SECOND = 1000;
+    private static final double MS_PER_SECOND = 1000;
 
     /// Where the command came from.
     enum Context { TOPLEVEL, MULTI, LUA, MODULE }
@@ -39,7 +39,7 @@ final class AccessLog {
                     Reply.entry("context", Reply.bulk(refusal.context().name().toLowerCase(Locale.ROOT))),
                     Reply.entry("object", Reply.bulk(refusal.object())),
                     Reply.entry("username", Reply.bulk(refusal.user())),
-                    Reply.entry("age-seconds", new Reply.Double((now - updated) / MS_A_SECOND)),
+                    Reply.entry("age-seconds", new Reply.Double((now - updated) / MS_PER_SECOND)),
                     Reply.entry("client-info", Reply.bulk(client)),
                     Reply.entry("entry-id", Reply.integer(id)),
                     Reply.entry("timestamp-created", Reply.integer(created)),

@@ -29,7 +29,7 @@ final class AclCommands {
 
     private static final int DEFAULT_BITS = 256;
     private static final int MAX_BITS = 4096;
-    private static final int BITS_A_DIGIT = 4;
+    private static final int BITS_PER_DIGIT = 4;
     private static final long SHOWN_ENTRIES = 10;
 
     private static final Reply.Error NO_FILE = Reply.error("ERR This Redis instance is not configured to use an ACL file. "
@@ -138,7 +138,7 @@ final class AclCommands {
             throw failed("ACL GENPASS argument must be the number of bits for the output password, a positive number up to "
                     + MAX_BITS);
         }
-        int digits = (int) (bits + BITS_A_DIGIT - 1) / BITS_A_DIGIT;
+        int digits = (int) (bits + BITS_PER_DIGIT - 1) / BITS_PER_DIGIT;
         byte[] secret = new byte[(digits + 1) / 2];
         random.nextBytes(secret);
         return Reply.bulk(HexFormat.of().formatHex(secret).substring(0, digits));

@@ -16,7 +16,7 @@ import readis.server.process.LoopClock;
 /// Owned by the command thread.
 final class Housekeeping {
 
-    private static final long MS_A_SECOND = 1000;
+    private static final long MS_PER_SECOND = 1000;
 
     private final LoopClock clock;
     private final List<Subsystem> subsystems;
@@ -46,7 +46,7 @@ final class Housekeeping {
             return;
         }
         subsystems.forEach(Subsystem::tick);
-        control.clients().closeIdle(clock.millis(), settings.timeout().value() * MS_A_SECOND);
+        control.clients().closeIdle(clock.millis(), settings.timeout().value() * MS_PER_SECOND);
         control.clients().closeOverLimit();
     }
 

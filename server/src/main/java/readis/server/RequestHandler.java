@@ -39,7 +39,7 @@ final class RequestHandler implements ClientRequests {
     }
 
     /// Runs `request` and gives what the client is sent. [Reply#NONE] when that is nothing: also when the request was
-    /// postponed, which [ClientState#isPostponed()] tells, or waits for a key.
+    /// [postponed][ClientState#isPostponed()], or waits for a key.
     @Override
     public Reply handle(Session session, Request request) {
         Reply reply = executor.execute(session, request);
@@ -55,7 +55,7 @@ final class RequestHandler implements ClientRequests {
         return client.isPostponed() || session.isBlocked() ? reply : client.filtered(reply);
     }
 
-    /// A reply would stand in the middle of the replication stream.
+    /// A reply would corrupt the replication stream.
     private void disconnectReplica(Session session, ClientState client, Reply reply) {
         String command = client.lastCommand().map(Command::fullName).orElse("<unknown>");
         if (reply instanceof Reply.Error error) {

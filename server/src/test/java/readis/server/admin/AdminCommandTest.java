@@ -99,7 +99,7 @@ class AdminCommandTest {
     @ValueSource(strings = {"", "[]", "{}", "{\"line\": 1}", "{\"line\": \"\"}", "{\"line\": \"GET 'k\"}",
         "{\"line\": \"PING\"", "{\"line\": \"PING\", \"db\": \"x\"}",
         "{\"line\": \"MULTI\"}", "{\"line\": \"SUBSCRIBE x\"}", "\u0000"})
-    void nonsenseIsExplained(String body) {
+    void invalidInputIsExplained(String body) {
         try (AdminHarness pages = new AdminHarness()) {
             var answer = pages.post(body);
             assertThat(answer.statusCode()).isEqualTo(400);

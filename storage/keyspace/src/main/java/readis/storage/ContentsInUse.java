@@ -12,7 +12,7 @@ import java.util.Deque;
 final class ContentsInUse {
 
     private static final int MAX_PER_TICK = 16;
-    private static final int BUCKETS_A_TICK = 4096;
+    private static final int BUCKETS_PER_TICK = 4096;
 
     private final Deque<Contents> inUse = new ArrayDeque<>();
     private long weightAtRest;
@@ -59,7 +59,7 @@ final class ContentsInUse {
     void tick() {
         for (int left = Math.min(MAX_PER_TICK, inUse.size()); left > 0; left--) {
             Contents contents = inUse.removeFirst();
-            if (contents.rehash(BUCKETS_A_TICK)) {
+            if (contents.rehash(BUCKETS_PER_TICK)) {
                 inUse.add(contents);
             } else {
                 contents.rest(true);

@@ -12,9 +12,9 @@ final class Seeds {
     }
 
     /// Asserts that no run has a violation, and that at least half of the sentinel and cluster runs contain a failover.
-    static void check(Scenario scenario, int skipped, int usualCount) {
+    static void check(Scenario scenario, int skipped, int defaultCount) {
         long first = Long.getLong("readis.seed", 1) + skipped;
-        int count = Integer.getInteger(COUNT, usualCount);
+        int count = Integer.getInteger(COUNT, defaultCount);
         int failovers = 0;
         for (int i = 0; i < count; i++) {
             Run run = Simulation.check(scenario.script(first + i));

@@ -37,7 +37,7 @@ class VersionsOracleTest extends OnBothServers {
     /// HELLO only selects the protocol here, because its reply contains versions and connection IDs.
     @ParameterizedTest
     @MethodSource("scenarios")
-    void bothAnswerAlike(List<String> conversation) {
+    void bothReplyTheSame(List<String> conversation) {
         for (String line : conversation) {
             Reply expected = toRedis.call(line);
             Reply answer = toReadis.call(line);

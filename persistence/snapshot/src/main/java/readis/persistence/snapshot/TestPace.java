@@ -11,7 +11,7 @@ import readis.protocol.command.Directive;
 /// Owned by the command thread.
 public final class TestPace {
 
-    private static final long NS_A_MICROSECOND = 1000;
+    private static final long NS_PER_MICROSECOND = 1000;
 
     private final Directive<Long> delay;
     private final LongSupplier stopwatch;
@@ -52,7 +52,7 @@ public final class TestPace {
             since = stopwatch.getAsLong();
             keysBefore = keys;
         }
-        long due = (keys - keysBefore) * delay.value() * NS_A_MICROSECOND;
+        long due = (keys - keysBefore) * delay.value() * NS_PER_MICROSECOND;
         return stopwatch.getAsLong() - since >= due;
     }
 }

@@ -18,7 +18,7 @@ import readis.protocol.Reply;
 final class Excerpt {
 
     /// The default maximum length of a string.
-    static final int USUAL_LENGTH = 512;
+    static final int DEFAULT_LENGTH = 512;
     /// The maximum size of a response, in bytes.
     static final int LARGEST_ANSWER = 4 << 20;
     /// Reserved for a page's fixed fields, and for the punctuation of the item that reaches the limit.

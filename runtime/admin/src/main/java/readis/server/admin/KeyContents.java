@@ -31,7 +31,7 @@ final class KeyContents {
         this.client = client;
         this.key = key;
         this.query = query;
-        excerpt = new Excerpt((int) query.number("bytes", Excerpt.USUAL_LENGTH, 1, Excerpt.LARGEST_ANSWER),
+        excerpt = new Excerpt((int) query.number("bytes", Excerpt.DEFAULT_LENGTH, 1, Excerpt.LARGEST_ANSWER),
                 Excerpt.LARGEST_ANSWER - Json.size(key));
         count = query.number("count", DEFAULT_COUNT, 1, MAX_ITEMS);
     }

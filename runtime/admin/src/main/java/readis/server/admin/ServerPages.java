@@ -111,7 +111,7 @@ final class ServerPages {
         List<Bytes> words = new ArrayList<>(List.of(Bytes.of("CLIENT"), Bytes.of("LIST"), Bytes.of("ID")));
         ids.forEach(id -> words.add(Bytes.of(id)));
         Bytes lines = Excerpt.bytes(answer(client.ask(List.of(Request.of(words))).getFirst()));
-        Excerpt excerpt = new Excerpt(Excerpt.USUAL_LENGTH);
+        Excerpt excerpt = new Excerpt(Excerpt.DEFAULT_LENGTH);
         return ordered("clients", excerpt.all(lines.toLatin1().lines().toList(), line -> fields(line, excerpt)),
                 "cursor", ids.size() < count ? "0" : ids.getLast().toString());
     }
@@ -127,13 +127,13 @@ final class ServerPages {
 
     /// The reply of HOTKEYS, which is an error while tracking is off.
     static Object hotKeys(AdminClient client, Query query) {
-        return ordered("reply", new Excerpt(Excerpt.USUAL_LENGTH).reply(
+        return ordered("reply", new Excerpt(Excerpt.DEFAULT_LENGTH).reply(
                 client.ask("HOTKEYS", "COUNT", query.number("count", HOT_KEYS, 1, MAX_COUNT))));
     }
 
     /// The reply of CLUSTER SHARDS.
     static Object cluster(AdminClient client, Query query) {
-        return ordered("reply", new Excerpt(Excerpt.USUAL_LENGTH).reply(client.ask("CLUSTER", "SHARDS")));
+        return ordered("reply", new Excerpt(Excerpt.DEFAULT_LENGTH).reply(client.ask("CLUSTER", "SHARDS")));
     }
 
     /// The slow log, newest first. The cursor is the number of entries to skip.
@@ -142,7 +142,7 @@ final class ServerPages {
         int count = (int) query.number("count", DEFAULT_COUNT, 1, MAX_COUNT);
         List<Reply> entries = items(answer(client.ask("SLOWLOG", "GET", from + count)));
         List<Reply> page = entries.subList(Math.min(from, entries.size()), entries.size());
-        Excerpt excerpt = new Excerpt(Excerpt.USUAL_LENGTH);
+        Excerpt excerpt = new Excerpt(Excerpt.DEFAULT_LENGTH);
         List<Object> shown = excerpt.list(page, entry -> slow(items(entry), excerpt));
         int next = from + shown.size();
         boolean isLast = next >= entries.size() && page.size() < count || next > OLDEST;

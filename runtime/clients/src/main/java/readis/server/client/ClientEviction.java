@@ -26,7 +26,7 @@ public final class ClientEviction implements Subsystem {
     private static final long SHARE_OF_THE_HEAP = 4;
 
     /// A lower limit would lock out every client.
-    private static final long LEAST = 128 * 1024;
+    private static final long MIN_LIMIT = 128 * 1024;
 
     private final Clients clients;
     private final InstantSource clock;
@@ -81,9 +81,9 @@ public final class ClientEviction implements Subsystem {
     long allowed() {
         long wanted = limit.value();
         if (wanted < 0 && maxMemory.getAsLong() > 0) {
-            return Math.max(LEAST, maxMemory.getAsLong() / ALL * -wanted);
+            return Math.max(MIN_LIMIT, maxMemory.getAsLong() / ALL * -wanted);
         }
-        return wanted > 0 ? Math.max(LEAST, wanted) : heapLimit / SHARE_OF_THE_HEAP;
+        return wanted > 0 ? Math.max(MIN_LIMIT, wanted) : heapLimit / SHARE_OF_THE_HEAP;
     }
 
     /// Disconnects clients until the limit is met. Call it after sending a round's replies.

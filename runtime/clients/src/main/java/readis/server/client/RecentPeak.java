@@ -8,14 +8,14 @@ import java.util.Arrays;
 final class RecentPeak {
 
     private static final int SECONDS = 8;
-    private static final long MS_A_SECOND = 1000;
+    private static final long MS_PER_SECOND = 1000;
 
     private final long[] slots = new long[SECONDS];
     private long second;
 
     /// Advances to `now`, in ms, discarding old samples.
     void turn(long now) {
-        long current = now / MS_A_SECOND;
+        long current = now / MS_PER_SECOND;
         long passed = Math.min(SECONDS, Math.abs(current - second));
         for (int i = 0; i < passed; i++) {
             slots[Math.floorMod(current - i, SECONDS)] = 0;

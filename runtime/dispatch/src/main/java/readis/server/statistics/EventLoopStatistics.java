@@ -9,7 +9,7 @@ import readis.protocol.command.InfoPage;
 /// Owned by the command thread.
 public final class EventLoopStatistics {
 
-    private static final long NANOS_A_MICRO = 1000;
+    private static final long NANOS_PER_MICRO = 1000;
 
     private final LongSupplier stopwatch;
     private final Rate roundRate = new Rate();
@@ -68,14 +68,14 @@ public final class EventLoopStatistics {
     void report(InfoPage page, long commandNanos) {
         double perSecond = roundRate.perSecond();
         page.add("Stats", "eventloop_cycles", rounds);
-        page.add("Stats", "eventloop_duration_sum", nanos / NANOS_A_MICRO);
-        page.add("Stats", "eventloop_duration_cmd_sum", commandNanos / NANOS_A_MICRO);
+        page.add("Stats", "eventloop_duration_sum", nanos / NANOS_PER_MICRO);
+        page.add("Stats", "eventloop_duration_cmd_sum", commandNanos / NANOS_PER_MICRO);
         page.add("Stats", "instantaneous_eventloop_cycles_per_sec", Math.round(perSecond));
         page.add("Stats", "instantaneous_eventloop_duration_usec",
-                perSecond == 0 ? 0 : Math.round(durationRate.perSecond() / perSecond / NANOS_A_MICRO));
-        page.add("Debug", "eventloop_duration_aof_sum", writing / NANOS_A_MICRO);
-        page.add("Debug", "eventloop_duration_cron_sum", ticks / NANOS_A_MICRO);
-        page.add("Debug", "eventloop_duration_max", longest / NANOS_A_MICRO);
+                perSecond == 0 ? 0 : Math.round(durationRate.perSecond() / perSecond / NANOS_PER_MICRO));
+        page.add("Debug", "eventloop_duration_aof_sum", writing / NANOS_PER_MICRO);
+        page.add("Debug", "eventloop_duration_cron_sum", ticks / NANOS_PER_MICRO);
+        page.add("Debug", "eventloop_duration_max", longest / NANOS_PER_MICRO);
         page.add("Debug", "eventloop_cmd_per_cycle_max", maxCommands);
     }
 

@@ -14,11 +14,11 @@ import readis.observability.CommandLatencies.Distribution;
 final class LatencyHistogram {
 
     private static final long LONGEST = 1_000_000_000;
-    private static final int CELLS_A_DOUBLING = 128;
+    private static final int CELLS_PER_DOUBLING = 128;
     private static final long FIRST_DOUBLING = 1024;
-    private static final long NANOS_A_MICRO = 1000;
+    private static final long NANOS_PER_MICRO = 1000;
     /// The leading zeros of the largest value that has a cell of its own.
-    private static final int ZEROS = Long.numberOfLeadingZeros(2 * CELLS_A_DOUBLING - 1);
+    private static final int ZEROS = Long.numberOfLeadingZeros(2 * CELLS_PER_DOUBLING - 1);
 
     private long[] cells = new long[0];
     private long total;
@@ -27,7 +27,7 @@ final class LatencyHistogram {
     void record(long nanos) {
         int cell = cell(Math.clamp(nanos, 1, LONGEST));
         if (cell >= cells.length) {
-            cells = Arrays.copyOf(cells, (cell / CELLS_A_DOUBLING + 1) * CELLS_A_DOUBLING);
+            cells = Arrays.copyOf(cells, (cell / CELLS_PER_DOUBLING + 1) * CELLS_PER_DOUBLING);
         }
         cells[cell]++;
         total++;
@@ -58,7 +58,7 @@ final class LatencyHistogram {
                 counted += cells[next];
             }
             if (counted > before) {
-                upTo.put((min(next) - 1) / NANOS_A_MICRO, counted);
+                upTo.put((min(next) - 1) / NANOS_PER_MICRO, counted);
             }
         }
         return new Distribution(total, upTo);
@@ -66,12 +66,12 @@ final class LatencyHistogram {
 
     private static int cell(long value) {
         int shift = Math.max(0, ZEROS - Long.numberOfLeadingZeros(value));
-        return shift * CELLS_A_DOUBLING + (int) (value >>> shift);
+        return shift * CELLS_PER_DOUBLING + (int) (value >>> shift);
     }
 
     /// The lower bound of `cell`.
     private static long min(int cell) {
-        int shift = Math.max(0, cell / CELLS_A_DOUBLING - 1);
-        return (long) (cell - shift * CELLS_A_DOUBLING) << shift;
+        int shift = Math.max(0, cell / CELLS_PER_DOUBLING - 1);
+        return (long) (cell - shift * CELLS_PER_DOUBLING) << shift;
     }
 }

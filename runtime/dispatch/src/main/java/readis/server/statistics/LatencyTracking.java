@@ -14,7 +14,7 @@ import readis.protocol.command.Directive;
 final class LatencyTracking {
 
     private static final String NAME = "latency-tracking-info-percentiles";
-    private static final double NANOS_A_MICRO = 1000;
+    private static final double NANOS_PER_MICRO = 1000;
     private static final int DIGITS = 6;
 
     private final Directive<Boolean> wanted = Directive.yesOrNo("latency-tracking", true);
@@ -53,6 +53,6 @@ final class LatencyTracking {
     /// What INFO shows of `latencies`: `p50=4.015,p99=7.007`, in microseconds.
     String summary(LatencyHistogram latencies) {
         return percentiles.value().stream().map(percent -> String.format(Locale.ROOT, "p%s=%.3f", written(percent),
-                latencies.percentile(percent) / NANOS_A_MICRO)).collect(Collectors.joining(","));
+                latencies.percentile(percent) / NANOS_PER_MICRO)).collect(Collectors.joining(","));
     }
 }

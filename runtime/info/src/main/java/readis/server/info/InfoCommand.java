@@ -59,9 +59,9 @@ public final class InfoCommand {
 
     private static boolean isShown(String section, Set<String> asked) {
         boolean whole = asked.stream().anyMatch(EVERYTHING::contains);
-        boolean usual = asked.isEmpty() || asked.contains("default");
+        boolean defaults = asked.isEmpty() || asked.contains("default");
         return asked.contains(section)
-                || !section.equals(HIDDEN) && (whole || usual && !ONLY_WHEN_ASKED.contains(section));
+                || !section.equals(HIDDEN) && (whole || defaults && !ONLY_WHEN_ASKED.contains(section));
     }
 
     /// A module's section is selected by its name, its module's name, `modules` or `everything`.

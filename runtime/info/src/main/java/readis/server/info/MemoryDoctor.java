@@ -17,7 +17,7 @@ record MemoryDoctor(long used, long peak, long buffers, long clients, long limit
 
     private static final long LITTLE = 5L << 20;
     private static final long MUCH = 10L << 20;
-    private static final long MUCH_FOR_A_CLIENT = 200 * 1024;
+    private static final long LARGE_CLIENT_BUFFER = 200 * 1024;
     /// The garbage collector needs headroom.
     private static final double CROWDED = 0.8;
 
@@ -65,7 +65,7 @@ record MemoryDoctor(long used, long peak, long buffers, long clients, long limit
                     + "Keys will not be evicted before the heap is full. Lower 'maxmemory', or give the server a "
                     + "larger heap.\n\n");
         }
-        if (clients > 0 && buffers / clients > MUCH_FOR_A_CLIENT) {
+        if (clients > 0 && buffers / clients > LARGE_CLIENT_BUFFER) {
             issues.add(BIG_BUFFERS);
         }
         return issues;

@@ -22,7 +22,7 @@ import readis.server.statistics.Statistics;
 /// The INFO fields for the process, its clients and its traffic.
 public final class ServerReport implements Subsystem {
 
-    private static final long MS_A_SECOND = 1000;
+    private static final long MS_PER_SECOND = 1000;
     private static final int ACCESS_CLOCK_MASK = (1 << 24) - 1;
 
     private final Statistics statistics;
@@ -92,17 +92,17 @@ public final class ServerReport implements Subsystem {
     }
 
     private void reportProcess(InfoPage page) {
-        long uptime = (clock.millis() - startedAt) / MS_A_SECOND;
+        long uptime = (clock.millis() - startedAt) / MS_PER_SECOND;
         page.add("Server", "process_id", process.pid());
         page.add("Server", "process_supervised", "no");
         page.add("Server", "run_id", runId);
         page.add("Server", "tcp_port", settings.mainPort());
-        page.add("Server", "server_time_usec", clock.millis() * MS_A_SECOND);
+        page.add("Server", "server_time_usec", clock.millis() * MS_PER_SECOND);
         page.add("Server", "uptime_in_seconds", uptime);
         page.add("Server", "uptime_in_days", uptime / 86_400);
         page.add("Server", "hz", settings.ticksPerSecond().value());
         page.add("Server", "configured_hz", settings.ticksPerSecond().value());
-        page.add("Server", "lru_clock", clock.millis() / MS_A_SECOND & ACCESS_CLOCK_MASK);
+        page.add("Server", "lru_clock", clock.millis() / MS_PER_SECOND & ACCESS_CLOCK_MASK);
         page.add("Server", "executable", process.platform().executable());
         page.add("Server", "config_file", configuration.get().file().map(Path::toString).orElse(""));
         page.add("Server", "io_threads_active", 0);

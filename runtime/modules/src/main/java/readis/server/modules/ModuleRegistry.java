@@ -73,7 +73,7 @@ final class ModuleRegistry {
         return usesDefaults;
     }
 
-    /// Whether a restart loads `module` without being told to.
+    /// Whether a restart loads `module` without a `loadmodule` line.
     boolean isImplicit(LoadedModule module) {
         return usesDefaults.value() && byDefault.contains(module);
     }

@@ -7,14 +7,14 @@ import readis.replication.ReplicaProgress;
 import readis.server.client.ClientPause;
 import readis.server.process.Log;
 
-/// The time that replicas get before the server ends: they may lack its last writes, which nobody else has then (Redis:
-/// `isReadyToShutdown`). Meanwhile nobody writes.
+/// The time that replicas get before the server ends: they may lack its last writes, which would then be lost (Redis:
+/// `isReadyToShutdown`). Writes are paused meanwhile.
 ///
 /// Owned by the command thread.
 final class ReplicaGrace {
 
     private static final Log LOG = Log.of(ReplicaGrace.class);
-    private static final long MS_A_SECOND = 1000;
+    private static final long MS_PER_SECOND = 1000;
 
     private final ReplicaProgress replicas;
     private final ClientPause pause;
@@ -44,7 +44,7 @@ final class ReplicaGrace {
 
     void begin() {
         LOG.notice("Waiting for replicas before shutting down.");
-        end = OptionalLong.of(clock.millis() + seconds.value() * MS_A_SECOND);
+        end = OptionalLong.of(clock.millis() + seconds.value() * MS_PER_SECOND);
         replicas.requestAcks();
         pause.holdWrites(ClientPause.Holder.SHUTDOWN, true);
     }

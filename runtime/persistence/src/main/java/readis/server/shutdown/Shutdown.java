@@ -149,7 +149,7 @@ public final class Shutdown implements Subsystem {
         return finish(options);
     }
 
-    /// This client is told if the server goes on after all.
+    /// This client gets an error if the shutdown is aborted.
     void add(Session session) {
         waiting.add(session);
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// Owned by the command thread.
 public final class LoopClock implements TimeSource {
 
-    private static final long NANOS_A_MILLISECOND = 1_000_000;
+    private static final long NANOS_PER_MILLISECOND = 1_000_000;
 
     private final TimeSource source;
     private long millis;
@@ -47,7 +47,7 @@ public final class LoopClock implements TimeSource {
     /// batch it is read again only when a millisecond has accumulated.
     public void advance(long nanos) {
         nanosSince += nanos;
-        if (nanosSince >= NANOS_A_MILLISECOND) {
+        if (nanosSince >= NANOS_PER_MILLISECOND) {
             refresh();
         }
     }

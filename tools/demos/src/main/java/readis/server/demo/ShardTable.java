@@ -16,7 +16,7 @@ import readis.protocol.Reply;
 record ShardTable(List<Shard> shards) {
 
     private static final String COLUMNS = "%%-%ds %%-%ds %%s";
-    private static final int LEAST_WIDTH = 14;
+    private static final int MIN_WIDTH = 14;
     private static final int MAX_RANGES = 3;
     /// A lag of one replication PING is normal and is not shown.
     private static final int PING_BYTES = 14;
@@ -102,7 +102,7 @@ record ShardTable(List<Shard> shards) {
     }
 
     private static int width(List<List<String>> rows, int column) {
-        return rows.stream().mapToInt(row -> row.get(column).length()).reduce(LEAST_WIDTH, Math::max);
+        return rows.stream().mapToInt(row -> row.get(column).length()).reduce(MIN_WIDTH, Math::max);
     }
 
     private static String names(Stream<Node> nodes) {
