@@ -30,7 +30,7 @@ class TinyRedisTest {
 
     @Test
     void theFinishedServerPassesTheBaseTrack() throws IOException, InterruptedException {
-        assertThat(check("TinyRedis", "--track=base", "--timeout=60")).contains("7 passed, 0 failed");
+        assertThat(check("TinyRedis", "--track=base", "--timeout=60")).contains("9 passed, 0 failed");
     }
 
     @Test

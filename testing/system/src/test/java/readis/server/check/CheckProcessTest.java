@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static readis.build.Await.await;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -33,6 +36,42 @@ class CheckProcessTest {
         assertThat(read("output")).contains("0 passed, 1 failed, 1 not run", "docs/01-protocol.md",
                 "ConnectionCommands.ping", "--stage rg2 --seed 7 --timeout 2 --");
         assertThat(read("target/check/junit.xml")).contains("tests=\"2\" failures=\"2\"");
+    }
+
+    @Test
+    void resumeBeginsAtTheLastFailureAndStillChecksTheEarlierStages() throws Exception {
+        assertThat(start("--stage=la7", "--seed=7", "--", "false").waitFor()).isOne();
+        assertThat(start("--resume", "--all", "--stage=qq0,la7,yz1", "--", "false").waitFor()).isOne();
+        assertThat(read("output").lines().filter(line -> line.endsWith("FAILED")).map(line -> line.split(" +", -1)[1]))
+                .containsExactly("la7", "yz1", "qq0");
+        assertThat(read("output")).contains("3 failed, 0 not run (seed 7)");
+    }
+
+    @Test
+    void aClassGetsARowPerStudentAndReadisGetsNoPoint() throws Exception {
+        assertThat(start("--starter", "class/ada/project").waitFor()).isZero();
+        Files.writeString(folder.resolve("class/ada/project/run.sh"),
+                "touch log; exec '%s' Server.java \"$@\"".formatted(JAVA));
+        zip("class/=bob.zip", "bob/run.sh", "exit 3");
+        zip("class/eve.zip", "run.sh", "exec '%s' -XX:TieredStopAtLevel=1 -cp '%s' readis.server.Main server \"$@\""
+                .formatted(JAVA, System.getProperty("java.class.path")));
+        zip("class/mal.zip", "../../escaped", "");
+        Files.writeString(folder.resolve("class/server.py"), "");
+
+        assertThat(start("--class=class", "--jobs=2", "--stage=jm1", "--timeout=60", "--results=marks", "--", "sh", "run.sh")
+                .waitFor()).isOne();
+        assertThat(read("marks/grades.csv")).containsSubsequence("student,score,max_score,stage_jm1,seed,status,notes",
+                "\"'=bob\",0,1,0,1,graded", "\"ada\",1,1,1,1,graded", "\"eve\",0,1,0,1,refused",
+                "\"mal\",,,,1,not graded,\"its zip has a file outside", "\"server.py\",,,,1,not graded");
+        assertThat(read("marks/cards/=bob/card.txt")).contains("exited with status 3");
+        assertThat(folder.resolve("class/ada/project/log")).doesNotExist();
+    }
+
+    private void zip(String name, String entry, String content) throws IOException {
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(folder.resolve(name)))) {
+            zip.putNextEntry(new ZipEntry(entry));
+            zip.write(content.getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     @Test

@@ -97,7 +97,7 @@ final class FaultyProxy implements Program {
     }
 
     private void copy(Socket from, Socket to, UnaryOperator<String> filter) throws IOException {
-        try (to) {
+        try (Closeable _ = fault.is("ignores-disconnects") ? () -> { } : to) {
             byte[] buffer = new byte[1 << 16];
             for (int count = from.getInputStream().read(buffer); count > 0; count = from.getInputStream().read(buffer)) {
                 String bytes = filter.apply(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));

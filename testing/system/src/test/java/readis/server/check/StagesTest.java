@@ -2,6 +2,7 @@ package readis.server.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import readis.build.RedisPrograms;
 import readis.seed.Seed;
 import readis.server.process.ServerCommandLine;
@@ -72,6 +75,23 @@ class StagesTest {
         Stage stage = new Selection().stage("na2");
         assertThat(faulty(stage, GENEROUS).check(stage).orElseThrow())
                 .containsPattern("Replica 3 is at offset \\d+ and has acknowledged \\d+");
+    }
+
+    /// The first replica drops what arrives together with the reply to PSYNC, the second what arrives in small pieces.
+    @ParameterizedTest
+    @ValueSource(strings = {"(?s)(?<=FULLRESYNC \\w{40} 0\r\n).+", "(?s)\\A.{1,3}\\z"})
+    @Tag("ci")
+    void aReplicaMustCopeWithJoinedAndWithSplitWrites(String dropped) throws IOException {
+        Program.Launcher replica = (flags, _) -> new FaultyProxy(new Fault("from-master", dropped, ""), flags);
+        assertThat(new Checker(replica, InProcessReadis.LAUNCHER, seed, Duration.ofSeconds(2))
+                .check(new Selection().stage("yg4"))).isPresent();
+    }
+
+    @Test
+    void readisIsRecognizedEvenBehindAProxy() throws IOException {
+        try (Target target = new Target(new FaultyProxy(Fault.NONE, List.of()), GENEROUS)) {
+            await(() -> RedisDetector.recognizes(target));
+        }
     }
 
     private static Program.Launcher onLoopback(List<String> command) {

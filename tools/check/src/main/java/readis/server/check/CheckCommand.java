@@ -9,15 +9,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import readis.report.ReportFiles;
 import readis.server.nodes.Interruption;
 import readis.server.process.ServerCommandLine;
 
@@ -31,8 +28,8 @@ public final class CheckCommand implements Callable<Integer> {
 
     static final int DEFAULT_TIMEOUT_SECONDS = 5;
 
-    /// Listening and replying at all. Without these, every later stage would only wait for its timeout.
-    private static final Set<String> ESSENTIAL = Set.of("jm1", "rg2");
+    /// As for `grade`, so that a second run gives a class the same marks.
+    private static final long CLASS_SEED = 1;
     private static final String STARTER = "Server.java";
 
     @CommandLine.Mixin
@@ -40,6 +37,19 @@ public final class CheckCommand implements Callable<Integer> {
 
     @Option(names = "--all", description = "Continue after a failed stage.")
     private boolean all;
+
+    @Option(names = "--resume", description = "Begin at the stage that failed last time, and check the earlier ones last.")
+    private boolean resumes;
+
+    @Option(names = "--own-work", description = "Give no points to Redis, Valkey or Readis itself.")
+    private boolean requiresOwnWork;
+
+    @Option(names = "--class", paramLabel = "FOLDER",
+            description = "Run the command in each student's folder or zip, with --all and --own-work, and write a CSV.")
+    private Path submissions;
+
+    @Option(names = "--jobs", paramLabel = "N", description = "How many students to check at a time. Default: 1.")
+    private int jobs = 1;
 
     @Option(names = "--list", description = "List the chosen stages.")
     private boolean list;
@@ -50,8 +60,9 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(names = "--starter", paramLabel = "FOLDER", description = "Write a Java program that passes the first stage.")
     private Path starter;
 
-    @Option(names = "--seed", paramLabel = "N", description = "The seed of the keys and values. Default: a new one.")
-    private long seed = ThreadLocalRandom.current().nextInt(1_000_000);
+    @Option(names = "--seed", paramLabel = "N",
+            description = "The seed of the keys and values. Default: a new one; 1 with --class.")
+    private Long seed;
 
     @Option(names = "--timeout", paramLabel = "SECONDS",
             description = "How long a reply may take; startup may take twice as long. Default: ${DEFAULT-VALUE}.")
@@ -71,13 +82,13 @@ public final class CheckCommand implements Callable<Integer> {
     public Integer call() {
         try {
             if (list) {
-                selection.stages().forEach(stage -> print(row(stage).stripTrailing() + "\n"));
+                selection.stages().forEach(stage -> print(stage.row().stripTrailing() + "\n"));
             } else if (shown != null) {
                 print(selection.stage(shown).text() + "\n");
             } else if (starter != null) {
                 writeStarter();
             } else {
-                return check(selection.stages()) ? 0 : 1;
+                return check(selection.stages());
             }
             return 0;
         } catch (IOException | UncheckedIOException failed) {
@@ -98,68 +109,53 @@ public final class CheckCommand implements Callable<Integer> {
         print("Wrote " + file + ". Check it with: readis check -- java " + Scorecard.quote(file.toString()) + "\n");
     }
 
-    private boolean check(List<Stage> stages) throws IOException {
+    private int check(List<Stage> stages) throws IOException {
         require(!command.isEmpty(), "Give the command that starts your server, after --.");
         require(timeout >= 1 && timeout <= 3600, "--timeout must be between 1 and 3600 seconds.");
-        Checker checker = new Checker(ChildProcess.launcher(command), ChildProcess.launcher(ServerCommandLine.readis()),
-                seed, Duration.ofSeconds(timeout));
-        Scorecard card = new Scorecard(stages, checker, command);
-        save(card);
+        require(jobs >= 1, "--jobs must be at least 1.");
+        require(submissions != null || jobs == 1, "--jobs needs --class.");
+        require(submissions == null || !resumes, "--resume does not apply to --class.");
         Daemons daemons = Daemons.adopt();
-        try (Interruption interruption = new Interruption()) {
-            for (Stage stage : stages) {
-                print(row(stage));
-                boolean passed = checkStage(stage, checker, card, daemons);
-                if (interruption.happened() || !passed && (!all || ESSENTIAL.contains(stage.id()))) {
-                    break;
-                }
-            }
-            print(card.summary() + " The reports are in " + results + ".\n");
+        try (Interruption _ = new Interruption()) {
+            return submissions == null ? checkProgram(stages, daemons) : checkClass(stages, daemons);
         }
-        return card.allPassed();
     }
 
-    private boolean checkStage(Stage stage, Checker checker, Scorecard card, Daemons daemons) throws IOException {
-        long start = System.nanoTime();
-        Optional<String> failure;
+    private int checkProgram(List<Stage> stages, Daemons daemons) throws IOException {
+        Optional<LastFailure> last = resumes ? LastFailure.read(results) : Optional.empty();
+        Checker checker = checker(last.map(LastFailure::seed).orElse(ThreadLocalRandom.current().nextLong(1_000_000)));
+        Scorecard card = new Scorecard(stages, checker, command);
+        new CheckRun(checker, all, requiresOwnWork, results, this::print, daemons::kill)
+                .run(last.map(failure -> failure.reorder(stages)).orElse(stages), card);
+        print(card.summary() + " The reports are in " + results + ".\n");
+        if (card.failure().isPresent()) {
+            card.failure().get().write(results);
+            print(resumes || all || stages.size() == 1 ? "" : "Add --resume to begin the next run at the failed stage.\n");
+        } else if (card.allPassed()) {
+            LastFailure.delete(results);
+        }
+        return card.isRefused() ? 2 : card.allPassed() ? 0 : 1;
+    }
+
+    /// Daemons are killed only at the end, because they cannot be told from the programs of other jobs.
+    private int checkClass(List<Stage> stages, Daemons daemons) throws IOException {
         try {
-            failure = checker.check(stage);
+            ClassCheck check = new ClassCheck(checker(CLASS_SEED), command, stages, results, this::print);
+            return check.check(submissions, jobs) ? 0 : 1;
         } finally {
             daemons.kill();
         }
-        if (Thread.currentThread().isInterrupted()) {
-            print("interrupted\n");
-            return false;
-        }
-        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-        if (failure.isPresent()) {
-            print("FAILED\n\n" + card.fail(stage, failure.get(), millis) + "\n");
-        } else {
-            card.pass(stage, millis);
-            print("ok\n");
-        }
-        save(card);
-        return failure.isEmpty();
     }
 
-    /// Runs before the first stage and after each, so that a run that is killed leaves its points and no older result.
-    private void save(Scorecard card) throws IOException {
-        try {
-            ReportFiles.write(card.report(), results);
-        } catch (IOException failed) {
-            throw new IOException("cannot write the reports to " + results + ". Choose another folder with --results.",
-                    failed);
-        }
+    private Checker checker(long defaultSeed) {
+        return new Checker(ChildProcess.launcher(command), ChildProcess.launcher(ServerCommandLine.readis()),
+                seed == null ? defaultSeed : seed, Duration.ofSeconds(timeout));
     }
 
     private void require(boolean condition, String message) {
         if (!condition) {
             throw new ParameterException(spec.commandLine(), message);
         }
-    }
-
-    private static String row(Stage stage) {
-        return "%-19s %-4s %-40s ".formatted(stage.track().name(), stage.id(), stage.title());
     }
 
     private void print(String text) {

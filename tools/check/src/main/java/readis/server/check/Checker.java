@@ -2,9 +2,11 @@ package readis.server.check;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import readis.server.nodes.TemporaryFolder;
 
@@ -21,16 +23,27 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
     ///
     /// @throws IOException if the checker itself cannot work, for example without a temporary folder
     Optional<String> check(Stage stage) throws IOException {
+        return check(stage, _ -> { });
+    }
+
+    /// @param afterPassing may inspect the program while it still runs
+    Optional<String> check(Stage stage, Consumer<Target> afterPassing) throws IOException {
         RecentOutput output = new RecentOutput();
         Optional<String> failure;
         try (TemporaryFolder folder = TemporaryFolder.create();
                 StageRun run = new StageRun(this, new Random(31 * seed + stage.id().hashCode()), output);
                 MasterSteps master = new MasterSteps(run);
-                ReplicaSteps replicas = new ReplicaSteps(run)) {
-            List<Step.Rule> rules = Stream.of(run.rules(), master.rules(), replicas.rules(),
-                    new FileSteps(run, folder.path()).rules(), new RandomSequences(run).rules())
-                    .flatMap(List::stream).toList();
-            failure = runSteps(stage.steps(), rules, run);
+                ReplicaSteps replicas = new ReplicaSteps(run);
+                ParallelSteps parallel = new ParallelSteps(run);
+                CopySteps copies = new CopySteps(run, replicas)) {
+            List<Step.Rule> rules = new ArrayList<>();
+            Stream.of(run.rules(), master.rules(), parallel.rules(), copies.rules(), replicas.rules(),
+                    new FileSteps(run, folder.path()).rules(), new RandomSequences(run).rules()).forEach(rules::addAll);
+            rules.add(new Step.Rule("-- unless (.*) is an error --", step -> run.performIfKnown(step, rules)));
+            failure = runSteps(stage.steps(), rules, run, master);
+            if (failure.isEmpty()) {
+                afterPassing.accept(run.target());
+            }
             // Otherwise a replica would see its master close first, and print an unrelated error.
             run.target().kill();
         }
@@ -38,12 +51,16 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
                 : "The program's recent output:\n" + output.text().indent(2)));
     }
 
-    private static Optional<String> runSteps(List<Step> steps, List<Step.Rule> rules, StageRun run) throws IOException {
+    private static Optional<String> runSteps(List<Step> steps, List<Step.Rule> rules, StageRun run, MasterSteps master)
+            throws IOException {
         try {
             if (steps.stream().noneMatch(Step::startsProgram)) {
                 run.start("");
             }
-            run.perform(steps, rules);
+            for (Step step : steps) {
+                master.flushBefore(step);
+                run.perform(List.of(step), rules);
+            }
             return Optional.empty();
         } catch (StageFailure failure) {
             Deadline.pause(GRACE_MILLIS);

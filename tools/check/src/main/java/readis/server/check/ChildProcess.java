@@ -33,12 +33,12 @@ final class ChildProcess implements Program {
     private final Process process;
     private final Thread copier;
 
-    private ChildProcess(List<String> command, List<String> flags, OutputStream output) throws IOException {
+    private ChildProcess(List<String> command, Path folder, List<String> flags, OutputStream output) throws IOException {
         List<String> shell = Files.isExecutable(SETSID) ? List.of(SETSID.toString(), "/bin/sh", "-c", WATCHDOG + RUN, "sh")
                 : List.of("/bin/sh", "-c", RUN, "sh");
         List<String> words = Stream.of(shell, command, List.of("--port", String.valueOf(port)), flags)
                 .flatMap(List::stream).toList();
-        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(words).directory(folder.toFile()).redirectErrorStream(true);
         // Python buffers what it prints to a pipe, and SIGKILL would discard it.
         builder.environment().putIfAbsent("PYTHONUNBUFFERED", "1");
         process = builder.start();
@@ -46,7 +46,12 @@ final class ChildProcess implements Program {
     }
 
     static Launcher launcher(List<String> command) {
-        return (flags, output) -> new ChildProcess(command, flags, output);
+        return launcher(command, Path.of("."));
+    }
+
+    /// @param folder where the command runs
+    static Launcher launcher(List<String> command, Path folder) {
+        return (flags, output) -> new ChildProcess(command, folder, flags, output);
     }
 
     /// Stays below the ephemeral range, where an outgoing connection could take the port before the program binds it.

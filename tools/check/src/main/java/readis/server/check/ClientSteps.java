@@ -10,8 +10,6 @@ import java.util.stream.IntStream;
 /// The steps in which the checker is an ordinary client.
 final class ClientSteps {
 
-    /// Long enough for an idle server to read two writes separately.
-    private static final long SPLIT_PAUSE_MILLIS = 3;
     /// A timer may fire slightly early by the checker's clock.
     private static final long TIMER_SLACK_MILLIS = 20;
 
@@ -115,8 +113,7 @@ final class ClientSteps {
 
     private Received sendPieces(List<String> pieces) throws IOException {
         for (String piece : pieces) {
-            Deadline.pause(SPLIT_PAUSE_MILLIS);
-            send(1, piece);
+            run.target().client(1).sendSeparately(piece, run.deadline());
         }
         return run.target().client(1).receive(run.deadline());
     }

@@ -18,6 +18,7 @@ final class Link implements Closeable {
 
     /// Twice the largest value that a stage stores.
     static final int MAX_MESSAGE = 2 << 20;
+    private static final long SPLIT_PAUSE_MILLIS = 3;
 
     private final SocketChannel channel;
     private final Selector selector = Selector.open();
@@ -46,6 +47,17 @@ final class Link implements Closeable {
             selectAndRead(SelectionKey.OP_READ, deadline);
             ended = true;
         }
+    }
+
+    /// Pauses first, so that an idle peer reads these bytes apart from the previous ones.
+    void sendSeparately(String bytes, Deadline deadline) {
+        Deadline.pause(SPLIT_PAUSE_MILLIS);
+        send(bytes, deadline);
+    }
+
+    Received ask(String request, Deadline deadline) {
+        send(request, deadline);
+        return receive(deadline);
     }
 
     Received receive(Deadline deadline) {

@@ -6,9 +6,11 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// The steps in which the checker is the master, and the program is its replica.
+///
+/// Whether two writes arrive in one read or in two is normally a matter of timing. So that no verdict depends on it, the
+/// master collects what it sends until the next step that is not a send, and then writes it at once or byte by byte.
 final class MasterSteps implements Closeable {
 
     private static final String SUBJECT = "The replica's command to its master";
@@ -19,6 +21,8 @@ final class MasterSteps implements Closeable {
 
     private final StageRun run;
     private final ServerSocketChannel listener = ServerSocketChannel.open();
+    private final StringBuilder unsent = new StringBuilder();
+    private boolean writesSingleBytes;
     /// Null while the replica is not connected.
     private Link link;
     private long offset;
@@ -37,7 +41,27 @@ final class MasterSteps implements Closeable {
                 new Step.Rule("-- the master receives (.*) --", step -> answer(step.text(1), step.body())),
                 new Step.Rule("-- the master sends a snapshot --", step -> sendSnapshot(step.body())),
                 new Step.Rule("-- the master sends --", step -> propagate(step.body())),
+                new Step.Rule("-- the master writes one byte at a time --", _ -> writesSingleBytes = true),
                 new Step.Rule("-- the master cuts the link --", _ -> cut()));
+    }
+
+    /// Writes what the master has to send, unless `next` adds to it.
+    void flushBefore(Step next) throws IOException {
+        if (!next.line().startsWith("-- the master sends")) {
+            flush();
+        }
+    }
+
+    private void flush() throws IOException {
+        String bytes = unsent.toString();
+        unsent.setLength(0);
+        if (writesSingleBytes) {
+            for (int i = 0; i < bytes.length(); i++) {
+                link().sendSeparately(bytes.substring(i, i + 1), run.deadline());
+            }
+        } else if (!bytes.isEmpty()) {
+            link().send(bytes, run.deadline());
+        }
     }
 
     private Link link() throws IOException {
@@ -55,6 +79,7 @@ final class MasterSteps implements Closeable {
     }
 
     private void answer(String command, List<String> reply) throws IOException {
+        flush();
         Received received = link().receive(run.deadline());
         boolean hasMoreCapabilities = command.startsWith("REPLCONF capa") && received.isCommand("REPLCONF", "capa")
                 && Resp.items(received.reply()).contains(Resp.bulk("psync2"));
@@ -69,25 +94,25 @@ final class MasterSteps implements Closeable {
                 offset = Long.parseLong(words.getLast());
             }
             run.transcript().add(run.values().show(line));
-            link().send("+" + String.join(" ", words) + "\r\n", run.deadline());
+            unsent.append('+').append(String.join(" ", words)).append("\r\n");
         }
     }
 
-    private void sendSnapshot(List<String> entries) throws IOException {
+    private void sendSnapshot(List<String> entries) {
         String snapshot = Snapshot.of(entries.stream().map(run.values()::words).toList());
         entries.forEach(entry -> run.transcript().add(run.values().show(entry)));
-        link().send("$" + snapshot.length() + "\r\n" + snapshot, run.deadline());
+        unsent.append('$').append(snapshot.length()).append("\r\n").append(snapshot);
     }
 
-    /// Sends the commands in one write. `{offset}` becomes the offset that the replica should report next.
-    private void propagate(List<String> commands) throws IOException {
+    /// `{offset}` becomes the offset that the replica should report next.
+    private void propagate(List<String> commands) {
         for (String command : commands) {
             long before = offset;
             offset += run.encode(command).length();
             run.values().bind("offset", command.startsWith("REPLCONF GETACK") ? before : offset);
             run.transcript().add("%-50s (offset %d to %d)".formatted(run.values().show(command), before, offset));
+            unsent.append(run.encode(command));
         }
-        link().send(commands.stream().map(run::encode).collect(Collectors.joining()), run.deadline());
     }
 
     /// Redis also sends an ACK every second, so ACKs for earlier offsets may come first.

@@ -1,10 +1,7 @@
 package readis.server.check;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,15 +9,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import readis.protocol.Reply;
-import readis.server.nodes.TemporaryFolder;
 
 /// Differential testing: sends the same random commands to the program and to Readis, and shrinks the first sequence on
 /// which they disagree. Every attempt uses new keys and connections, so the program needs no FLUSHALL.
 final class RandomSequences {
 
     private static final int LENGTH = 30;
-    /// Independent of `--timeout`: a slow start of Readis is not the program's fault.
-    private static final Duration REFERENCE_TIMEOUT = Duration.ofMinutes(1);
 
     private record Request(int client, String command) {
     }
@@ -42,7 +36,8 @@ final class RandomSequences {
 
     private void search(Step.Arguments step) throws IOException {
         run.target().client(1);
-        try (TemporaryFolder folder = TemporaryFolder.create(); Target reference = startReference(folder.path())) {
+        try (Reference reference = Reference.start(run.checker(), Snapshot.of(List.of()))) {
+            reference.awaitLoading();
             for (int i = 0; i < step.number(1); i++) {
                 List<Request> sequence = Stream.generate(() -> generate(step.number(2), step.body())).limit(LENGTH).toList();
                 Optional<Difference> difference = attempt(sequence, reference);
@@ -51,11 +46,6 @@ final class RandomSequences {
                 }
             }
         }
-    }
-
-    private Target startReference(Path folder) throws IOException {
-        List<String> flags = List.of("--bind", Target.HOST, "--dir", folder.toString());
-        return new Target(run.checker().reference().start(flags, OutputStream.nullOutputStream()), REFERENCE_TIMEOUT);
     }
 
     /// Picks a template, and one of the `a|b` alternatives for each of its words.
@@ -68,7 +58,7 @@ final class RandomSequences {
         return choices.get(run.random().nextInt(choices.size()));
     }
 
-    private StageFailure shrink(List<Request> sequence, Difference first, Target reference) {
+    private StageFailure shrink(List<Request> sequence, Difference first, Reference reference) {
         Deadline budget = Deadline.after(run.checker().timeout().multipliedBy(2));
         List<Difference> found = new ArrayList<>(List.of(first));
         Shrinker.shrink(sequence, shorter -> !budget.isOver() && attempt(shorter, reference).map(found::add).orElse(false));
@@ -77,28 +67,28 @@ final class RandomSequences {
         return new StageFailure(found.getLast().message());
     }
 
-    private Optional<Difference> attempt(List<Request> sequence, Target reference) {
+    private Optional<Difference> attempt(List<Request> sequence, Reference reference) {
         try {
             if (needsRestart) {
                 run.restart();
                 needsRestart = false;
             }
             run.target().disconnectAll();
-            reference.disconnectAll();
+            reference.server().disconnectAll();
             return compare(sequence, reference);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
     }
 
-    private Optional<Difference> compare(List<Request> sequence, Target reference) throws IOException {
+    private Optional<Difference> compare(List<Request> sequence, Reference reference) throws IOException {
         Values values = new Values(run.random());
         Transcript transcript = new Transcript();
         for (int i = 0; i < sequence.size(); i++) {
             Request request = sequence.get(i);
             String bytes = Resp.encode(values.words(request.command()));
-            Reply model = askReference(reference, request.client(), bytes);
-            Received received = ask(run.target().client(request.client()), bytes, run.deadline());
+            Reply model = reference.ask(request.client(), bytes);
+            Received received = run.target().client(request.client()).ask(bytes, run.deadline());
             transcript.add((request.client() == 1 ? "> " : request.client() + "> ") + values.show(request.command()));
             transcript.add(received.reply());
             if (!received.satisfies(actual -> nearest(model, actual))) {
@@ -108,21 +98,6 @@ final class RandomSequences {
             }
         }
         return Optional.empty();
-    }
-
-    private static Reply askReference(Target reference, int client, String request) throws IOException {
-        try {
-            Received received = ask(reference.client(client), request, Deadline.after(REFERENCE_TIMEOUT));
-            received.require("Its reply", actual -> actual);
-            return received.reply();
-        } catch (StageFailure failed) {
-            throw new IOException("the Readis server for the comparison failed. " + failed.getMessage(), failed);
-        }
-    }
-
-    private static Received ask(Link link, String request, Deadline deadline) {
-        link.send(request, deadline);
-        return link.receive(deadline);
     }
 
     /// Errors need to agree only in their first word.

@@ -30,6 +30,7 @@ final class ReplicaSteps implements Closeable {
     private final StageRun run;
     private final ClientSteps clients;
     private final Map<Integer, ReplicaStream> streams = new TreeMap<>();
+    private final Map<Integer, String> snapshots = new TreeMap<>();
 
     ReplicaSteps(StageRun run) {
         this.run = run;
@@ -66,7 +67,7 @@ final class ReplicaSteps implements Closeable {
     }
 
     /// Starts to follow the replication stream at `{offset}`, unless the replica already does.
-    private ReplicaStream stream(int replica) throws IOException {
+    ReplicaStream stream(int replica) throws IOException {
         if (!streams.containsKey(replica)) {
             long offset = Long.parseLong(run.values().of("offset"));
             streams.put(replica, new ReplicaStream(run.target().client(replica), offset, run.checker().timeout(),
@@ -85,7 +86,12 @@ final class ReplicaSteps implements Closeable {
                     .formatted(length, snapshot.length(), Resp.escape(snapshot)));
         }
         Snapshot.requireFraming(snapshot);
+        snapshots.put(replica, snapshot);
         stream(replica);
+    }
+
+    String snapshot(int replica) {
+        return snapshots.get(replica);
     }
 
     private static int snapshotLength(Link link, Deadline deadline) {

@@ -40,6 +40,8 @@ record ReplyNotation(Values values) {
             case "empty array" -> Reply.EMPTY_ARRAY;
             case "integer" -> Reply.integer(Long.parseLong(values.expand(rest)));
             case "error" -> Reply.error(fit(rest, Resp.text(actual)));
+            case "any integer" -> actual instanceof Reply.Int ? actual : Reply.integer(1);
+            case "one of" -> Resp.bulk(oneOf(values.words(rest), Resp.text(actual)));
             case "any array" -> new Reply.Array(Resp.items(actual));
             case "array with" -> Resp.items(actual).contains(quoted(rest)) ? actual : Reply.array(quoted(rest));
             case "array without" -> without(quoted(rest), actual);
@@ -48,6 +50,10 @@ record ReplyNotation(Values values) {
             case "current id" -> currentId(Resp.text(actual));
             default -> throw new IllegalArgumentException("unknown reply: (" + tag + ")");
         };
+    }
+
+    private static String oneOf(List<String> allowed, String actual) {
+        return allowed.contains(actual) ? actual : allowed.getFirst();
     }
 
     private Reply quoted(String text) {

@@ -3,19 +3,27 @@ package readis.server.check;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import readis.report.Report;
 
 /// The results of the chosen stages. Each stage is worth one point, and one that has not run earns none.
 final class Scorecard {
 
+    private static final String REFUSAL = "The program is Redis, Valkey or Readis, or passes requests on to one of them, "
+            + "so no stage earns a point. Submit a server of your own.";
+
+    private final List<Stage> stages;
     private final Map<String, Report.Item> items = new LinkedHashMap<>();
     private final Checker checker;
     private final List<String> command;
     private String firstFailure = "";
+    private Optional<LastFailure> failure = Optional.empty();
     private int finished;
+    private boolean isRefused;
 
     Scorecard(List<Stage> stages, Checker checker, List<String> command) {
+        this.stages = stages;
         this.checker = checker;
         this.command = command;
         stages.forEach(stage -> put(stage, false, "Not run: the check stopped at an earlier stage.", 0));
@@ -26,9 +34,19 @@ final class Scorecard {
         put(stage, true, "", millis);
     }
 
+    /// Takes away all points, because the program is not the student's work.
+    void refuse() {
+        isRefused = true;
+        stages.forEach(stage -> put(stage, false, REFUSAL, 0));
+    }
+
+    boolean isRefused() {
+        return isRefused;
+    }
+
     /// Returns the explanation: the task, what happened, and what to read.
-    String fail(Stage stage, String failure, long millis) {
-        StringBuilder text = new StringBuilder(stage.specification() + "\n\n" + failure + "\n");
+    String fail(Stage stage, String problem, long millis) {
+        StringBuilder text = new StringBuilder(stage.specification() + "\n\n" + problem + "\n");
         text.append("Stage:   %s, or readis check --show %s\n".formatted(stage.track().page(), stage.id()));
         text.append("Read:    " + String.join(", ", stage.chapters()) + "\n");
         stage.code().forEach(code -> text.append("Compare: " + code + "\n"));
@@ -40,6 +58,7 @@ final class Scorecard {
         put(stage, false, text.toString(), millis);
         if (firstFailure.isEmpty()) {
             firstFailure = "\n" + stage.name() + "\n\n" + text;
+            failure = Optional.of(new LastFailure(stage.id(), checker.seed()));
         }
         return text.toString();
     }
@@ -58,7 +77,19 @@ final class Scorecard {
         return items.values().stream().allMatch(Report.Item::passed);
     }
 
+    boolean hasStagesNotRun() {
+        return finished < items.size();
+    }
+
+    /// The first stage that failed.
+    Optional<LastFailure> failure() {
+        return failure;
+    }
+
     String summary() {
+        if (isRefused) {
+            return REFUSAL;
+        }
         long passed = items.values().stream().filter(Report.Item::passed).count();
         return "%d passed, %d failed, %d not run (seed %d).".formatted(
                 passed, finished - passed, items.size() - finished, checker.seed());

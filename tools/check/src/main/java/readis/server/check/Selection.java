@@ -15,6 +15,9 @@ final class Selection {
     @Option(names = "--stage", paramLabel = "ID", split = ",", description = "Choose these stages.")
     private List<String> ids = new ArrayList<>();
 
+    @Option(names = "--skip", paramLabel = "ID", split = ",", description = "Leave these stages out.")
+    private List<String> skippedIds = new ArrayList<>();
+
     @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
     private CommandLine.Model.CommandSpec spec;
 
@@ -29,8 +32,14 @@ final class Selection {
             }
         }
         List<Stage> named = ids.stream().map(this::stage).toList();
-        return tracks.isEmpty() && ids.isEmpty() ? all
-                : all.stream().filter(stage -> tracks.contains(stage.track().name()) || named.contains(stage)).toList();
+        List<Stage> skipped = skippedIds.stream().map(this::stage).toList();
+        boolean choosesAll = tracks.isEmpty() && ids.isEmpty();
+        List<Stage> chosen = all.stream().filter(stage -> !skipped.contains(stage))
+                .filter(stage -> choosesAll || tracks.contains(stage.track().name()) || named.contains(stage)).toList();
+        if (chosen.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "--skip leaves no stage to check.");
+        }
+        return chosen;
     }
 
     Stage stage(String id) {

@@ -1,10 +1,14 @@
 package readis.server.check;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import readis.persistence.rdb.Crc64;
+import readis.persistence.rdb.RdbWalk;
 
 /// RDB files for the stages. Readis's own writer would also use encodings and opcodes that no stage teaches.
 final class Snapshot {
@@ -65,6 +69,18 @@ final class Snapshot {
         if (!snapshot.matches("(?s)REDIS\\d{4}.*\\xFF.{8}")) {
             throw new StageFailure("A snapshot begins with REDIS and four digits, and ends with 0xFF and eight bytes.\n"
                     + ByteDiff.draw(HEADER + EOF + littleEndian(0, Long.BYTES), snapshot));
+        }
+    }
+
+    /// Checks every record of a snapshot that the program sent.
+    static void requireValid(String snapshot) {
+        List<RdbWalk.Part> parts = new ArrayList<>();
+        try {
+            new RdbWalk(new ByteArrayInputStream(snapshot.getBytes(StandardCharsets.ISO_8859_1)), parts::add).walk();
+        } catch (IOException corrupt) {
+            int valid = parts.isEmpty() ? 0 : (int) parts.getLast().to();
+            throw new StageFailure("The snapshot is not a valid RDB file: %s\nIts first %d bytes are valid. Then come: %s"
+                    .formatted(corrupt.getMessage(), valid, Resp.escape(snapshot.substring(valid))));
         }
     }
 }

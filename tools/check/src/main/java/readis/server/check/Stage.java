@@ -43,6 +43,11 @@ record Stage(String id, String title, Track track, String section, List<String> 
         return Track.CHAPTER.matcher(source).results().map(found -> "docs/" + found.group(1)).toList();
     }
 
+    /// Its line in a list of stages.
+    String row() {
+        return "%-19s %-4s %-40s ".formatted(track.name(), id, title);
+    }
+
     String name() {
         return id + " " + title;
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
+import readis.protocol.Reply;
 
 /// The state that the steps of one stage share, and the steps that start and kill the program.
 final class StageRun implements Closeable {
@@ -39,6 +40,23 @@ final class StageRun implements Closeable {
             }
             step.run(rules);
         }
+    }
+
+    /// Sends the step's command, and performs its nested steps unless the reply is an error. A stage can thus cover the
+    /// commands of other tracks without requiring them.
+    void performIfKnown(Step.Arguments step, List<Step.Rule> rules) throws IOException {
+        Received received = ask(step.text(1));
+        if (!(received.reply() instanceof Reply.Error)) {
+            perform(step.nestedSteps(), rules);
+        }
+    }
+
+    /// Sends a command from client 1, and accepts any valid reply.
+    Received ask(String command) throws IOException {
+        Received received = target().client(1).ask(encode(command), deadline());
+        transcript.add(received.reply());
+        received.require("The reply to client 1", actual -> received.isComplete() ? actual : Reply.error("ERR ..."));
+        return received;
     }
 
     /// Starts another instance of the program, to which the following steps apply.

@@ -29,6 +29,11 @@ record Step(String line, List<String> body) {
             return groups.group(group);
         }
 
+        /// The body as steps of its own, which are indented by two spaces.
+        List<Step> nestedSteps() {
+            return parse(body.stream().map(line -> line.substring(2)).toList());
+        }
+
         int number(int group) {
             return Integer.parseInt(text(group));
         }

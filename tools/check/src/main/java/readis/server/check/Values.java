@@ -46,6 +46,14 @@ final class Values {
         return known.get(name);
     }
 
+    /// A copy for another thread, which agrees with this one on the placeholders in `text`.
+    Values copyFor(String text) {
+        expand(text);
+        Values copy = new Values(random);
+        copy.known.putAll(known);
+        return copy;
+    }
+
     /// Splits before it expands, so values may contain any byte.
     List<String> words(String line) {
         return Resp.split(expandWordLists(line)).stream().map(this::expand).toList();

@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -19,9 +21,9 @@ class CatalogTest {
     private final List<Stage> stages = Catalog.stages();
 
     @Test
-    void theChallengeComesFirstAndIsComplete() {
+    void theChallengeIsComplete() {
         assertThat(stages).extracting(Stage::id).doesNotHaveDuplicates();
-        assertThat(stages.stream().takeWhile(stage -> stage.id().length() == 3)).hasSize(115);
+        assertThat(stages.stream().filter(stage -> stage.id().length() == 3)).hasSize(115);
     }
 
     @Test
@@ -53,6 +55,23 @@ class CatalogTest {
                     .flatMap(earlier -> keywords(earlier.specification())).toList();
             assertThat(keywords(stage.steps().toString())).as(stage.name()).isSubsetOf(taught);
         }
+    }
+
+    /// Otherwise one missing form of a command fails every stage that uses it for set-up.
+    @Test
+    void onlyAStageThatDescribesACommandUsesALongerFormOfIt() {
+        Map<String, Integer> shortest = stages.stream().flatMap(CatalogTest::requests)
+                .collect(Collectors.toMap(List::getFirst, List::size, Math::min));
+        assertThat(stages.stream().filter(stage -> stage.id().length() == 3)).allSatisfy(stage ->
+                assertThat(requests(stage).filter(words -> words.size() > shortest.get(words.getFirst()))
+                        .map(List::getFirst)).as(stage.name())
+                        .isSubsetOf(keywords(stage.title() + " " + stage.specification()).toList()));
+    }
+
+    /// Without ACL, whose subcommands differ in length.
+    private static Stream<List<String>> requests(Stage stage) {
+        return stage.steps().stream().map(Step::line).filter(line -> line.matches("\\d?> (?!ACL).*"))
+                .map(line -> Resp.split(line.substring(line.indexOf(' ') + 1)));
     }
 
     private static Stream<String> keywords(String text) {

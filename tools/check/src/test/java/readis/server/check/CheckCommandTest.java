@@ -18,7 +18,12 @@ class CheckCommandTest {
 
     @Test
     void tracksAndStagesAddUpInTheOrderOfTheBook() {
-        assertThat(run(0, "--list", "--stage=net1", "--track=base")).hasLineCount(8).containsSubsequence("yz1", "net1");
+        assertThat(run(0, "--list", "--stage=net1", "--track=base")).hasLineCount(10).containsSubsequence("yz1", "net1");
+    }
+
+    @Test
+    void skipLeavesStagesOut() {
+        assertThat(run(0, "--list", "--track=base", "--skip=exp1,par1")).hasLineCount(7);
     }
 
     @Test
@@ -31,6 +36,9 @@ class CheckCommandTest {
         assertThat(run(2)).startsWith("Give the command");
         assertThat(run(2, "--track", "bass", "--", "true")).contains("no track 'bass'", "base, lists");
         assertThat(run(2, "--stage", "zz9", "--", "true")).contains("no stage 'zz9'. --list");
+        assertThat(run(2, "--stage=jm1", "--skip=jm1", "--", "true")).startsWith("--skip leaves no stage");
+        assertThat(run(2, "--jobs=2", "--", "true")).startsWith("--jobs needs --class");
+        assertThat(run(2, "--class", folder.resolve("none").toString(), "--", "true")).contains("there is no folder");
         assertThat(run(2, "--timeout", "0", "--", "true")).startsWith("--timeout must be");
         Path file = Files.createFile(folder.resolve("file"));
         assertThat(run(2, "--results", file.toString(), "--", "true")).contains("cannot write the reports");

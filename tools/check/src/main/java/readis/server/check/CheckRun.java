@@ -1,0 +1,75 @@
+package readis.server.check;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import readis.report.ReportFiles;
+
+/// Runs stages against one program, prints the progress and keeps the reports up to date.
+///
+/// @param continues whether a failed stage is followed by the others
+/// @param requiresOwnWork whether to refuse Redis and Readis
+/// @param results the folder of the reports
+/// @param afterStage cleans up
+record CheckRun(Checker checker, boolean continues, boolean requiresOwnWork, Path results, Consumer<String> out,
+        Runnable afterStage) {
+
+    /// Listening and replying at all. Without these, every later stage would only wait for its timeout.
+    private static final Set<String> ESSENTIAL = Set.of("jm1", "rg2");
+
+    void run(List<Stage> stages, Scorecard card) throws IOException {
+        save(card);
+        for (Stage stage : stages) {
+            out.accept(stage.row());
+            boolean passed = checkStage(stage, card);
+            boolean endsRun = !passed && (!continues || ESSENTIAL.contains(stage.id()));
+            if (endsRun || card.isRefused() || Thread.currentThread().isInterrupted()) {
+                return;
+            }
+        }
+    }
+
+    private boolean checkStage(Stage stage, Scorecard card) throws IOException {
+        long start = System.nanoTime();
+        Optional<String> failure;
+        try {
+            // After every stage, because a script could start Redis for some flags only.
+            failure = checker.check(stage, target -> {
+                if (requiresOwnWork && RedisDetector.recognizes(target)) {
+                    card.refuse();
+                }
+            });
+        } finally {
+            afterStage.run();
+        }
+        if (Thread.currentThread().isInterrupted()) {
+            out.accept("interrupted\n");
+            return false;
+        }
+        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+        if (card.isRefused()) {
+            out.accept("REFUSED\n");
+        } else if (failure.isPresent()) {
+            out.accept("FAILED\n\n" + card.fail(stage, failure.get(), millis) + "\n");
+        } else {
+            card.pass(stage, millis);
+            out.accept("ok\n");
+        }
+        save(card);
+        return failure.isEmpty();
+    }
+
+    /// Runs before the first stage and after each, so that a run that is killed leaves its points and no older result.
+    private void save(Scorecard card) throws IOException {
+        try {
+            ReportFiles.write(card.report(), results);
+        } catch (IOException failed) {
+            throw new IOException("cannot write the reports to " + results + ". Choose another folder with --results.",
+                    failed);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package readis.server.check;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import readis.protocol.Reply;
+
+/// The steps that compare a copy of the data with the original: the program after a restart, or a replica.
+///
+/// A master may rewrite a command before it propagates it, so the replication stream is not compared with the requests.
+/// Instead Readis loads the snapshot and runs the stream, and its data is compared.
+final class CopySteps implements Closeable {
+
+    private final StageRun run;
+    private final ReplicaSteps replicas;
+    /// The replies to the reads that were noted, by command.
+    private final Map<String, Reply> noted = new LinkedHashMap<>();
+    private final Map<Integer, Reference> copies = new HashMap<>();
+
+    CopySteps(StageRun run, ReplicaSteps replicas) {
+        this.run = run;
+        this.replicas = replicas;
+    }
+
+    List<Step.Rule> rules() {
+        return List.of(
+                new Step.Rule("-- note the reply to (.*) --", step -> note(step.text(1))),
+                new Step.Rule("-- the noted replies are the same --", _ -> compareWithProgram()),
+                new Step.Rule("-- replica (\\d) gives the noted replies --", step -> compareWithReplica(step.number(1))),
+                new Step.Rule("-- replica (\\d) answers (.*) --", this::askReplica));
+    }
+
+    private void note(String read) throws IOException {
+        noted.put(read, run.ask(read).reply());
+    }
+
+    private void compareWithProgram() throws IOException {
+        for (Map.Entry<String, Reply> read : noted.entrySet()) {
+            run.target().client(1).ask(run.encode(read.getKey()), run.deadline())
+                    .require(subject(read.getKey(), "now"), _ -> read.getValue());
+        }
+    }
+
+    private void compareWithReplica(int replica) throws IOException {
+        Reference copy = caughtUp(replica);
+        for (Map.Entry<String, Reply> read : noted.entrySet()) {
+            require(copy, read.getKey(), "on replica " + replica, _ -> read.getValue());
+        }
+    }
+
+    private void askReplica(Step.Arguments step) throws IOException {
+        require(caughtUp(step.number(1)), step.text(2), "on replica " + step.number(1), run.expectation(step.body()));
+    }
+
+    private void require(Reference copy, String command, String where, Expectation expectation) throws IOException {
+        Reply reply = copy.ask(1, run.encode(command));
+        new Received(reply, Resp.encode(reply), "").require(subject(command, where), expectation);
+    }
+
+    private String subject(String command, String where) {
+        return "The reply to `" + run.values().show(command) + "` " + where;
+    }
+
+    /// Writes a marker to the master, and runs the replica's stream up to that marker.
+    private Reference caughtUp(int replica) throws IOException {
+        if (!copies.containsKey(replica)) {
+            Snapshot.requireValid(replicas.snapshot(replica));
+            copies.put(replica, Reference.start(run.checker(), replicas.snapshot(replica)));
+            copies.get(replica).awaitLoading();
+        }
+        run.transcript().add(run.values().show("> SET {marker} {marker}"));
+        run.ask("SET {marker} {marker}");
+        Deadline deadline = Deadline.after(run.checker().timeout().multipliedBy(2));
+        boolean hasMarker = false;
+        boolean isInTransaction = false;
+        while (!hasMarker || isInTransaction) {
+            Received command = replicas.stream(replica).next(deadline).orElseGet(() -> Received.nothing(deadline));
+            apply(command, copies.get(replica), deadline);
+            hasMarker |= command.isCommand("SET", run.values().of("marker"));
+            isInTransaction = command.isCommand("MULTI") || (isInTransaction && !command.isCommand("EXEC"));
+        }
+        return copies.get(replica);
+    }
+
+    private void apply(Received command, Reference copy, Deadline deadline) throws IOException {
+        if (!command.isComplete() || Resp.items(command.reply()).isEmpty() || deadline.isOver()) {
+            throw command.mismatch("The next command for the replica", run.encode("SET {marker} {marker}"));
+        }
+        if (!copy.server().client(1).ask(command.bytes(), deadline).isComplete()) {
+            String words = Resp.items(command.reply()).stream().map(Resp::text).collect(Collectors.joining(" "));
+            throw new StageFailure("The replica received `" + Resp.escape(words) + "`, which blocks or disconnects.");
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Reference copy : copies.values()) {
+            copy.close();
+        }
+    }
+}

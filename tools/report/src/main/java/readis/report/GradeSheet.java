@@ -1,0 +1,68 @@
+package readis.report;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// The scores of a class as CSV (RFC 4180), with a row per student and a column per item of their [Report]s.
+public final class GradeSheet {
+
+    public static final String FILE = "grades.csv";
+
+    /// The byte order mark makes Excel read the file as UTF-8.
+    private static final String BOM = "\uFEFF";
+    private static final String HEADER = "student,score,max_score,";
+    /// What a spreadsheet would evaluate or convert even in quotes: formulas, numbers such as `007`, booleans and dates.
+    private static final Pattern CONVERTED = Pattern.compile(
+            "(?is)\\P{L}.*|true|false|(jan(uary)?|feb(ruary)?|mar(ch)?|apr(il)?|may|june?|july?|aug(ust)?|sep(t|tember)?"
+                    + "|oct(ober)?|nov(ember)?|dec(ember)?)[-., \\d]+");
+
+    private final int items;
+    private final long seed;
+    private final StringBuilder rows = new StringBuilder(BOM + HEADER);
+
+    /// @param columns the heading of each item's column, such as `task_1`
+    public GradeSheet(List<String> columns, long seed) {
+        items = columns.size();
+        this.seed = seed;
+        columns.forEach(column -> rows.append(column).append(','));
+        rows.append("seed,status,notes\r\n");
+    }
+
+    /// Deletes the sheet of an earlier run, but not another file of that name.
+    public static void delete(Path results) throws IOException {
+        Path file = results.resolve(FILE);
+        if (Files.exists(file)
+                && !new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace(BOM, "").startsWith(HEADER)) {
+            throw new IOException(file + " was not written by the grader. Choose another folder with --results");
+        }
+        Files.deleteIfExists(file);
+    }
+
+    public void add(String student, Report report, String status, List<String> notes) {
+        String points = report.items().stream().map(item -> "," + item.score()).collect(Collectors.joining());
+        addRow(student, report.score() + "," + report.maxScore() + points, status, notes);
+    }
+
+    /// The grader itself failed, so the scores are empty instead of zero.
+    public void addUngraded(String student, String reason) {
+        addRow(student, ",".repeat(items + 1), "not graded", List.of(reason));
+    }
+
+    private void addRow(String student, String scores, String status, List<String> notes) {
+        rows.append(String.join(",", cell(student), scores, String.valueOf(seed), status, cell(String.join(" ", notes))))
+                .append("\r\n");
+    }
+
+    static String cell(String text) {
+        return "\"" + (CONVERTED.matcher(text).matches() ? "'" : "") + Report.printable(text).replace("\"", "\"\"") + "\"";
+    }
+
+    public void write(Path results) throws IOException {
+        Files.writeString(results.resolve(FILE), rows);
+    }
+}
