@@ -34,7 +34,7 @@ public final class FailoverDemo implements Callable<Integer> {
     @SuppressWarnings("unused")
     private boolean help;
 
-    private final FailoverNarration narration = new FailoverNarration();
+    private final FailoverNarration narration = new FailoverNarration(WatchedServers.SERVERS);
     private final boolean isAtTerminal = Terminal.isThere();
     private long start = System.nanoTime();
 
@@ -91,11 +91,14 @@ public final class FailoverDemo implements Callable<Integer> {
     /// Narrates the events of one sentinel until its connection closes.
     private void follow(int port) {
         try (BlockingClient client = new BlockingClient(port)) {
+            if (client.ask("SENTINEL", "MYID") instanceof Reply.Bulk(Bytes id)) {
+                narration.introduce(port, id.toString());
+            }
             client.ask("PSUBSCRIBE", "*");
             while (true) {
                 if (client.reply() instanceof Reply.Array(var message) && message.getLast() instanceof Reply.Bulk(Bytes text)
                         && message.get(2) instanceof Reply.Bulk(Bytes event)) {
-                    narration.describe(event.toString(), text.toString()).ifPresent(this::say);
+                    narration.describe(port, event.toString(), text.toString()).ifPresent(this::say);
                 }
             }
         } catch (IOException over) {
