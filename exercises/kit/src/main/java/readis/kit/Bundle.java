@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
@@ -37,7 +38,11 @@ final class Bundle {
     /// Writes a zip for students.
     static void handout(Course course, List<Exercise> exercises, Path zip) {
         Bundle bundle = new Bundle(course, exercises);
-        bundle.addAll();
+        Set<String> mentioned = exercises.stream().flatMap(exercise -> Sources.below(exercise.tests(), ".java").stream()
+                .filter(file -> exercise.stub().stream().noneMatch(type -> file.endsWith(Sources.file(type)))))
+                .flatMap(file -> StudentFile.parse("", Sources.read(file)).identifiers().stream())
+                .collect(Collectors.toSet());
+        bundle.addAll(mentioned::contains);
         bundle.write(zip);
     }
 
@@ -45,7 +50,7 @@ final class Bundle {
     static void autograder(Grading grading, Path zip) {
         Exercise exercise = grading.course().exercise(grading.exercise().id());
         Bundle bundle = new Bundle(grading.course(), List.of(exercise));
-        bundle.addAll();
+        bundle.addAll(_ -> true);
         bundle.add("setup.sh", template("setup.sh"));
         bundle.add("run_autograder", template("run_autograder").replace("EXERCISE", exercise.id())
                 .replace("SEED", String.valueOf(grading.seed())));
@@ -54,8 +59,8 @@ final class Bundle {
         bundle.write(zip);
     }
 
-    private void addAll() {
-        List<String> jars = addJars();
+    private void addAll(Predicate<String> isNeededTest) {
+        List<String> jars = addJars(isNeededTest);
         add("exercises/README.md", template("handout.md").replace("FOLDER", folder(exercises.getFirst()))
                 .replace("EXERCISES", exercises.stream().map(Bundle::line).collect(Collectors.joining("\n"))));
         add("readis", template("readis"));
@@ -131,8 +136,8 @@ final class Bundle {
                 .anyMatch(type -> source.endsWith(Sources.file(type)));
     }
 
-    private List<String> addJars() {
-        Map<String, byte[]> jars = HandoutJars.libraries();
+    private List<String> addJars(Predicate<String> isNeededTest) {
+        Map<String, byte[]> jars = HandoutJars.libraries(isNeededTest);
         jars.forEach((name, bytes) -> files.put("lib/" + name, bytes));
         List<String> names = List.copyOf(jars.keySet());
         files.put("lib/launch/server.jar", HandoutJars.launcher("readis.server.Main", names));

@@ -6,32 +6,31 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import readis.kit.Roster.Student;
 import readis.report.Report;
 
-/// `grade --class`: grades one folder or zip per student, and writes `cards/STUDENT/` and `grades.csv` into `results`.
+/// `grade --class`: grades each student of a [Roster], and writes `cards/STUDENT/` and `grades.csv` into `results`.
 record ClassGrading(Grading grading, Path results, PrintStream out) {
 
     static final String SHEET = "grades.csv";
 
-    /// Returns whether every student has a score.
-    boolean grade(Path folder) throws IOException {
-        List<Path> uploads = uploads(folder);
+    /// Returns whether every student has a score. The lines and rows are in the same order for any number of `jobs`.
+    boolean grade(Path folder, int jobs) throws IOException, InterruptedException {
+        List<Student> students = students(folder);
         GradeSheet sheet = new GradeSheet(grading.exercise(), grading.seed());
         Path cards = Files.createDirectories(results.resolve("cards"));
         boolean isComplete = true;
-        for (int i = 0; i < uploads.size(); i++) {
-            String encoded = encodedStudent(uploads.get(i), uploads);
-            String student = URI.create("/" + encoded).getPath().substring(1);
-            out.printf("[%d/%d] %-40s ", i + 1, uploads.size(), Report.printable(student));
-            try {
-                ScoreCard card = grading.grade(uploads.get(i), Path.of(URI.create(cards.toUri() + encoded)));
-                sheet.add(student, card);
-                out.printf("%3d / %d  %s%n", card.score(), card.most(), card.status());
-            } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError failure) {
-                String reason = failure instanceof KitException ? failure.getMessage() : failure.toString();
-                sheet.addUngraded(student, reason);
-                out.println("not graded: " + Report.printable(reason));
-                isComplete = false;
+        try (ExecutorService workers = Executors.newFixedThreadPool(Math.min(jobs, students.size()))) {
+            List<Future<ScoreCard>> pending = students.stream().map(student -> workers.submit(
+                    () -> grade(student, Path.of(URI.create(cards.toUri() + student.encodedName()))))).toList();
+            for (int i = 0; i < students.size(); i++) {
+                String name = students.get(i).name();
+                out.printf("[%d/%d] %-40s ", i + 1, students.size(), Report.printable(name));
+                isComplete &= record(name, pending.get(i), sheet);
             }
         }
         Sources.write(results.resolve(SHEET), sheet.text());
@@ -39,8 +38,37 @@ record ClassGrading(Grading grading, Path results, PrintStream out) {
         return isComplete;
     }
 
-    /// A file of an unknown type also gets a row, so that no student is silently left out.
-    private List<Path> uploads(Path folder) {
+    private ScoreCard grade(Student student, Path card) throws IOException {
+        if (student.files().size() == 1) {
+            return grading.grade(student.files().getFirst(), card);
+        }
+        Path together = Files.createTempDirectory("readis-submission");
+        try {
+            for (Path file : student.files()) {
+                Files.copy(file, together.resolve(file.getFileName()));
+            }
+            return grading.grade(together, card);
+        } finally {
+            Sources.delete(together);
+        }
+    }
+
+    private boolean record(String student, Future<ScoreCard> pending, GradeSheet sheet) throws InterruptedException {
+        try {
+            ScoreCard card = pending.get();
+            sheet.add(student, card);
+            out.printf("%3d / %d  %s%n", card.score(), card.most(), card.status());
+            return true;
+        } catch (ExecutionException failed) {
+            Throwable cause = failed.getCause();
+            String reason = cause instanceof KitException ? cause.getMessage() : cause.toString();
+            sheet.addUngraded(student, reason);
+            out.println("not graded: " + Report.printable(reason));
+            return false;
+        }
+    }
+
+    private List<Student> students(Path folder) {
         if (!Files.isDirectory(folder)) {
             throw new KitException("there is no folder %s. --class takes one with a folder or zip per student"
                     .formatted(folder));
@@ -48,26 +76,10 @@ record ClassGrading(Grading grading, Path results, PrintStream out) {
         if (results.toAbsolutePath().normalize().startsWith(folder.toAbsolutePath().normalize())) {
             throw new KitException("the results would be inside %s. Choose another folder with --results".formatted(folder));
         }
-        List<Path> uploads = Sources.children(folder).stream()
-                .filter(entry -> !encodedName(entry).matches("\\..*|__MACOSX|Thumbs\\.db|desktop\\.ini")).toList();
-        if (uploads.isEmpty()) {
+        List<Student> students = Roster.of(grading.exercise(), folder);
+        if (students.isEmpty()) {
             throw new KitException(folder + " has no submissions");
         }
-        return uploads;
-    }
-
-    /// The file name without `.zip`, unless that would give two submissions the same name.
-    private static String encodedStudent(Path upload, List<Path> all) {
-        boolean isUnique = all.stream().map(ClassGrading::stem).filter(stem(upload)::equalsIgnoreCase).count() == 1;
-        return isUnique ? stem(upload) : encodedName(upload);
-    }
-
-    private static String stem(Path upload) {
-        return encodedName(upload).replaceFirst("(?i)\\.zip$", "");
-    }
-
-    /// A URI preserves a non-ASCII name in the POSIX locale, which is the default in containers. `Path.toString` does not.
-    private static String encodedName(Path file) {
-        return file.toUri().getRawPath().replaceFirst(".*/([^/]+)/?$", "$1");
+        return students;
     }
 }

@@ -22,7 +22,21 @@ record ClassPath(List<Path> house, List<Path> others) {
     private static final String KIT = "readis/kit/Task.class";
     private static final String HOUSE = "readis/";
 
-    static ClassPath current() {
+    private static ClassPath current;
+
+    static synchronized ClassPath current() {
+        if (current == null) {
+            current = read();
+        }
+        return current;
+    }
+
+    /// Whether a jar or folder holds the tests of a module.
+    static boolean hasTests(String entry) {
+        return entry.endsWith("-tests.jar") || entry.endsWith("test-classes");
+    }
+
+    private static ClassPath read() {
         List<Path> house = new ArrayList<>();
         List<Path> others = new ArrayList<>();
         String entries = System.getProperty("java.class.path") + File.pathSeparator

@@ -6,8 +6,11 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +21,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /// Compiles sources inside this process, and tells what is wrong with them as a compiler on the command line would.
@@ -26,6 +30,8 @@ final class Compilation {
     private static final int MOST_ERRORS = 5;
     private static final int MAX_SECONDS = 20;
     private static final String GAVE_UP = "the compiler ran out of time or memory. Simplify deeply nested expressions";
+    /// Reused, because a new one opens and indexes every jar again. After a failure the compiler may still be using it.
+    private static final Deque<StandardJavaFileManager> IDLE = new ConcurrentLinkedDeque<>();
 
     private Compilation() {
     }
@@ -36,17 +42,26 @@ final class Compilation {
         Sources.delete(output);
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         DiagnosticCollector<JavaFileObject> heard = new DiagnosticCollector<>();
-        try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, Locale.ENGLISH, null)) {
+        try {
             Files.createDirectories(output);
             if (sources.isEmpty()) {
                 return List.of();
             }
-            List<String> options = List.of("-d", output.toString(), "-classpath", ClassPath.joined(classPath),
-                    "-parameters", "-proc:none", "-nowarn", "-implicit:none");
+            StandardJavaFileManager manager = Optional.ofNullable(IDLE.poll())
+                    .orElseGet(() -> compiler.getStandardFileManager(null, Locale.ENGLISH, null));
+            manager.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(output));
+            manager.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
+            manager.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
+            List<String> options = List.of("-parameters", "-proc:none", "-nowarn", "-implicit:none");
             List<JavaFileObject> files = sources.stream()
                     .map(file -> SimpleJavaFileObject.forSource(file.toUri(), Bridges.read(file))).toList();
             boolean compiled = call(compiler.getTask(Writer.nullWriter(), manager, heard, options, null, files));
             List<CompileError> errors = errors(heard, new MissingImports(classPath));
+            if (compiled) {
+                IDLE.push(manager);
+            } else {
+                manager.close();
+            }
             return compiled || !errors.isEmpty() ? errors : List.of(new CompileError("", 0, 0, GAVE_UP, ""));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

@@ -28,6 +28,8 @@ final class Examination implements AutoCloseable {
     private static final int LOOK_MS = 100;
     private static final String SEED = "readis.seed";
     private static final List<String> OPTIONS = List.of("-Xmx512m", "-Xss16m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+            // Every class comes from javac, and each submission would verify the whole server again.
+            "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote",
             "-Xshare:auto", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
             "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-Dorg.slf4j.simpleLogger.logFile=System.err");
 

@@ -10,7 +10,6 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
@@ -20,11 +19,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.logging.LogManager;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Nested;
+import org.junit.platform.engine.CancellationToken;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherExecutionRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import readis.kit.News.Kind;
 
@@ -37,7 +40,7 @@ import readis.kit.News.Kind;
 /// so that one process can examine many.
 public final class Examiner {
 
-    private final List<Path> house;
+    private final SubmissionLoader.Reference reference;
     private final PrintStream teller;
     private final Gson gson = new Gson();
     private final Overheard log = new Overheard();
@@ -46,7 +49,7 @@ public final class Examiner {
     private URLClassLoader loader;
 
     private Examiner(List<Path> house, PrintStream teller) {
-        this.house = house;
+        this.reference = new SubmissionLoader.Reference(house);
         this.teller = teller;
     }
 
@@ -81,7 +84,17 @@ public final class Examiner {
         try {
             prepareLoader(order);
             Thread.currentThread().setContextClassLoader(loader);
-            LauncherFactory.create().execute(request(order), new Listening(outcome -> tell(Kind.TEST, outcome, ""), log));
+            CancellationToken rest = CancellationToken.create();
+            Listening listening = new Listening(outcome -> {
+                tell(Kind.TEST, outcome, "");
+                if (!outcome.passed() && !order.thoroughness().shrinks()) {
+                    rest.cancel();
+                    // jqwik ignores the token.
+                    System.setProperty(FewTries.TRIES, "1");
+                }
+            }, log);
+            LauncherFactory.create().execute(LauncherExecutionRequestBuilder.request(request(order))
+                    .cancellationToken(rest).listeners(listening).build());
         } catch (Throwable thrown) {
             trouble = thrown.toString();
         }
@@ -102,20 +115,9 @@ public final class Examiner {
                 loader.close();
             }
             loadedFrom = wanted;
-            loader = new URLClassLoader(urls(wanted), Examiner.class.getClassLoader());
-            printed.captureFrom(Stream.of(loader.getURLs()).limit(wanted.size()).map(URL::toString).toList());
+            loader = new SubmissionLoader(wanted.stream().map(Path::of).toList(), reference);
+            printed.captureFrom(Stream.of(loader.getURLs()).map(URL::toString).toList());
         }
-    }
-
-    private URL[] urls(List<String> folders) throws MalformedURLException {
-        List<URL> urls = new ArrayList<>();
-        for (String folder : folders) {
-            urls.add(Path.of(folder).toUri().toURL());
-        }
-        for (Path entry : house) {
-            urls.add(entry.toUri().toURL());
-        }
-        return urls.toArray(URL[]::new);
     }
 
     private LauncherDiscoveryRequest request(Order order) throws ClassNotFoundException {
@@ -125,14 +127,32 @@ public final class Examiner {
                 .configurationParameter("jqwik.reporting.usejunitplatform", "true")
                 .configurationParameter("jqwik.reporting.onlyfailures", "true")
                 .configurationParameter("jqwik.shrinking.default", order.thoroughness().shrinks() ? "BOUNDED" : "OFF");
-        for (String name : order.only().isEmpty() ? testClasses(order) : List.of(order.only())) {
-            request.selectors(DiscoverySelectors.selectClass(Class.forName(name, false, loader)));
+        String[] only = order.only().split("#", 2);
+        for (String name : order.only().isEmpty() ? testClasses(order) : List.of(only[0])) {
+            Class<?> type = Class.forName(name, false, loader);
+            Task task = type.getAnnotation(Task.class);
+            if (order.task() == Order.ANY || task == null || task.value() == order.task() || hasMethodOf(type, order)) {
+                request.selectors(DiscoverySelectors.selectClass(type));
+            }
+        }
+        if (only.length == 2) {
+            request.filters((PostDiscoveryFilter) test -> FilterResult.includedIf(test.getSource()
+                    .filter(source -> source instanceof MethodSource method && !method.getMethodName().equals(only[1]))
+                    .isEmpty()));
         }
         if (order.task() != Order.ANY) {
             request.filters((PostDiscoveryFilter) test -> FilterResult.includedIf(
                     !GradedTests.isMethod(test) || GradedTests.taskOf(test).orElse(0) == order.task()));
         }
         return request.build();
+    }
+
+    /// Whether a class that grades another task may also grade this one.
+    private static boolean hasMethodOf(Class<?> type, Order order) {
+        return type != null && (hasMethodOf(type.getSuperclass(), order)
+                || Stream.of(type.getDeclaredClasses()).anyMatch(nested -> nested.isAnnotationPresent(Nested.class))
+                || Stream.of(type.getDeclaredMethods()).map(method -> method.getAnnotation(Task.class))
+                        .anyMatch(task -> task != null && task.value() == order.task()));
     }
 
     private static List<String> testClasses(Order order) {

@@ -61,6 +61,16 @@ public record Exercise(Path folder, String id, String title, Kind kind, String m
                 List.of(task(number)));
     }
 
+    /// The test classes that the student's code may use, by full name.
+    List<String> harnesses() {
+        return Manifest.list(folder, "harnesses");
+    }
+
+    /// The classes of the starter that are always graded as they were handed out, by full name.
+    List<String> given() {
+        return Manifest.list(folder, "given");
+    }
+
     /// The student's sources.
     public Path sources() {
         return folder.resolve("src/main/java");

@@ -13,7 +13,8 @@ import readis.kit.Exercise.ExerciseTask;
 /// solution away. Gives the complaints, none when all is well.
 final class ExerciseForm {
 
-    static final List<String> SECTIONS = List.of("What it is about", "Tasks", "How it is graded", "Notes", "Out of scope");
+    static final List<String> SECTIONS = List.of("What it is about", "Tasks", "How it is graded", "Explain your design",
+            "Notes", "Out of scope");
     static final List<String> HINTS = List.of("Nudge", "Approach", "Almost the code");
     private static final int ALL_POINTS = 100;
     private static final int LONGEST_TITLE = 50;
@@ -34,9 +35,9 @@ final class ExerciseForm {
         form.checkTasks();
         form.checkReadme();
         form.checkHints();
-        for (String file : List.of("pom.xml", "AFTER.md")) {
-            form.require(Files.exists(exercise.folder().resolve(file)), file + " is missing");
-        }
+        form.checkQuestions();
+        form.checkMutants();
+        form.require(Files.exists(exercise.folder().resolve("pom.xml")), "pom.xml is missing");
         form.complaints.addAll(Spoilers.complaints(course, exercise));
         return form.complaints;
     }
@@ -64,6 +65,8 @@ final class ExerciseForm {
                 exercise.level());
         require(text.contains("\n" + facts + "\n"), "README.md lacks the line '%s'".formatted(facts));
         List<String> sections = HEADING.matcher(text).results().map(found -> found.group(1)).toList();
+        exercise.harnesses().stream().map(StudentFile::simpleName).forEach(harness ->
+                require(text.contains("`" + harness + "`"), "README.md does not name the harness " + harness));
         require(sections.equals(SECTIONS), "the sections of README.md are %s, not %s".formatted(sections, SECTIONS));
         for (ExerciseTask task : exercise.tasks()) {
             String heading = "### Task %d · %s (%d points)".formatted(task.number(), task.title(), task.points());
@@ -80,6 +83,19 @@ final class ExerciseForm {
             require(hints.equals(HINTS), "'## Task %d' in HINTS.md has the collapsed hints %s, not %s".formatted(
                     task.number(), hints, HINTS));
         }
+    }
+
+    private void checkQuestions() {
+        require(Pattern.compile("(?s)## Explain your design\n[^#]*\n1\\. [^#]*\n2\\. ").matcher(page("README.md")).find(),
+                "README.md lacks two numbered questions under '## Explain your design'");
+        require(Pattern.compile("(?s)## Rubric\n.*\n\\| 1 \\|.*\n\\| 2 \\|").matcher(page("AFTER.md")).find(),
+                "AFTER.md lacks a row for each question under '## Rubric'");
+    }
+
+    private void checkMutants() {
+        List<Mutant> wrong = course.mutants(exercise).stream().filter(mutant -> !mutant.loses().isEmpty()).toList();
+        long lazy = wrong.stream().filter(Mutant::isLazy).count();
+        require(lazy >= 1 && wrong.size() - lazy >= 2, "mutants/ needs a lazy-*.md and two other wrong solutions");
     }
 
     private String page(String name) {

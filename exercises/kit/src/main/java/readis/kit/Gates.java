@@ -21,6 +21,7 @@ final class Gates implements AutoCloseable {
     static final String TRIES = "gates.tries";
 
     private static final int FEW_TRIES = 100;
+    private static final String STARTER = "the starter";
 
     private final Course course;
     private final Exercise exercise;
@@ -36,7 +37,7 @@ final class Gates implements AutoCloseable {
 
     /// What the starter has though nothing is done yet: points, or no chance to run.
     List<String> starter() {
-        return wrongPoints("the starter", variant("starter", Starter.files(course, exercise)), allTasks());
+        return wrongPoints(STARTER, variant("starter", Starter.files(course, exercise)), allTasks());
     }
 
     /// What the right solution lacks, or that it takes too long.
@@ -88,6 +89,10 @@ final class Gates implements AutoCloseable {
 
     private List<String> wrongPoints(String who, ScoreCard card, Set<Integer> losses) {
         List<String> complaints = new ArrayList<>();
+        if (losses.equals(allTasks()) && !who.equals(STARTER) && !card.errors().isEmpty()
+                && card.errors().stream().allMatch(error -> error.message().contains(Harnesses.REFUSAL))) {
+            return complaints;
+        }
         card.errors().forEach(error -> complaints.add(who + " does not compile: " + error.text(work.toString())));
         if (!card.errors().isEmpty()) {
             return complaints;

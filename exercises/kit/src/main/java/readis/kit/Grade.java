@@ -30,7 +30,8 @@ public final class Grade implements Callable<Integer> {
     /// The options that choose what to do, each with the other options that it takes.
     private static final Map<String, List<String>> MODES = Map.of(
             "--all", List.of("--seed", "--min", "--overlay", "--submission", "--results", "--handout"),
-            "--class", List.of("--seed", "--overlay", "--results"),
+            "--class", List.of("--seed", "--overlay", "--results", "--jobs"),
+            "--watch", List.of("--seed", "--task", "--overlay"),
             "--gradescope", List.of("--seed", "--overlay"),
             "--handout", List.of("--all"),
             "--serve", List.of(), "--upgrade", List.of(), "--starter", List.of(), "--check", List.of());
@@ -51,6 +52,9 @@ public final class Grade implements Callable<Integer> {
     @Option(names = "--task", paramLabel = "TASK", description = "run only this task")
     private Integer task;
 
+    @Option(names = "--watch", description = "grade whenever a file is saved, beginning with the task that failed last")
+    private boolean watch;
+
     @Option(names = "--seed", paramLabel = "N", description = "seed for the tests' inputs (default: ${DEFAULT-VALUE})")
     private long seed = Examination.DEFAULT_SEED;
 
@@ -67,6 +71,9 @@ public final class Grade implements Callable<Integer> {
     @Option(names = "--class", paramLabel = "DIR",
             description = "grade one folder or zip per student, and write a card each and grades.csv")
     private Path students;
+
+    @Option(names = "--jobs", paramLabel = "N", description = "with --class, grade this many students at once (default: 1)")
+    private Integer jobs;
 
     @Option(names = "--results", paramLabel = "DIR",
             description = "where to write the results (default: the exercise's target/grade)")
@@ -125,6 +132,9 @@ public final class Grade implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         rejectUnusedOptions();
+        if (jobs != null && (students == null || jobs < 1)) {
+            throw new KitException("--jobs needs --class and a number from 1 on");
+        }
         if (course == null) {
             course = handedIn == null && students == null ? Course.here() : Course.ofGrader();
         }
@@ -160,7 +170,12 @@ public final class Grade implements Callable<Integer> {
         }
         if (students != null) {
             GradeSheet.delete(results(exercise).resolve(ClassGrading.SHEET));
-            return new ClassGrading(grading(exercise), results(exercise), out).grade(students) ? 0 : 1;
+            return new ClassGrading(grading(exercise), results(exercise), out)
+                    .grade(students, jobs == null ? 1 : jobs) ? 0 : 1;
+        }
+        if (watch) {
+            new Watching(grading(exercise), out).run();
+            return 0;
         }
         if (starter) {
             Starter.write(course, exercise);

@@ -31,29 +31,33 @@ final class Grader implements AutoCloseable {
     }
 
     ScoreCard grade(Submission submission, Thoroughness thoroughness) {
-        examination.start();
-        Path classes = submission.work().resolve("classes");
-        List<CompileError> errors = compile(submission, classes);
+        List<CompileError> errors = compile(submission);
         List<TaskResult> results = new ArrayList<>();
         for (ExerciseTask task : submission.exercise().tasks()) {
-            results.add(errors.isEmpty() ? run(task, classes, thoroughness)
+            results.add(errors.isEmpty() ? run(submission, task, thoroughness)
                     : new TaskResult(task, List.of(), "does not compile"));
         }
         return new ScoreCard(submission.exercise(), results, errors);
     }
 
-    private List<CompileError> compile(Submission submission, Path classes) {
+    /// Prepares [#run]. The test JVM starts meanwhile.
+    List<CompileError> compile(Submission submission) {
+        examination.start();
+        Path classes = submission.classes();
         List<CompileError> errors = Compilation.compile(List.copyOf(submission.sources()), classPath.all(), classes);
         if (errors.isEmpty()) {
             errors = missing(submission, classes);
         }
-        return errors.isEmpty() ? compileTests(submission, classes) : errors;
+        if (errors.isEmpty()) {
+            errors = compileTests(submission, classes);
+        }
+        return errors.isEmpty() ? Harnesses.errors(submission, List.of(classes, testClasses)) : errors;
     }
 
     /// The same tests are compiled once, however many submissions are graded with them.
     private List<CompileError> compileTests(Submission submission, Path classes) {
         List<Path> tests = List.copyOf(submission.tests());
-        if (tests.equals(compiledTests)) {
+        if (tests.equals(compiledTests) && Files.isDirectory(testClasses)) {
             return List.of();
         }
         List<Path> all = new ArrayList<>(List.of(classes));
@@ -74,8 +78,10 @@ final class Grader implements AutoCloseable {
                         "there is no class " + type + " here", "")).toList();
     }
 
-    private TaskResult run(ExerciseTask task, Path classes, Thoroughness thoroughness) {
-        Order order = new Order(List.of(classes.toString()), testClasses.toString(), task.number(), "", thoroughness);
+    /// Runs one task on the submission that was compiled last.
+    TaskResult run(Submission submission, ExerciseTask task, Thoroughness thoroughness) {
+        Order order = new Order(List.of(submission.classes().toString()), testClasses.toString(), task.number(), "",
+                thoroughness);
         Examination.Result result = examination.run(order, TimeLimit.ofCpuSeconds(task.seconds()));
         return new TaskResult(task, result.outcomes(), result.trouble(), result.printed());
     }

@@ -22,7 +22,7 @@ record Grading(Course course, Exercise exercise, Optional<Overlay> overlay, long
         Path work = Files.createTempDirectory(Files.createDirectories(exercise.folder().resolve("target")), "grading-");
         try {
             ScoreCard graded = gradeIn(work, upload);
-            ScoreCard card = graded.withReplays(Replays.collect(graded, work, results));
+            ScoreCard card = graded.withReplays(Replays.collect(graded, work, work.resolve("classes"), results));
             ReportFiles.write(text(card).report(), results);
             return card;
         } finally {
@@ -44,9 +44,13 @@ record Grading(Course course, Exercise exercise, Optional<Overlay> overlay, long
         Replays.in(results).forEach(Sources::delete);
     }
 
-    private ScoreCard gradeIn(Path work, Path upload) {
+    Intake intake(Path work) {
         Submission tests = Submission.testsOf(exercise, work);
-        Intake intake = new Intake(course, overlay.map(hidden -> tests.with(exercise, hidden.folder())).orElse(tests));
+        return new Intake(course, overlay.map(hidden -> tests.with(exercise, hidden.folder())).orElse(tests));
+    }
+
+    private ScoreCard gradeIn(Path work, Path upload) {
+        Intake intake = intake(work);
         try (Grader grader = new Grader(ClassPath.current(), work, seed)) {
             ScoreCard card = grader.grade(intake.accept(upload));
             List<CompileError> errors = card.errors().stream()

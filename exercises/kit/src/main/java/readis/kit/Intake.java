@@ -85,7 +85,11 @@ final class Intake {
         String folder = path.startsWith(Sources.MAIN) ? Sources.MAIN : Sources.TEST;
         String type = path.substring(folder.length() + 1, path.lastIndexOf('.')).replace('/', '.');
         Optional<StudentFile> file = take(type);
-        if (file.isPresent()) {
+        if (exercise.given().contains(type)) {
+            accepted.put(path, starter);
+            file.filter(edited -> !edited.text().equals(starter)).ifPresent(edited ->
+                    notes.add("Ignored %s: %s is given and cannot be replaced.".formatted(edited.name(), type)));
+        } else if (file.isPresent()) {
             acceptWithDependencies(file.get(), type, folder);
         } else {
             accepted.put(path, starter);

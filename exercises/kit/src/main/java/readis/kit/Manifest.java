@@ -54,6 +54,11 @@ final class Manifest {
                 .exercise(folder);
     }
 
+    /// The items of one line of the manifest in `folder`.
+    static List<String> list(Path folder, String key) {
+        return new Manifest(folder.resolve(FILE), _ -> false, lines(folder.resolve(FILE))).list(key);
+    }
+
     private static Properties lines(Path file) {
         Properties lines = new Properties();
         try (Reader reader = new StringReader(Sources.read(file))) {
@@ -74,6 +79,7 @@ final class Manifest {
     /// The classes named as such, and those that some method is blanked of.
     private List<String> stub() {
         Set<String> classes = new TreeSet<>(list("stub"));
+        classes.addAll(list("given"));
         for (ExerciseTask task : tasks()) {
             task.blank().forEach(method -> classes.add(Method.parse(method).file()));
         }

@@ -7,7 +7,7 @@ import java.util.List;
 /// @param classes folders that come before the house, the student's classes first
 /// @param tests the folder of the compiled tests
 /// @param task the number of the task; 0 for the class `only`, whatever its tasks
-/// @param only the full name of the one test class to run; empty for all
+/// @param only the full name of the one test class to run, or `Class#method`; empty for all
 /// @param thoroughness how hard properties try
 record Order(List<String> classes, String tests, int task, String only, Thoroughness thoroughness) {
 
@@ -16,7 +16,7 @@ record Order(List<String> classes, String tests, int task, String only, Thorough
     /// How hard properties try.
     ///
     /// @param tries how many inputs at most; 0 for as many as the property wants
-    /// @param shrinks whether the smallest input is wanted for which it fails: that takes time
+    /// @param shrinks whether failures will be read. If not, inputs are not shrunk and the first failure ends the run
     record Thoroughness(int tries, boolean shrinks) {
         static final Thoroughness FULL = new Thoroughness(0, true);
     }

@@ -34,7 +34,8 @@ final class Replays {
     /// Puts the replays of `card` into `results` and returns them. A task that is not begun, hangs or exits has none.
     ///
     /// @param work where the tests ran
-    static List<Path> collect(ScoreCard card, Path work, Path results) throws IOException {
+    /// @param classes the student's classes
+    static List<Path> collect(ScoreCard card, Path work, Path classes, Path results) throws IOException {
         List<Path> pages = new ArrayList<>();
         for (TaskResult result : card.tasks()) {
             if (result.isPassed() || !result.stub().isEmpty() || !result.trouble().isEmpty()) {
@@ -43,7 +44,7 @@ final class Replays {
             int task = result.task().number();
             Path script = card.exercise().folder().resolve(SCRIPTS).resolve("task-" + task + ".txt");
             if (Files.exists(script)) {
-                simulate(script, work, "replay-" + task + ".html");
+                simulate(script, work, classes, "replay-" + task + ".html");
             }
             for (Path page : in(work).stream().filter(file -> belongsTo(result, file)).toList()) {
                 pages.add(Files.copy(page, Files.createDirectories(results).resolve(page.getFileName())));
@@ -52,8 +53,8 @@ final class Replays {
         return pages;
     }
 
-    private static void simulate(Path script, Path work, String page) throws IOException {
-        Process simulator = new StudentClasses(work.resolve("classes"))
+    private static void simulate(Path script, Path work, Path classes, String page) throws IOException {
+        Process simulator = new StudentClasses(classes)
                 .java(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", SimulateCommand.class.getName(),
                         script.toString(), "--no-shrink", "--html", page))
                 .directory(work.toFile()).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();

@@ -1,7 +1,9 @@
 package readis.kit;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +84,14 @@ record Sources(Path root, Path exercise) {
     static byte[] bytes(Path file) {
         try {
             return Files.readAllBytes(file);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    static byte[] bytes(URL resource) {
+        try (InputStream in = resource.openStream()) {
+            return in.readAllBytes();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -38,6 +38,15 @@ record Submission(Exercise exercise, Map<String, Path> files, Path work) {
         return new Submission(manifest, more, work);
     }
 
+    Path classes() {
+        return work.resolve("classes");
+    }
+
+    /// Whether one of the files was submitted. Those are copied into the workspace; the graded tests stay where they are.
+    boolean isStudents(Path file) {
+        return file.startsWith(work);
+    }
+
     boolean has(String type) {
         return files.containsKey(Sources.MAIN + "/" + Sources.file(type))
                 || files.containsKey(Sources.TEST + "/" + Sources.file(type));

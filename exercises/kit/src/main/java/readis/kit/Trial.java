@@ -2,6 +2,7 @@ package readis.kit;
 
 import java.io.File;
 import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,7 +10,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A test of a test: runs a test class of the student's, in another process, on the house, on the student's own
 /// classes, or on the house with a bug planted.
@@ -28,6 +31,8 @@ public record Trial(String testClass, String where, List<Path> classes) {
     private static final int MOST_SECONDS = 15;
     private static final Map<Path, Examination> EXAMINATIONS = new HashMap<>();
     private static final Map<Path, Path> PLANTED = new HashMap<>();
+    /// The seed fixes the result, so a trial is repeated only when its classes have changed.
+    private static final Map<List<Object>, Examination.Result> RESULTS = new HashMap<>();
 
     /// The class to run; say on what.
     public static Trial of(String testClass) {
@@ -53,7 +58,7 @@ public record Trial(String testClass, String where, List<Path> classes) {
 
     /// Fails unless every test of the class passes, and there is one.
     public void assertHolds() {
-        Examination.Result result = runWritten(true);
+        Examination.Result result = runWritten(testClass, true);
         if (result.outcomes().isEmpty() && result.trouble().isEmpty()) {
             throw new AssertionError(testClass + " has no test");
         }
@@ -68,7 +73,7 @@ public record Trial(String testClass, String where, List<Path> classes) {
     /// Fails unless some test of the class fails: by an assertion or an exception, not by a method that is not
     /// written yet. A process that never ends, or ends too early, has noticed nothing.
     public void assertFails() {
-        List<Outcome> outcomes = outcomes();
+        List<Outcome> outcomes = outcomes(testClass);
         if (outcomes.stream().allMatch(Outcome::passed)) {
             throw new AssertionError("%s does not detect %s: all %d of its tests pass".formatted(
                     testClass, where, outcomes.size()));
@@ -77,13 +82,13 @@ public record Trial(String testClass, String where, List<Path> classes) {
 
     /// The same for one test of the class; others may fail as well.
     public void assertFailsIn(String method) {
-        if (outcomes().stream().noneMatch(outcome -> !outcome.passed() && outcome.test().endsWith("." + method))) {
+        if (outcomes(testClass + "#" + method).stream().allMatch(Outcome::passed)) {
             throw new AssertionError("%s.%s does not detect %s".formatted(testClass, method, where));
         }
     }
 
-    private List<Outcome> outcomes() {
-        Examination.Result result = runWritten(false);
+    private List<Outcome> outcomes(String tests) {
+        Examination.Result result = runWritten(tests, false);
         if (!result.trouble().isEmpty()) {
             throw new AssertionError("%s on %s: %s".formatted(testClass, where, result.trouble()));
         }
@@ -96,8 +101,8 @@ public record Trial(String testClass, String where, List<Path> classes) {
 
     /// @param shrinks whether somebody wants to see the smallest input for which a property fails: that takes time
     /// @throws UnsupportedOperationException when the tests are not written yet
-    private Examination.Result runWritten(boolean shrinks) {
-        Examination.Result result = run(shrinks);
+    private Examination.Result runWritten(String tests, boolean shrinks) {
+        Examination.Result result = run(tests, shrinks);
         result.printed().forEach(System.out::println);
         result.outcomes().stream().filter(outcome -> !outcome.stub().isEmpty()).findFirst().ifPresent(outcome -> {
             throw new UnsupportedOperationException(outcome.stub());
@@ -105,14 +110,28 @@ public record Trial(String testClass, String where, List<Path> classes) {
         return result;
     }
 
-    private Examination.Result run(boolean shrinks) {
+    private Examination.Result run(String tests, boolean shrinks) {
         Order order = new Order(classes.stream().map(Path::toString).toList(), tests().toString(), Order.ANY,
-                testClass, new Order.Thoroughness(Integer.getInteger(FewTries.TRIES, 0), shrinks));
+                tests, new Order.Thoroughness(Integer.getInteger(FewTries.TRIES, 0), shrinks));
+        List<Object> key = List.of(tests, order.thoroughness(), code());
         synchronized (EXAMINATIONS) {
-            return EXAMINATIONS.computeIfAbsent(workFolder(),
-                    folder -> new Examination(ClassPath.current(), folder, Examination.inheritedSeed()))
+            Examination.Result result = RESULTS.containsKey(key) ? RESULTS.get(key) : EXAMINATIONS.computeIfAbsent(
+                    workFolder(), folder -> new Examination(ClassPath.current(), folder, Examination.inheritedSeed()))
                     .run(order, TimeLimit.ofCpuSeconds(MOST_SECONDS));
+            if (result.trouble().isEmpty()) {
+                RESULTS.put(key, result);
+            }
+            return result;
         }
+    }
+
+    /// The class files that precede the reference in this trial, except tests that the test class does not depend on.
+    private List<ByteBuffer> code() {
+        Map<String, byte[]> tests = ClassFiles.in(tests());
+        Map<String, byte[]> used = ClassFiles.reachable(List.of(testClass.replace('.', '/')),
+                name -> Optional.ofNullable(tests.get(name)), ClassFiles::mentioned);
+        return Stream.concat(Stream.of(used), classes.stream().map(ClassFiles::in))
+                .flatMap(files -> files.values().stream()).map(ByteBuffer::wrap).toList();
     }
 
     /// Under the working directory, which is the exercise's folder in Maven and the submission's workspace in the grader.
@@ -161,7 +180,7 @@ public record Trial(String testClass, String where, List<Path> classes) {
         return output;
     }
 
-    private static Path exerciseFolder() {
+    static Path exerciseFolder() {
         Path folder = Path.of("").toAbsolutePath();
         while (folder != null && !Files.exists(folder.resolve(Manifest.FILE))) {
             folder = folder.getParent();

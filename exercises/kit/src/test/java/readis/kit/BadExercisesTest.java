@@ -89,6 +89,8 @@ class BadExercisesTest {
         toy.write("README.md", "# 99z · Counting\n");
         toy.write("HINTS.md", "## Task 1\n<details><summary>Nudge</summary></details>\n");
         assertThat(ExerciseForm.complaints(toy.course(), toy.exercise())).contains("AFTER.md is missing",
+                "README.md lacks two numbered questions under '## Explain your design'",
+                "mutants/ needs a lazy-*.md and two other wrong solutions",
                 "README.md lacks '### Task 2 · Two (30 points)'",
                 "'## Task 1' in HINTS.md has the collapsed hints [Nudge], not [Nudge, Approach, Almost the code]");
     }

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -70,6 +73,10 @@ class BundleTest {
                 .contains("- [99z · Counting](99z-counting/README.md), about");
         assertThat(exercise.resolve("mutants/bug/toy/Counter.class")).exists();
         assertThat(Files.isExecutable(there.resolve("exercises/grade"))).isTrue();
+        try (URLClassLoader lib = new URLClassLoader(jars(there), null)) {
+            assertThat(lib.findResource("readis/sentinel/ElectionProperties.class")).as("a finished test").isNull();
+            assertThat(lib.findResource("readis/server/TestServer.class")).as("a harness").isNotNull();
+        }
         assertThat(run(exercise, "../grade")).startsWith("99z · Counting").contains("  0 / 100");
         Sources.write(exercise.resolve("src/main/java/toy/Counter.java"),
                 Sources.read(toy.exercise().sources().resolve("toy/Counter.java")));
@@ -118,6 +125,14 @@ class BundleTest {
         run(root.resolve("autograder"), "source/run_autograder");
         assertThat(root.resolve("autograder/results/results.json")).content()
                 .contains("\"score\": 80.0").contains("\"status\": \"failed\"");
+    }
+
+    private static URL[] jars(Path handout) throws IOException {
+        List<URL> jars = new ArrayList<>();
+        for (Path jar : Sources.below(handout.resolve("lib"), ".jar")) {
+            jars.add(jar.toUri().toURL());
+        }
+        return jars.toArray(URL[]::new);
     }
 
     private Path unpacked(String zip) throws Exception {

@@ -5,16 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static readis.kit.ToyCourse.ANSWER;
 
 import com.google.gson.JsonParser;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Await;
 
 /// The command line, as students and instructors use it.
 @Tag("ci")
@@ -53,7 +57,8 @@ class GradeTest {
                 ANSWER.replace("return 1;", litters).replace("return 2;", "System.exit(0); return 2;").getBytes(UTF_8)));
         Sources.write(outside.resolve(".DS_Store"), "");
 
-        assertThat(toy.run("--class", outside, "--results", root.resolve("out"))).contains("[5/5] Zoë").endsWith("exit 1");
+        assertThat(toy.run("--class", outside, "--results", root.resolve("out"), "--jobs", 2)).contains("[5/5] Zoë")
+                .endsWith("exit 1");
         assertThat(Files.readAllLines(root.resolve("out/grades.csv"))).zipSatisfy(List.of(
                 "\uFEFFstudent,score,max_score,task_1,task_2,task_3,seed,status,notes",
                 "\"'007\",100,100,50,30,20,1,graded,\"\"",
@@ -63,6 +68,67 @@ class GradeTest {
                 "\"Zoë\",70,100,50,0,20,1,graded,\"\""), (row, start) -> assertThat(row).startsWith(start));
         assertThat(Sources.below(root.resolve("out/cards"), "card.txt")).hasSize(4);
         assertThat(toy.folder().resolve("target")).isEmptyDirectory();
+    }
+
+    @Test
+    void looseFilesAreGradedTogether() {
+        Sources.write(outside.resolve("ada_Counter.java"), ANSWER.replace("return 2;", "return Two.TWO;"));
+        Sources.write(outside.resolve("ada_Two.java"), "package toy; class Two { static final int TWO = 2; }");
+        assertThat(toy.run("--class", outside)).containsPattern("1/1] ada +100 / 100");
+    }
+
+    @Test
+    void watchGradesEachSaveAndBeginsWithTheTaskThatFailed() throws InterruptedException {
+        toy.handIn("return 2;", "return 22;");
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Watching watching = new Watching(toy.grading(), new PrintStream(bytes, true, UTF_8));
+        Thread thread = Thread.ofPlatform().start(new FutureTask<>(() -> {
+            watching.run();
+            return null;
+        }));
+        try {
+            assertThat(nextTry(bytes)).containsSubsequence("ok 1", "X  2", "but was: 22").doesNotContain("Three");
+            save(ANSWER.replace("return 2;", "return two;"));
+            assertThat(nextTry(bytes)).contains(" src/main/java/toy/Counter.java:11: cannot find symbol");
+            save(ANSWER);
+            assertThat(nextTry(bytes)).containsSubsequence("ok 2", "ok 3", "ok 1", "Every task passes: 100 points");
+        } finally {
+            thread.interrupt();
+            thread.join();
+        }
+    }
+
+    /// Atomically, so that one save is one try.
+    private void save(String source) {
+        Sources.write(outside.resolve("draft"), source);
+        assertThat(outside.resolve("draft").toFile().renameTo(toy.exercise().sources().resolve("toy/Counter.java").toFile()))
+                .isTrue();
+    }
+
+    private static String nextTry(ByteArrayOutputStream bytes) {
+        Await.await(() -> bytes.toString(UTF_8), () -> bytes.toString(UTF_8).contains("Ctrl-C stops.\n"));
+        String text = bytes.toString(UTF_8);
+        bytes.reset();
+        return text;
+    }
+
+    @Test
+    void aGivenClassIsGradedAsItWasHandedOut() {
+        toy.write(Manifest.FILE, Sources.read(toy.folder().resolve(Manifest.FILE)) + "given = toy.Two\n");
+        toy.write("answer/src/main/java/toy/Two.java", "package toy; class Two { static int two = 2; }");
+        toy.write("src/main/java/toy/Two.java", "package toy; class Two { static int two = 0; }");
+        toy.handIn("return 2;", "return Two.two;");
+        assertThat(toy.run("--task", 2)).contains(" 30 / 30", "toy.Two is given and cannot be replaced");
+    }
+
+    @Test
+    void ofAllTestCodeOnlyTheNamedHarnessesMayBeUsed() {
+        toy.handIn("return 2;", "return readis.server.TestServer.start().connect() == null ? 0 : 2;");
+        assertThat(toy.run("--task", 1)).contains(" 0 / 50", "Counter.java: readis.server.TestServer is test code");
+        toy.write(Manifest.FILE, Sources.read(toy.folder().resolve(Manifest.FILE))
+                + "harnesses = readis.server.TestServer\n");
+        toy.handIn("return 2;", "readis.server.TestServer.start().connect().close(); return 2;");
+        assertThat(toy.run("--task", 1)).contains(" 50 / 50");
     }
 
     @Test

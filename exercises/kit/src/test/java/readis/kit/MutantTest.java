@@ -57,4 +57,13 @@ class MutantTest {
         assertThatExceptionOfType(KitException.class).isThrownBy(() -> Mutant.parse("bug",
                 PAGE.substring(0, PAGE.lastIndexOf("```java")))).withMessageContaining("one is missing");
     }
+
+    @Test
+    void oneBlockReplacesABodyOrAWholeFile() {
+        Mutant body = Mutant.parse("lazy", "Body of `toy.Counter#two`:\n\n```java\nreturn 0;\n```\n");
+        assertThat(body.applyTo(ToyCourse.TYPE, ToyCourse.ANSWER))
+                .isEqualTo(ToyCourse.ANSWER.replace("return 2;", "return 0;"));
+        Mutant whole = Mutant.parse("lazy", "All of `toy.Counter`:\n\n```java\nclass Counter { }\n```\n");
+        assertThat(whole.applyTo(ToyCourse.TYPE, ToyCourse.ANSWER)).isEqualTo("class Counter { }\n");
+    }
 }
