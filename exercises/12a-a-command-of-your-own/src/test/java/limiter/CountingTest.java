@@ -30,4 +30,14 @@ class CountingTest {
             assertThat(server.ask("MODULE LIST").toString()).contains("limiter");
         }
     }
+
+    @Test
+    void theCountIsInTheKey() {
+        try (LimiterServer server = LimiterServer.start(folder)) {
+            server.ask(2, "LIMIT login:ann 5 60");
+            assertThat(server.ask("GET login:ann")).isEqualTo(Reply.bulk("2"));
+            server.ask("DEL login:ann");
+            assertThat(server.ask(1, "LIMIT login:ann 5 60")).as("after DEL").containsExactly(4);
+        }
+    }
 }

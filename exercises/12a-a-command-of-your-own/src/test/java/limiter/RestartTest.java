@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.kit.Task;
+import readis.protocol.Reply;
 
 /// A restart replays the same commands that a replica receives: the writes of your module.
 @Task(4)
@@ -20,6 +21,7 @@ class RestartTest {
             assertThat(server.ask(2, "LIMIT login:ann 5 60")).containsExactly(4, 3);
         }
         try (LimiterServer server = LimiterServer.start(folder)) {
+            assertThat(server.ask("EXISTS login:ann")).as("the key, from the log").isEqualTo(Reply.integer(1));
             assertThat(server.ask(2, "LIMIT login:ann 5 60")).containsExactly(2, 1);
         }
     }

@@ -56,4 +56,20 @@ class PingTest {
         assertThat(client.call("PING")).isEqualTo(Reply.array(Reply.bulk("pong"), Reply.bulk("")));
         assertThat(client.call("PING hello")).isEqualTo(Reply.array(Reply.bulk("pong"), Reply.bulk("hello")));
     }
+
+    @Test
+    @Task(3)
+    void aSubscriberGetsTheUsualRepliesInResp3() {
+        client.call("HELLO 3");
+        client.call("SUBSCRIBE news");
+        assertThat(client.call("PING")).isEqualTo(Reply.PONG);
+        assertThat(client.call("PING hello")).isEqualTo(Reply.bulk("hello"));
+    }
+
+    @Test
+    @Task(3)
+    void aSubscriberMayNotSendMoreWordsEither() {
+        client.call("SUBSCRIBE news");
+        assertThat(client.call("PING one two")).isInstanceOf(Reply.Error.class);
+    }
 }

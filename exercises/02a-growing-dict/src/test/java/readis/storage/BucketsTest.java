@@ -2,6 +2,9 @@ package readis.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Field;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
@@ -93,5 +96,27 @@ class BucketsTest {
 
     private String find(String key) {
         return dict.find(Bytes.of(key)).orElse("(nothing)");
+    }
+
+    @Test
+    @Task(1)
+    void aLookupWalksOnlyItsOwnChain() throws ReflectiveOperationException {
+        misplace("a");
+        assertThat(dict.find(Bytes.of("a"))).as("a key that the test has moved to another bucket").isEmpty();
+    }
+
+    @Test
+    @Task(2)
+    void aRemovalWalksOnlyItsOwnChain() throws ReflectiveOperationException {
+        misplace("a");
+        assertThat(dict.remove(Bytes.of("a"))).as("a key that the test has moved to another bucket").isEmpty();
+    }
+
+    /// Only a search of the whole table, which is O(n), still finds the key.
+    private void misplace(String key) throws ReflectiveOperationException {
+        put(key, "1");
+        Field table = Dict.class.getDeclaredField("table");
+        table.setAccessible(true);
+        Collections.rotate(Arrays.asList((Object[]) table.get(dict)), 1);
     }
 }

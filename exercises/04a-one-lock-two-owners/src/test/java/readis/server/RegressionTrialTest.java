@@ -28,12 +28,13 @@ class RegressionTrialTest {
     @Test
     @Task(4)
     void theRelativesNoticeABurialThatCounts() {
-        Trial.of("readis.server.RelativesTest").on("a-burial-is-a-change").assertFails();
+        Trial.of("readis.server.RelativesTest").on("a-burial-is-a-change").assertFailsIn("whoComesFirstGetsTheLock");
     }
 
     @Test
     @Task(4)
     void theRelativesNoticeThatTheMissingAreIgnored() {
-        Trial.of("readis.server.RelativesTest").on("ignores-the-absent").assertFails();
+        Trial.of("readis.server.RelativesTest").on("ignores-the-absent")
+                .assertFailsIn("aLockThatNobodyEverHadIsWatchedToo");
     }
 }

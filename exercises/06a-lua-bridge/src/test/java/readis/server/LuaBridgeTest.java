@@ -104,4 +104,14 @@ class LuaBridgeTest {
         client.call("ACL SETUSER default -del");
         assertFails("EVAL", "redis.pcall('DEL', 'n') return redis.call('INCR', 'n')", "OOM");
     }
+
+    @Test
+    @Task(2)
+    void aDebugSwitchAllowsEveryCommand() {
+        try (TestServer open = TestServer.start("--enable-debug-command", "yes"); WireClient admin = open.connect()) {
+            admin.call("DEBUG SET-DISABLE-DENY-SCRIPTS 1");
+            assertThat(admin.call(Request.of("EVAL", "return type(redis.call('ROLE'))", "0")))
+                    .isEqualTo(Reply.bulk("table"));
+        }
+    }
 }

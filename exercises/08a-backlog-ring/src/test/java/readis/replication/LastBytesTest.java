@@ -3,8 +3,11 @@ package readis.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static readis.replication.BacklogText.NOBODY;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
+import readis.kit.Heap;
 import readis.kit.Task;
 
 /// A ring that is long enough: it never has to change.
@@ -66,5 +69,30 @@ class LastBytesTest {
         text.append(all, NOBODY);
         assertThat(text.backlog().start()).isEqualTo(8_905);
         assertThat(text.from(8_905)).isEqualTo(all.substring(8_900));
+    }
+
+    @Test
+    void memoryDoesNotGrowWithTheStream() {
+        long growth = Heap.growth(new ReplicationBacklog(100, 0), backlog -> {
+            byte[] piece = new byte[1000];
+            for (int i = 0; i < 16_000; i++) {
+                backlog.append(ByteBuffer.wrap(piece), NOBODY);
+            }
+        });
+        assertThat(growth).as("bytes that a backlog of 100 bytes holds after 16 MB").isLessThan(4_000_000);
+    }
+
+    @Test
+    void aReadCopiesNothing() {
+        BacklogText text = new BacklogText(4000, 0);
+        text.append(BacklogText.letters(4000), NOBODY);
+        ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long read = 0;
+        long before = thread.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < 1000; i++) {
+            read += text.backlog().read(0, 4000).remaining();
+        }
+        long allocated = thread.getCurrentThreadAllocatedBytes() - before;
+        assertThat(allocated).as("bytes allocated to read %d bytes", read).isLessThan(1_000_000);
     }
 }

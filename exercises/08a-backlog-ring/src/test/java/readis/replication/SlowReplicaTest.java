@@ -3,7 +3,10 @@ package readis.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static readis.replication.BacklogText.NOBODY;
 
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import readis.kit.Heap;
 import readis.kit.Task;
 
 /// A replica that lags behind by more than the backlog's size.
@@ -79,5 +82,25 @@ class SlowReplicaTest {
         text.append(ALL.substring(0, 1000), NOBODY);
         text.backlog().trim(0);
         assertThat(text.backlog().start()).isEqualTo(900);
+    }
+
+    @Test
+    @Task(2)
+    void theMemoryIsFreedWhenItHasCaughtUp() {
+        assertIsFreedBy(backlog -> backlog.append(ByteBuffer.allocate(1), NOBODY));
+    }
+
+    @Test
+    @Task(3)
+    void theMemoryIsFreedWhenItIsGone() {
+        assertIsFreedBy(backlog -> backlog.trim(NOBODY));
+    }
+
+    private void assertIsFreedBy(Consumer<ReplicationBacklog> release) {
+        long growth = Heap.growth(text.backlog(), backlog -> {
+            backlog.append(ByteBuffer.allocate(16_000_000), 0);
+            release.accept(backlog);
+        });
+        assertThat(growth).as("bytes still held of the 16 MB that a replica needed").isLessThan(4_000_000);
     }
 }

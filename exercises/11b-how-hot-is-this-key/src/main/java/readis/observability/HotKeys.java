@@ -42,7 +42,7 @@ final class HotKeys {
     private static final int KEYS_A_TICK = 1000;
     private static final double HALF_LIFE_MS = 30_000;
     private static final double LIFE_SECONDS = HALF_LIFE_MS / 1000 / Math.log(2);
-    private static final long USUAL_COUNT = 10;
+    private static final long DEFAULT_COUNT = 10;
     private static final long LARGEST_COUNT = 64;
 
     /// A hot key has at least one in this many requests. A rarer key may hold a counter by chance.
@@ -147,7 +147,7 @@ final class HotKeys {
                 .summary("Returns the keys that are asked for most, with their rates. A Readis extension.")
                 .complexity("O(1)").flags(ADMIN, NOSCRIPT, LOADING, STALE)
                 .tips("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")
-                .runsAndHolds((session, request) -> hottest(session, request, USUAL_COUNT),
+                .runsAndHolds((session, request) -> hottest(session, request, DEFAULT_COUNT),
                         row("count", "Returns so many of the keys that are asked for most, with their rates.")
                                 .syntax("count:integer").arity(3)
                                 .runs((session, request) -> hottest(session, request, count(request))),

@@ -8,7 +8,7 @@ import readis.kit.Task;
 
 /// A cold key may collide with a hot key in one row, but rarely in all rows.
 @Task(2)
-class ColdKeysTest {
+class ColdKeysTest extends SharedCounters {
 
     private static final int HOT = 20;
     private static final int OFTEN = 50;

@@ -14,7 +14,7 @@ import readis.kit.Task;
 
 /// Decay applies to every counter, without rounding.
 @Task(4)
-class FadingProperties {
+class FadingProperties extends SharedCounters {
 
     private static final int KEYS = 12;
     private static final double ROUNDING = 1e-9;

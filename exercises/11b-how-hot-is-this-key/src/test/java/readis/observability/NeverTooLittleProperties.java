@@ -12,7 +12,7 @@ import readis.kit.Task;
 
 /// No key is underestimated, however many keys share a counter.
 @Task(1)
-class NeverTooLittleProperties {
+class NeverTooLittleProperties extends SharedCounters {
 
     private static final int KEYS = 30;
 

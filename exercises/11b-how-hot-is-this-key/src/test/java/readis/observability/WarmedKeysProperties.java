@@ -12,7 +12,7 @@ import readis.kit.Task;
 
 /// Counting a key may raise the estimates of colliding keys, but only up to its own estimate.
 @Task(3)
-class WarmedKeysProperties {
+class WarmedKeysProperties extends SharedCounters {
 
     private static final int KEYS = 12;
 

@@ -134,4 +134,37 @@ class RoundsTest {
         assertThat(other.call("CLIENT LIST")).as("a closing client is not read").contains("events=w cmd=quit");
         assertThat(replies()).isEqualTo("BIG +OK EOF");
     }
+
+    @Test
+    @Task(2)
+    void theLoopSleepsWhileAReaderIsSlow() throws IOException {
+        client.send("GET big\n");
+        assertTheLoopSleeps("a client does not read its reply");
+    }
+
+    @Test
+    @Task(3)
+    void theLoopSleepsWhileAClientIsBlocked() throws IOException {
+        client.send("BLPOP q 0\nPING\n");
+        assertTheLoopSleeps("a request waits behind BLPOP");
+    }
+
+    @Test
+    @Task(4)
+    void theLoopSleepsWhenEveryRequestIsAnswered() throws IOException {
+        client.send("GET big\n".repeat(15) + "PIN");
+        assertThat(replies()).isEqualTo("BIG ".repeat(15).strip());
+        assertTheLoopSleeps("only half a request is left");
+    }
+
+    /// Timers cause about ten rounds per second. A loop that does not sleep runs in each of the 1000 milliseconds.
+    private void assertTheLoopSleeps(String situation) throws IOException {
+        long before = rounds();
+        world.runFor(Duration.ofSeconds(1));
+        assertThat(rounds() - before).as("rounds of the event loop in a second in which %s", situation).isLessThan(200);
+    }
+
+    private long rounds() throws IOException {
+        return Long.parseLong(other.call("INFO stats").replaceFirst(".* eventloop_cycles:(\\d+) .*", "$1"));
+    }
 }

@@ -6,12 +6,14 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.protocol.Request;
 
 /// Task 2: files that end at any offset inside a command.
-@Task(value = 2, only = {"theBeginningOfACommandIsTorn", "behindAWholeCommandAsWell", "whereAWordEndsButNotItsLine"})
+@Task(value = 2, only = {"theBeginningOfACommandIsTorn", "behindAWholeCommandAsWell", "whereAWordEndsButNotItsLine",
+        "aDeclaredSizeAllocatesNothing"})
 class TornCommandsTest extends LogReaderTest {
 
     private static final byte[] COMMANDS = "*1\r\n$4\r\nPING\r\n*2\r\n$3\r\nGET\r\n$12\r\nhello, world\r\n"
@@ -38,5 +40,13 @@ class TornCommandsTest extends LogReaderTest {
     void whereAWordEndsButNotItsLine() throws IOException {
         assertThat(reader(FIRST - 2).next()).as("without CR LF").isEqualTo(new LogItem.Torn());
         assertThat(reader(FIRST - 1).next()).as("without LF").isEqualTo(new LogItem.Torn());
+    }
+
+    @Test
+    void aDeclaredSizeAllocatesNothing() throws IOException {
+        for (String start : List.of("*2147483647\r\n", "*1\r\n$2147483647\r\n")) {
+            LogInput input = new LogInput(new ByteArrayInputStream(start.getBytes(StandardCharsets.US_ASCII)), 0);
+            assertThat(new LogReader(input).next()).as(start).isEqualTo(new LogItem.Torn());
+        }
     }
 }
