@@ -1,0 +1,56 @@
+package failover;
+
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/// The server around a [Failover]. It checks nothing: every call does what it says, whether that is safe or not.
+///
+/// A message may be late or lost.
+public interface Host {
+
+    /// The time in milliseconds. Other nodes' clocks may differ.
+    long now();
+
+    /// `cluster-node-timeout` in milliseconds. A member that is up is pinged at least twice in that time.
+    long timeout();
+
+    /// The only randomness with which a run can be replayed.
+    RandomGenerator random();
+
+    /// Writes a line into this node's log, and so into the replay.
+    void log(String text);
+
+    Node myself();
+
+    /// All other members.
+    List<Node> peers();
+
+    void setHealth(Node node, Node.Health health);
+
+    /// Sends every peer a FAIL message about `node`: see [Failover#onFail].
+    void broadcastFail(Node node);
+
+    /// Sends every peer a heartbeat now, with this node's offset and opinions.
+    void broadcastHeartbeat();
+
+    /// Whether an operator's CLUSTER FAILOVER wants this replica to take over now, although its master may be up.
+    boolean isFailoverRequested();
+
+    /// The highest epoch that this node has seen. Every message carries it, and it survives a restart.
+    long epoch();
+
+    /// Starts a new epoch, asks every peer for its vote, and returns the epoch.
+    long requestVotes();
+
+    /// Sends `candidate` a vote in the current [#epoch].
+    void vote(Node candidate);
+
+    /// Writes `lastVoteEpoch` to `nodes.conf`. It is on disk before any message of the current call is sent.
+    void saveLastVote(long epoch);
+
+    /// What [#saveLastVote] wrote last, also before a restart; at first 0.
+    long lastVote();
+
+    /// Makes this replica the master of its master's slots. Of two claims to a slot, the one with the higher epoch wins.
+    void takeOver(long epoch);
+}
