@@ -198,6 +198,11 @@ public final class Cluster implements Subsystem {
     }
 
     @Override
+    public boolean isInUse() {
+        return context.isOn();
+    }
+
+    @Override
     public void beforeSleep() {
         if (context.isOn() && !host.isLoading()) {
             bus.advanceFailover();

@@ -74,7 +74,7 @@ final class ActiveExpiry implements KeyspaceListener {
         this.stopwatch = stopwatch;
         this.ticksPerSecond = ticksPerSecond;
         this.fieldSearch = new FieldSearch(keyspace, stopwatch);
-        keyspace.listen(this);
+        keyspace.listen(this, this::listens);
     }
 
     /// Only what happens to whole databases matters here.

@@ -53,6 +53,12 @@ public final class Observability implements Subsystem {
         return latency;
     }
 
+    /// Whether a client runs MONITOR.
+    @Override
+    public boolean isInUse() {
+        return monitor.isOn();
+    }
+
     /// A command is about to run.
     public void starts(Session session, Command command, Request request) {
         if (monitor.isOn()) {

@@ -79,12 +79,12 @@ public final class RequestTrace implements KeyspaceListener, Effects.Listener, T
     public void enter(Keyspace keyspace) {
         keyspace.listen(this);
         keyspace.effects().listen(this);
-        keyspace.tableLookups().listen(this);
+        keyspace.hashing().tracer().listen(this);
     }
 
     /// Stops observing.
     public void leave(Keyspace keyspace) {
-        keyspace.tableLookups().removeListener(this);
+        keyspace.hashing().tracer().removeListener(this);
         keyspace.effects().removeListener(this);
         keyspace.removeListener(this);
     }

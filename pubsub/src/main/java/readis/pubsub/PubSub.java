@@ -61,8 +61,8 @@ public final class PubSub implements Subsystem {
         }
         notifications = new KeyspaceNotifications(this);
         tracking = new Tracking(post, directory, inTransaction);
-        keyspace.listen(notifications);
-        keyspace.listen(tracking);
+        keyspace.listen(notifications, notifications::listens);
+        keyspace.listen(tracking, tracking::isInUse);
     }
 
     @Override
@@ -73,6 +73,12 @@ public final class PubSub implements Subsystem {
     @Override
     public List<Directive<?>> directives() {
         return List.of(notifications.classes(), tracking.limit());
+    }
+
+    /// Whether any client is subscribed.
+    @Override
+    public boolean isInUse() {
+        return listeners.values().stream().anyMatch(kind -> !kind.topics().isEmpty());
     }
 
     /// The gate: who listens in RESP2 can only say what concerns listening, since the replies to anything else could not be

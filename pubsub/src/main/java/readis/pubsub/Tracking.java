@@ -67,6 +67,11 @@ public final class Tracking implements KeyspaceListener {
         return limit;
     }
 
+    /// Whether a client tracks keys, or keys that one has read are still remembered.
+    public boolean isInUse() {
+        return !tracking.isEmpty() || listens();
+    }
+
     /// Whether there is a client of that id.
     boolean knows(long id) {
         return directory.apply(id).isPresent();

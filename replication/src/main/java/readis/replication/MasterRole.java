@@ -84,6 +84,11 @@ final class MasterRole {
         return clients.containsKey(client);
     }
 
+    /// Whether any client is a replica, or has begun the handshake.
+    boolean hasClients() {
+        return !clients.isEmpty();
+    }
+
     /// Whether this client is a replica.
     boolean isAttached(long client) {
         AttachedReplica replica = clients.isEmpty() ? null : clients.get(client);

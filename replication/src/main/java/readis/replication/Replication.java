@@ -79,6 +79,7 @@ public final class Replication implements Subsystem {
     private final Keyspace keyspace;
     private final AppendOnlyLog aof;
     private boolean isApplying;
+    private boolean isInCluster;
 
     /// @param timerMillis schedules reconnects, ACKs and pings; it may advance while `clock` is frozen
     /// @param listeningPort of this server
@@ -97,8 +98,8 @@ public final class Replication implements Subsystem {
         report = new ReplicationReport(node, settings, replicaSettings, clock);
         replicas = new ReplicaProgress(node, clock, notices);
         backlog = new BacklogMemory(node.history(), settings, this::handle);
-        keyspace.effects().listen(new MetadataEffects(node, node.masterRole()::wraps));
-        keyspace.listen(ownKeys);
+        keyspace.effects().listen(new MetadataEffects(node, node.masterRole()::wraps), () -> isInUse() || aof.isInUse());
+        keyspace.listen(ownKeys, this::isInUse);
     }
 
     /// Passes `event` to the state machine and performs the resulting actions.
@@ -143,6 +144,12 @@ public final class Replication implements Subsystem {
         return node.isMaster();
     }
 
+    /// False on a master that is alone, which only a command can change. A cluster node can change its role at any time.
+    @Override
+    public boolean isInUse() {
+        return isInCluster || !gates.takesWrites() || node.hasStream() || node.masterRole().hasClients();
+    }
+
     public TransferSettings transfers() {
         return transfers;
     }
@@ -178,6 +185,7 @@ public final class Replication implements Subsystem {
 
     /// In a cluster `nodes.conf` names the master. CONFIG REWRITE must omit `replicaof`, which would prevent a restart.
     public void joinCluster() {
+        isInCluster = true;
         replicaSettings.master().writtenAs(_ -> List.of());
     }
 

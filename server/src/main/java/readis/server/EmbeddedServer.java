@@ -105,6 +105,7 @@ public final class EmbeddedServer implements AutoCloseable {
         return call(() -> {
             client.allowBlocking(false);
             Reply reply = server.faults().bypass(() -> server.dispatch(client, request));
+            server.executor().chooseGates();
             return ClientState.of(client).takePostponed().isPresent() ? Reply.error("ERR clients are paused") : reply;
         });
     }

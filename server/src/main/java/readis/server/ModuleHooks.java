@@ -39,6 +39,11 @@ record ModuleHooks(Transactions transactions, PubSub pubSub, Observability obser
     }
 
     @Override
+    public boolean watchesCommands() {
+        return pubSub.tracking().isInUse() || observability.isInUse();
+    }
+
+    @Override
     public void before(CommandOrigin origin, Session session, Command command, Request request) {
         pubSub.tracking().runs(session);
         if (origin != CommandOrigin.AOF) {

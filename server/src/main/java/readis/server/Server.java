@@ -1,5 +1,7 @@
 package readis.server;
 
+import static readis.protocol.command.CommandFlag.ADMIN;
+import static readis.protocol.command.CommandFlag.NO_MULTI;
 import static readis.server.execution.CommandGate.gate;
 import static readis.server.execution.CommandOrigin.AOF;
 import static readis.server.execution.CommandOrigin.CLIENT;
@@ -16,10 +18,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import readis.cluster.Cluster;
+import readis.cluster.SlotGates;
 import readis.expiration.ClockDeadlines;
 import readis.expiration.Eviction;
 import readis.expiration.Expiration;
@@ -286,38 +290,44 @@ public class Server {
     }
 
     /// The checks before a command runs, in order: the first gate that answers determines the reply. Each line names the
-    /// origins of the commands that the gate applies to.
-    private List<CommandGate> gates() {
+    /// origins of the commands that the gate applies to, and when it can refuse anything.
+    List<CommandGate> gates() {
+        SlotGates slots = cluster.module().gates();
+        BooleanSupplier isCluster = cluster.module()::isInUse;
+        BooleanSupplier replicates = replication.module()::isInUse;
         return List.of(
                 gate("words", CommandExecutor::checkWords, CLIENT),
-                gate("debug", debug::check, CLIENT),
-                gate("password", security::checkAuthenticated, CLIENT, UNBLOCKED),
-                gate("transaction", transactions::checkAllowed, CLIENT),
+                gate("debug", debug::check, CLIENT).onlyFor(ADMIN),
+                gate("password", security::checkAuthenticated, CLIENT, UNBLOCKED).when(security::isRequired),
+                gate("transaction", transactions::checkAllowed, CLIENT).onlyFor(NO_MULTI),
                 gate("permissions", security.permissions()::checkRequest, CLIENT, UNBLOCKED),
                 gate("permissions", security.permissions()::checkQueued, TRANSACTION),
                 gate("permissions", security.permissions()::checkScript, SCRIPT),
                 gate("permissions", security.permissions()::checkModule, MODULE),
-                gate("modules", modules::check, CLIENT, UNBLOCKED, TRANSACTION, SCRIPT, MODULE).when(modules::hasGates),
-                gate("slot", cluster.module().gates()::check, CLIENT),
-                gate("slot", cluster.module().gates()::checkUnblocked, UNBLOCKED),
-                gate("slot", cluster.module().gates()::checkModule, MODULE),
+                gate("modules", modules::check, CLIENT, UNBLOCKED, TRANSACTION, SCRIPT, MODULE)
+                        .whenInstalled(modules::hasGates),
+                gate("slot", slots::check, CLIENT).when(isCluster),
+                gate("slot", slots::checkUnblocked, UNBLOCKED).when(isCluster),
+                gate("slot", slots::checkModule, MODULE).when(isCluster),
                 gate("memory", new MemoryGate(eviction, transactions, events, observability.latency(), clock),
-                        CLIENT, UNBLOCKED, MASTER),
-                gate("disk", writeErrors::check, CLIENT, UNBLOCKED),
-                gate("disk", writeErrors::checkScript, SCRIPT, MODULE),
-                gate("read-only replica", contents::checkWrite, CLIENT, UNBLOCKED, SCRIPT, MODULE),
+                        CLIENT, UNBLOCKED, MASTER).when(eviction::hasLimit),
+                gate("disk", writeErrors::check, CLIENT, UNBLOCKED).when(writeErrors::isInUse),
+                gate("disk", writeErrors::checkScript, SCRIPT, MODULE).when(writeErrors::isInUse),
+                gate("read-only replica", contents::checkWrite, CLIENT, UNBLOCKED, SCRIPT, MODULE).when(replicates),
                 gate("replicas", replication.module().gates()::checkOldReplicas,
-                        CLIENT, UNBLOCKED, SCRIPT, TRANSACTION, MODULE),
-                gate("subscriber", pubSub::check, CLIENT),
-                gate("monitor", observability::check, CLIENT),
-                gate("stale replica", contents::checkStale, CLIENT, UNBLOCKED, SCRIPT, MODULE),
-                gate("slot", cluster.module().gates()::checkScript, SCRIPT),
-                gate("database", cluster.module().gates()::checkDatabase, TRANSACTION, SCRIPT, MODULE),
-                gate("loading", contents::checkLoading, CLIENT, UNBLOCKED, MODULE),
-                gate("busy script", scripting::checkBusy, CLIENT),
-                gate("replica", replication.module().gates()::checkSender, CLIENT),
-                gate("injected fault", faults, CLIENT, SCRIPT).when(faults::hasGate),
-                gate("pause", contents::checkPause, CLIENT, UNBLOCKED),
+                        CLIENT, UNBLOCKED, SCRIPT, TRANSACTION, MODULE).when(replicates),
+                gate("subscriber", pubSub::check, CLIENT).when(pubSub::isInUse),
+                gate("monitor", observability::check, CLIENT).when(observability::isInUse),
+                gate("stale replica", contents::checkStale, CLIENT, UNBLOCKED, SCRIPT, MODULE).when(replicates),
+                gate("slot", slots::checkScript, SCRIPT).when(isCluster),
+                gate("database", slots::checkDatabase, TRANSACTION, SCRIPT, MODULE).when(isCluster),
+                // A full sync or a failover begins without a command, so replication keeps loading and pause in the chain.
+                gate("loading", contents::checkLoading, CLIENT, UNBLOCKED, MODULE)
+                        .when(() -> loading.refusesCommands() || replicates.getAsBoolean()),
+                gate("busy script", scripting::checkBusy, CLIENT).when(events::areRunning),
+                gate("replica", replication.module().gates()::checkSender, CLIENT).when(replicates),
+                gate("injected fault", faults, CLIENT, SCRIPT).whenInstalled(faults::hasGate),
+                gate("pause", contents::checkPause, CLIENT, UNBLOCKED).when(() -> pause.isOn() || replicates.getAsBoolean()),
                 gate("queue", transactions::queue, CLIENT, AOF, MASTER));
     }
 
@@ -386,6 +396,7 @@ public class Server {
     /// Runs `request` for `session` and returns the reply; see [RequestHandler#handle].
     public Reply dispatch(Session session, Request request) {
         clock.refresh();
+        executor.chooseGates(); // the caller may have changed a setting directly
         return requests.handle(session, request);
     }
 

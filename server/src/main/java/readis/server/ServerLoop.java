@@ -159,6 +159,7 @@ public final class ServerLoop implements Runnable {
     /// Starts loading the data set, or monitoring for a sentinel. To be called once, before the first [#round].
     public void start() {
         server.sentinel().ifPresentOrElse(ServerSentinel::begin, this::load);
+        server.executor().chooseGates();
         nextTick = clock.nanoTime() + tickLength();
     }
 
@@ -174,6 +175,7 @@ public final class ServerLoop implements Runnable {
         rounds.begin(statistics.commandsProcessed);
         if (nextTick - clock.nanoTime() <= 0) {
             housekeeping.tick();
+            server.executor().chooseGates(); // drops those of features that have ended, such as a pause
             rounds.ticked();
             nextTick = clock.nanoTime() + tickLength();
         }
@@ -227,6 +229,7 @@ public final class ServerLoop implements Runnable {
         server.cluster().dataLoaded();
         sockets.kinds().forEach(kind -> LOG.notice("Ready to accept connections {}", kind));
         server.replication().begin();
+        server.executor().chooseGates();
     }
 
     /// Closes files and sockets after the last round. Saves only after [#stop]: SHUTDOWN and signals have done so already.

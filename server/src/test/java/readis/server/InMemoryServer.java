@@ -65,7 +65,7 @@ public final class InMemoryServer {
         this.world = world;
         host = world.network().host(ip);
         worker = new SeededWorker(random, world, machine);
-        Server server = new Server(
+        Server server = world.construct(
                 new Environment(new SkewedClock(world, machine), random, host, machine.mount(disk), worker, metrics), mode);
         inspector = new ServerInspector(server);
         machine.starting(this);

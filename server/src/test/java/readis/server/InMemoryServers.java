@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import readis.persistence.LosingDisk;
 import readis.server.network.InMemoryNetwork;
@@ -20,6 +21,7 @@ public final class InMemoryServers implements TimeSource {
     private static final long STEP_NANOS = Duration.ofMillis(1).toNanos();
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+    private final BiFunction<Environment, ServerMode, Server> kind;
     private final SplittableRandom random;
     private final InMemoryNetwork network = new InMemoryNetwork(this::step);
     private final List<InMemoryServer> servers = new ArrayList<>();
@@ -28,6 +30,12 @@ public final class InMemoryServers implements TimeSource {
     private String running = "";
 
     public InMemoryServers(long seed) {
+        this(seed, Server::new);
+    }
+
+    /// @param kind constructs each server
+    InMemoryServers(long seed, BiFunction<Environment, ServerMode, Server> kind) {
+        this.kind = kind;
         random = new SplittableRandom(seed);
     }
 
@@ -51,6 +59,10 @@ public final class InMemoryServers implements TimeSource {
         InMemoryServer server = new InMemoryServer(this, random.split(), mode, ip, disk, settings, machine);
         servers.add(server);
         return server;
+    }
+
+    Server construct(Environment environment, ServerMode mode) {
+        return kind.apply(environment, mode);
     }
 
     public InMemoryNetwork network() {

@@ -88,7 +88,7 @@ class OneThreadProperties {
         assertThat(replica.call("APPEND k w")).isEqualTo(Reply.integer(2));
     }
 
-    private static void migrateAndFailOver(InMemoryServers world) {
+    static void migrateAndFailOver(InMemoryServers world) {
         List<InMemoryServer> nodes = cluster(world);
         InMemoryServer source = nodes.get(1);
         InMemoryServer target = nodes.get(0);

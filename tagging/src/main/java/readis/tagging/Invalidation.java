@@ -48,7 +48,7 @@ class Invalidation {
     /// Returns whether the key is gone. An expired key is deleted without being counted, or kept if only the master may
     /// delete it.
     private static boolean delete(Database database, Bytes key, List<Bytes> gone) {
-        return database.discard(key) ? gone.add(key) : database.contents().value(key).isEmpty();
+        return database.remove(key) ? gone.add(key) : database.contents().value(key).isEmpty();
     }
 
     private void repeat(int database, List<Bytes> gone) {

@@ -175,8 +175,8 @@ public final class Dict<V> {
 
     private int hash(Bytes key) {
         int hash = (int) hashing.hash(key);
-        if (hashing instanceof TracingHash tracing && tracing.isTracing()) {
-            tracing.report(TableLookup.of(this, key, hash, table, newTable));
+        if (hashing.tracer().isTracing()) {
+            hashing.tracer().report(TableLookup.of(this, key, hash, table, newTable));
         }
         return hash;
     }

@@ -30,6 +30,8 @@ class ReleasedSolutionsTest {
     private static final Path LATEST_SOLUTIONS = solutionsOf("eaae1ae4");
     /// `ReplicationBacklog.capacity` returned an `int`. The server does not call it.
     private static final String UNUSED = "capacity()J";
+    /// A class that does not override `Subsystem.isInUse` inherits a safe default.
+    private static final String INHERITED = "isInUse()Z";
 
     @TempDir
     private static Path released;
@@ -103,7 +105,8 @@ class ReleasedSolutionsTest {
     private static List<String> methods(byte[] classFile) {
         return ClassFile.of().parse(classFile).methods().stream().filter(method -> !method.flags().has(AccessFlag.PRIVATE))
                 .map(method -> method.methodName().stringValue() + method.methodType().stringValue())
-                .filter(method -> !method.equals(UNUSED) && !method.startsWith("<clinit>")).toList();
+                .filter(method -> !method.equals(UNUSED) && !method.equals(INHERITED) && !method.startsWith("<clinit>"))
+                .toList();
     }
 
     @Test

@@ -18,6 +18,11 @@ public interface Subsystem {
         return List.of();
     }
 
+    /// False while its gates would pass every command and its hooks do nothing, so that the server can skip them.
+    default boolean isInUse() {
+        return true;
+    }
+
     /// Adds its figures to INFO.
     default void report(InfoPage page) {
     }

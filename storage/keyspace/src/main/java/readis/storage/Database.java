@@ -258,10 +258,11 @@ public final class Database {
         return contents.ledger.remove(contents.take(key));
     }
 
-    /// [#remove] for a caller that does not need the value: not to look at it saves a third of the time.
+    /// @deprecated use [#remove]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public boolean discard(Bytes key) {
-        beforeChange(key);
-        return !buryIfDead(key) && contents.ledger.discard(contents.take(key));
+        return remove(key);
     }
 
     /// The deadline of a living key, in Unix time in ms.

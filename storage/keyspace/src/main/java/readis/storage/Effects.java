@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import readis.protocol.Request;
 
@@ -32,7 +33,7 @@ public final class Effects {
         }
     }
 
-    private final List<Listener> listeners = new ArrayList<>();
+    private final SkippableListeners<Listener> listeners = new SkippableListeners<>();
     private final List<Effect> group = new ArrayList<>();
     private final Deque<Long> changesBeforeOuter = new ArrayDeque<>();
     private final Deque<Runnable> jobs = new ArrayDeque<>();
@@ -46,12 +47,21 @@ public final class Effects {
 
     /// From now on `listener` gets every group of effects that is not empty.
     public void listen(Listener listener) {
-        listeners.add(listener);
+        listen(listener, () -> true);
+    }
+
+    /// Adds a listener that [may be skipped][Keyspace#skipUnneededListeners] while `isNeeded` is false.
+    public void listen(Listener listener, BooleanSupplier isNeeded) {
+        listeners.add(listener, isNeeded);
+    }
+
+    SkippableListeners<Listener> listeners() {
+        return listeners;
     }
 
     /// From now on `listener` gets none any more.
     public void removeListener(Listener listener) {
-        listeners.remove(listener);
+        listeners.removeIf(listener::equals);
     }
 
     /// From now on effects are for `chosen` only.
@@ -145,7 +155,7 @@ public final class Effects {
         if (isMuted || audience == Audience.NOBODY) {
             return false;
         }
-        for (Listener listener : listeners) {
+        for (Listener listener : listeners.needed()) {
             if (listener.listens()) {
                 return true;
             }
@@ -209,7 +219,7 @@ public final class Effects {
     }
 
     private void handOut(List<Effect> complete) {
-        for (Listener listener : listeners) {
+        for (Listener listener : listeners.needed()) {
             if (listener.listens()) {
                 listener.on(complete);
             }

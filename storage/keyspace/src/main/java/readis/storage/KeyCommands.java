@@ -71,7 +71,7 @@ final class KeyCommands {
         long removed = 0;
         for (int i = 1; i < request.size(); i++) {
             Bytes key = request.word(i);
-            if (database.discard(key)) {
+            if (database.remove(key)) {
                 database.changed(KeyspaceEvent.Kind.GENERIC, "del", key);
                 removed++;
             }

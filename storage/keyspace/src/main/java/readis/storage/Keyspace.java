@@ -1,7 +1,7 @@
 package readis.storage;
 
-import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import readis.protocol.Bytes;
 import readis.protocol.Integers;
@@ -16,14 +16,14 @@ import readis.protocol.command.Session;
 public final class Keyspace {
 
     private final Directive<Long> count = Directive.integer("databases", 16, 1, Integer.MAX_VALUE).immutable();
-    private final TracingHash hashing;
+    private final SipHash hashing;
     private final DeadlinePolicy policy;
     private final Effects effects = new Effects();
     private final AccessClock accessClock = new AccessClock();
     private final BlockedClients blockedClients;
     private final ContentsInUse contentsInUse = new ContentsInUse();
     private ChangeGuard guard = ChangeGuard.NONE;
-    private KeyspaceListener[] listeners = new KeyspaceListener[0];
+    private final SkippableListeners<KeyspaceListener> listeners = new SkippableListeners<>();
     private List<Database> databases = List.of();
     private boolean countsLookups = true;
     private long hits;
@@ -36,7 +36,7 @@ public final class Keyspace {
     /// @param hashing the secret with which keys are hashed
     /// @param policy decides when a key is dead
     public Keyspace(SipHash hashing, DeadlinePolicy policy) {
-        this.hashing = new TracingHash(hashing);
+        this.hashing = new SipHash(hashing, new LookupTracer());
         this.policy = policy;
         this.blockedClients = new BlockedClients(this);
     }
@@ -169,13 +169,29 @@ public final class Keyspace {
 
     /// From now on `listener` hears of every event.
     public void listen(KeyspaceListener listener) {
-        listeners = Arrays.copyOf(listeners, listeners.length + 1);
-        listeners[listeners.length - 1] = listener;
+        listen(listener, () -> true);
+    }
+
+    /// Adds a listener that may be skipped for events and misses of keys while `isNeeded` is false.
+    public void listen(KeyspaceListener listener, BooleanSupplier isNeeded) {
+        listeners.add(listener, isNeeded);
+    }
+
+    /// Skips the listeners of events and effects that are not needed now, until [#skipNoListeners].
+    public void skipUnneededListeners() {
+        listeners.skipUnneeded();
+        effects.listeners().skipUnneeded();
+    }
+
+    /// To be called before a skipped listener may be needed again.
+    public void skipNoListeners() {
+        listeners.skipNone();
+        effects.listeners().skipNone();
     }
 
     /// From now on `listener` hears of nothing any more.
     public void removeListener(KeyspaceListener listener) {
-        listeners = Arrays.stream(listeners).filter(other -> other != listener).toArray(KeyspaceListener[]::new);
+        listeners.removeIf(other -> other == listener);
     }
 
     /// From now on `watchful` hears of each key before it changes, instead of who did before.
@@ -246,9 +262,11 @@ public final class Keyspace {
         return hashing;
     }
 
-    /// Reports the lookups in all hash tables of this keyspace.
+    /// @deprecated use [SipHash#tracer] of [#hashing]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public TracingHash tableLookups() {
-        return hashing;
+        return new TracingHash(hashing);
     }
 
     DeadlinePolicy policy() {
@@ -264,14 +282,14 @@ public final class Keyspace {
         if (!countsLookups) {
             return;
         }
-        for (KeyspaceListener listener : listeners) {
+        for (KeyspaceListener listener : listeners.needed()) {
             listener.onMiss(database, key);
         }
     }
 
     /// @throws CommandException when a listener refuses a key from another database
     void requireRoom(Place arrival) {
-        for (KeyspaceListener listener : listeners) {
+        for (KeyspaceListener listener : listeners.all()) {
             listener.refusal(arrival).ifPresent(refusal -> {
                 throw new CommandException(refusal);
             });
@@ -279,7 +297,7 @@ public final class Keyspace {
     }
 
     void announceCopy(Place from, Place to) {
-        for (KeyspaceListener listener : listeners) {
+        for (KeyspaceListener listener : listeners.all()) {
             listener.onCopy(from, to);
         }
     }
@@ -300,13 +318,13 @@ public final class Keyspace {
     }
 
     private void announce(KeyspaceEvent event) {
-        for (KeyspaceListener listener : listeners) {
+        for (KeyspaceListener listener : listeners.needed()) {
             listener.on(event);
         }
     }
 
     private boolean isHeard(KeyspaceEvent.Kind kind) {
-        for (KeyspaceListener listener : listeners) {
+        for (KeyspaceListener listener : listeners.needed()) {
             if (listener.listens() && listener.listens(kind)) {
                 return true;
             }
@@ -315,7 +333,7 @@ public final class Keyspace {
     }
 
     void announceFlush(int database) {
-        for (KeyspaceListener listener : listeners) {
+        for (KeyspaceListener listener : listeners.all()) {
             listener.onFlush(database);
         }
     }
@@ -323,7 +341,7 @@ public final class Keyspace {
     /// Forgets all keys, as somebody has ordered.
     void flushAll() {
         clear();
-        for (KeyspaceListener listener : listeners) {
+        for (KeyspaceListener listener : listeners.all()) {
             listener.onFlushAll();
         }
     }
@@ -338,7 +356,7 @@ public final class Keyspace {
         if (one == other) {
             return;
         }
-        for (KeyspaceListener listener : listeners) {
+        for (KeyspaceListener listener : listeners.all()) {
             listener.onSwap(one, other);
         }
     }

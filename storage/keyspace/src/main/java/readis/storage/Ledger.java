@@ -14,8 +14,6 @@ import java.util.Set;
 /// it has not asked for: so what is given out is noted, and weighed again when somebody wants to know the sum, or when a
 /// few have come together.
 ///
-/// A value that is discarded is not weighed at once either: see [Discarded].
-///
 /// Owned by the command thread.
 final class Ledger {
 
@@ -23,7 +21,6 @@ final class Ledger {
 
     private final List<Elastic> unsettled = new ArrayList<>(MOST_UNSETTLED);
     private final Set<Elastic> resizing = new HashSet<>();
-    private final Discarded<Value> discarded = new Discarded<>();
     private long sum;
 
     /// How many bytes all values weigh.
@@ -38,12 +35,11 @@ final class Ledger {
         add(value);
     }
 
-    /// This value, if there is one, has gone for good. True when there is.
+    /// @deprecated use [#remove]; existing solutions of exercise 03a still call this
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     boolean discard(Optional<?> value) {
-        if (value.isPresent()) {
-            discarded.add(value.get(), Ledger::removedWeight);
-        }
-        return value.isPresent();
+        return remove(value.map(Value.class::cast));
     }
 
     /// `value` has come into the database.
@@ -97,7 +93,6 @@ final class Ledger {
 
     /// Looks at all that may have changed.
     void settle() {
-        sum -= discarded.settle(Ledger::removedWeight);
         for (Elastic elastic : unsettled) {
             if (elastic.settled() != Elastic.NOWHERE) {
                 weigh(elastic);

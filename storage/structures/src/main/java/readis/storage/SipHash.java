@@ -14,10 +14,12 @@ import readis.protocol.Bytes;
 /// Source: Aumasson and Bernstein, "SipHash: a fast short-input PRF", 2012.
 ///
 /// Owned by one thread.
+@SuppressWarnings("deprecation")
 public sealed class SipHash permits TracingHash {
 
     private final long key0;
     private final long key1;
+    private final LookupTracer tracer;
     private Bytes last;
     private long lastHash;
 
@@ -25,15 +27,23 @@ public sealed class SipHash permits TracingHash {
     public SipHash(long key0, long key1) {
         this.key0 = key0;
         this.key1 = key1;
+        this.tracer = new LookupTracer();
     }
 
-    SipHash(SipHash sameSecret) {
-        this(sameSecret.key0, sameSecret.key1);
+    SipHash(SipHash sameSecret, LookupTracer tracer) {
+        this.key0 = sameSecret.key0;
+        this.key1 = sameSecret.key1;
+        this.tracer = tracer;
     }
 
     /// A hash with a secret drawn from `random`, which should be hard to guess.
     public static SipHash seededBy(RandomGenerator random) {
         return new SipHash(random.nextLong(), random.nextLong());
+    }
+
+    /// Reports the lookups of all tables that use this hash function. Keeping it here saves a field in every [Dict].
+    public LookupTracer tracer() {
+        return tracer;
     }
 
     /// The 64-bit hash of `bytes`.
@@ -96,15 +106,15 @@ public sealed class SipHash permits TracingHash {
         return v0 ^ v1 ^ v2 ^ v3;
     }
 
-    /// @deprecated see [TracingHash]; existing solutions of exercise 02a still call this
+    /// @deprecated use [#tracer]; existing solutions of exercise 02a still call this
     @Deprecated
     boolean isObserved() {
-        return this instanceof TracingHash tracing && tracing.isTracing();
+        return tracer.isTracing();
     }
 
     /// @deprecated like [#isObserved]
     @Deprecated
     void tell(TableLookup lookup) {
-        ((TracingHash) this).report(lookup);
+        tracer.report(lookup);
     }
 }

@@ -1,34 +1,30 @@
 package readis.storage;
 
-import java.util.ArrayList;
-import java.util.List;
-
-/// The hash function of a keyspace, extended with listeners for table lookups. XRAY uses it.
+/// A view of a hash function's [LookupTracer], for programs and solutions of exercise 02a that were written against it.
 ///
-/// The hash function is the only object that all tables of a keyspace share, including those inside values. Reporting
-/// through it saves a listener field in every [Dict].
+/// @deprecated use [SipHash#tracer]
+@Deprecated
+@SuppressWarnings("InlineMeSuggester")
 public final class TracingHash extends SipHash {
 
-    private final List<TableLookup.Listener> listeners = new ArrayList<>();
-
-    /// Computes the same hashes as `hashing`.
+    /// Computes the same hashes as `hashing`, and shares its tracer.
     public TracingHash(SipHash hashing) {
-        super(hashing);
+        super(hashing, hashing.tracer());
     }
 
     public void listen(TableLookup.Listener listener) {
-        listeners.add(listener);
+        tracer().listen(listener);
     }
 
     public void removeListener(TableLookup.Listener listener) {
-        listeners.remove(listener);
+        tracer().removeListener(listener);
     }
 
     boolean isTracing() {
-        return !listeners.isEmpty();
+        return tracer().isTracing();
     }
 
     void report(TableLookup lookup) {
-        listeners.forEach(listener -> listener.on(lookup));
+        tracer().report(lookup);
     }
 }

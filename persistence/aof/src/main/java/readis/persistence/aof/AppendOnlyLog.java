@@ -76,7 +76,7 @@ public final class AppendOnlyLog implements Effects.Listener {
         encoder = new GroupEncoder(house.clock());
         rewrite = new Rewrite(files, house.snapshots(), house.clock(), notices);
         settings.enabled().onChange(this::enable);
-        house.effects().listen(this);
+        house.effects().listen(this, this::isInUse);
     }
 
     State state() {
@@ -117,6 +117,11 @@ public final class AppendOnlyLog implements Effects.Listener {
     /// Whether the log is what the server starts from.
     public boolean isWanted() {
         return settings.enabled().value();
+    }
+
+    /// Whether the log is written now, or will be without a change of settings.
+    public boolean isInUse() {
+        return isWanted() || state != State.OFF;
     }
 
     /// Begins to read what the files say; empty when there are none.

@@ -81,7 +81,8 @@ public final class XrayCommand implements Subsystem {
                 .flags(ADMIN, NOSCRIPT, NO_MULTI, SKIP_SLOWLOG).runs(this::xray));
     }
 
-    /// Returns these gates plus one for traced commands, which checks the client gates one by one.
+    /// Returns these gates plus one for traced commands, which checks the client gates one by one, even those
+    /// that an untraced command skips.
     public List<CommandGate> watching(List<CommandGate> gates) {
         List<CommandGate> ofClients = gates.stream().filter(row -> row.origins().contains(CommandOrigin.CLIENT)).toList();
         List<CommandGate> all = new ArrayList<>(gates);
@@ -91,7 +92,7 @@ public final class XrayCommand implements Subsystem {
     }
 
     private Gate.Verdict check(List<CommandGate> gates, Session session, Command command, Request request) {
-        for (CommandGate row : gates.stream().filter(row -> row.isNeeded().getAsBoolean()).toList()) {
+        for (CommandGate row : gates.stream().filter(row -> row.isBuiltIn() || row.isNeeded().getAsBoolean()).toList()) {
             long start = clock.nanoTime();
             Gate.Verdict verdict = row.gate().check(session, command, request);
             long took = clock.nanoTime() - start;

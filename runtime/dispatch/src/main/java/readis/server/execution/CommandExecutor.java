@@ -35,13 +35,16 @@ public final class CommandExecutor {
 
     private final CommandTable table;
     private final List<CommandGate> allGates;
-    private final Map<CommandOrigin, Gate> gates = new EnumMap<>(CommandOrigin.class);
+    private final Map<CommandOrigin, GateChain> gates = new EnumMap<>(CommandOrigin.class);
     private final CommandHooks hooks;
     private final Keyspace keyspace;
     private final LoopClock clock;
     private final Statistics statistics;
     private long lastWarning;
     private boolean isReplaying;
+    private boolean areCommandsWatched = true;
+    /// How many of the running commands are scripts or transactions.
+    private int outerCommands;
 
     /// @param gates are checked in this order; the first that does not pass decides
     public CommandExecutor(CommandTable table, List<CommandGate> gates, CommandHooks hooks, Keyspace keyspace,
@@ -54,14 +57,14 @@ public final class CommandExecutor {
         this.statistics = statistics;
     }
 
-    /// Recomputes which gates are needed.
+    /// Makes the next command choose again which gates, hooks and listeners it can skip. Until then none is skipped.
+    ///
+    /// This happens by itself around every command that [may turn a feature on][#mayEnableFeatures]. Code that turns one on
+    /// outside a command must call it (law SRV-23).
     public void chooseGates() {
         gates.clear();
-    }
-
-    private Gate neededGates(CommandOrigin origin) {
-        return new GateChain(allGates.stream().filter(row -> row.origins().contains(origin) && row.isNeeded().getAsBoolean())
-                .map(CommandGate::gate).toList());
+        areCommandsWatched = true;
+        keyspace.skipNoListeners();
     }
 
     /// Runs a client's request and returns the reply. A postponed request is stored with the client.
@@ -93,7 +96,18 @@ public final class CommandExecutor {
     /// transaction, has already happened, so no gate may refuse it.
     public Gate.Verdict check(CommandOrigin origin, Session session, Command command, Request request) {
         return isReplaying && origin.isNested() ? Gate.Verdict.PASS
-                : gates.computeIfAbsent(origin, this::neededGates).check(session, command, request);
+                : gatesOf(origin).check(session, command, request);
+    }
+
+    private GateChain gatesOf(CommandOrigin origin) {
+        GateChain chosen = gates.get(origin);
+        if (chosen == null) {
+            chosen = GateChain.neededBy(origin, allGates);
+            gates.put(origin, chosen);
+            areCommandsWatched = hooks.watchesCommands();
+            keyspace.skipUnneededListeners();
+        }
+        return chosen;
     }
 
     private Reply stopped(CommandOrigin origin, Session session, Command command, Request request, Gate.Verdict verdict) {
@@ -118,32 +132,54 @@ public final class CommandExecutor {
 
     private Reply call(CommandOrigin origin, Session session, Command command, Request request) {
         long start = clock.nanoTime();
-        boolean holdsTime = runsOthers(command) && clock.holdInstant();
         int database = session.database();
-        ClientState client = ClientState.of(session);
-        client.runsCommand(true);
-        keyspace.leaveUntouched(client.isTouchless() && !command.name().equals("touch"));
-        keyspace.countLookups(!client.isObserver());
-        keyspace.effects().begin();
-        hooks.before(origin, session, command, request);
+        begin(origin, session, command, request);
         try {
             Reply reply = replyOf(command, session, request);
-            if (origin != CommandOrigin.AOF) {
-                long nanos = clock.nanoTime() - start;
-                count(origin, session, command, request, nanos, reply);
-                hooks.measured(session, database, command, request, nanos, origin == CommandOrigin.UNBLOCKED);
-            }
+            measure(origin, session, database, command, request, start, reply);
             return reply;
         } catch (OutOfMemoryError halfDone) {
             keyspace.effects().abandon();
             throw halfDone;
         } finally {
-            hooks.after(session, command, request);
-            keyspace.effects().end(database, request);
-            if (holdsTime) {
-                clock.releaseInstant();
-            }
+            end(session, database, command, request);
         }
+    }
+
+    private void begin(CommandOrigin origin, Session session, Command command, Request request) {
+        if (mayEnableFeatures(command)) {
+            chooseGates();
+        }
+        if (runsOthers(command) && outerCommands++ == 0) {
+            clock.holdInstant();
+        }
+        ClientState client = ClientState.of(session);
+        client.runsCommand(true);
+        keyspace.leaveUntouched(client.isTouchless() && !command.name().equals("touch"));
+        keyspace.countLookups(!client.isObserver());
+        keyspace.effects().begin();
+        if (areCommandsWatched) {
+            hooks.before(origin, session, command, request);
+        }
+    }
+
+    /// Propagates the command's effects, even if it failed.
+    private void end(Session session, int database, Command command, Request request) {
+        if (mayEnableFeatures(command)) {
+            chooseGates();
+        }
+        if (areCommandsWatched) {
+            hooks.after(session, command, request);
+        }
+        keyspace.effects().end(database, request);
+        if (runsOthers(command) && --outerCommands == 0) {
+            clock.releaseInstant();
+        }
+    }
+
+    /// CONFIG SET, REPLICAOF, MODULE LOAD, SUBSCRIBE, CLIENT TRACKING and so on: the commands that scripts may not call.
+    private static boolean mayEnableFeatures(Command command) {
+        return command.has(CommandFlag.ADMIN) || command.has(CommandFlag.NOSCRIPT) && !runsOthers(command);
     }
 
     /// EXEC and scripts run nested commands, for which TIME returns the outer command's start time.
@@ -160,9 +196,13 @@ public final class CommandExecutor {
         }
     }
 
-    /// A blocking command is counted when it finishes.
-    private void count(
-            CommandOrigin origin, Session session, Command command, Request request, long nanos, Reply reply) {
+    /// Feeds the statistics and the slow log. A blocking command is counted when it finishes, and AOF replay never.
+    private void measure(CommandOrigin origin, Session session, int database, Command command, Request request, long start,
+            Reply reply) {
+        if (origin == CommandOrigin.AOF) {
+            return;
+        }
+        long nanos = clock.nanoTime() - start;
         if (!origin.isNested()) {
             clock.advance(nanos);
             statistics.spent(nanos);
@@ -173,6 +213,7 @@ public final class CommandExecutor {
         if (!blocks) {
             count(command, nanos, reply);
         }
+        hooks.measured(session, database, command, request, nanos, origin == CommandOrigin.UNBLOCKED);
     }
 
     private void count(Command command, long nanos, Reply reply) {

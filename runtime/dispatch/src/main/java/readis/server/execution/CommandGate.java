@@ -1,24 +1,44 @@
 package readis.server.execution;
 
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import readis.protocol.command.Command;
+import readis.protocol.command.CommandFlag;
 import readis.protocol.command.Gate;
 
 /// A gate, and the commands that have to pass it.
 ///
 /// @param name its name in XRAY
 /// @param origins of those commands
-/// @param isNeeded whether it has anything to check; evaluated again after [CommandExecutor#chooseGates]
-public record CommandGate(String name, Gate gate, Set<CommandOrigin> origins, BooleanSupplier isNeeded) {
+/// @param flag if present, only commands with this flag
+/// @param isNeeded false while the gate would pass every command; see [CommandExecutor#chooseGates] for when it is evaluated
+/// @param isBuiltIn whether XRAY lists it even while it is not needed
+public record CommandGate(String name, Gate gate, Set<CommandOrigin> origins, Optional<CommandFlag> flag,
+        BooleanSupplier isNeeded, boolean isBuiltIn) {
 
     /// A gate for the commands of these origins.
     public static CommandGate gate(String name, Gate gate, CommandOrigin first, CommandOrigin... others) {
-        return new CommandGate(name, gate, EnumSet.of(first, others), () -> true);
+        return new CommandGate(name, gate, EnumSet.of(first, others), Optional.empty(), () -> true, true);
     }
 
-    /// A copy of this gate that is skipped while it has nothing to check.
-    public CommandGate when(BooleanSupplier needed) {
-        return new CommandGate(name, gate, origins, needed);
+    /// A copy that is skipped while its feature is off.
+    public CommandGate when(BooleanSupplier isOn) {
+        return new CommandGate(name, gate, origins, flag, isOn, true);
+    }
+
+    /// A copy that does not exist until a module or a test has installed a check.
+    public CommandGate whenInstalled(BooleanSupplier isInstalled) {
+        return new CommandGate(name, gate, origins, flag, isInstalled, false);
+    }
+
+    /// A copy that is skipped for commands without `required`.
+    public CommandGate onlyFor(CommandFlag required) {
+        return new CommandGate(name, gate, origins, Optional.of(required), isNeeded, isBuiltIn);
+    }
+
+    boolean appliesTo(Command command) {
+        return flag.isEmpty() || command.has(flag.get());
     }
 }

@@ -25,6 +25,11 @@ public interface CommandHooks {
         return false;
     }
 
+    /// False while [#before] and [#after] have nothing to do, so that they can be skipped.
+    default boolean watchesCommands() {
+        return true;
+    }
+
     /// The command has passed its gates, and runs now.
     default void before(CommandOrigin origin, Session session, Command command, Request request) {
     }

@@ -33,6 +33,11 @@ public final class WriteErrorGate {
         this.transactions = transactions;
     }
 
+    /// Whether persistence is configured, and so can fail.
+    public boolean isInUse() {
+        return saves.hasPoints() || aof.isInUse();
+    }
+
     /// Checks a client's request. PING is rejected too, so that health checks notice.
     public Gate.Verdict check(Session session, Command command, Request request) {
         Optional<String> failure = failure();
