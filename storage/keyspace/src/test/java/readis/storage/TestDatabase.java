@@ -1,12 +1,15 @@
 package readis.storage;
 
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.ReplyText;
 import readis.protocol.Request;
+import readis.protocol.command.CommandTable;
 import readis.protocol.command.Session;
 
 /// A keyspace with commands and a test clock, for the modules below the dispatcher. There is no gate but the arity check.
@@ -35,6 +38,11 @@ public final class TestDatabase {
         this(new Conversation(commands));
     }
 
+    /// @param policy decides, given the test clock, when a key has expired and whether it may be deleted
+    public TestDatabase(Rooms commands, Function<InstantSource, DeadlinePolicy> policy) {
+        this(new Conversation(commands, policy));
+    }
+
     private TestDatabase(Conversation conversation) {
         this.conversation = conversation;
         conversation.keyspace().listen(event -> events.add(describe(event)));
@@ -47,7 +55,7 @@ public final class TestDatabase {
 
     /// A database in which no key expires by itself, to [#replay] the effects of another one.
     public static TestDatabase replica(Rooms commands) {
-        return new TestDatabase(new Conversation(commands, _ -> _ -> false));
+        return new TestDatabase(commands, _ -> _ -> false);
     }
 
     /// Runs commands that set up a test.
@@ -121,6 +129,10 @@ public final class TestDatabase {
 
     public Keyspace keyspace() {
         return conversation.keyspace();
+    }
+
+    public CommandTable commands() {
+        return conversation.table();
     }
 
     /// The client that [#run] uses.
