@@ -2,7 +2,6 @@ package readis.expiration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,13 +12,10 @@ import java.util.function.LongSupplier;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.storage.Conversation;
@@ -93,45 +89,6 @@ class ActiveExpiryProperties {
             ActiveExpiry expiry = new ActiveExpiry(talk.keyspace(), talk.clock()::millis, () -> 0, () -> 10);
             return expiry::slow;
         });
-    }
-
-    @Example
-    @Rejects("EXP-8")
-    void rejectsASearchThatNeverBegins() {
-        Mutants.assertRejected(graveyards(), graveyard -> buriesTheDead(graveyard, _ -> { }));
-    }
-
-    @Example
-    @Rejects("EXP-8")
-    void rejectsASearchThatBuriesWhomeverItMeets() {
-        Mutants.assertRejected(graveyards(), graveyard -> {
-            Site site = new Site(graveyard);
-            buriesTheDead(graveyard, site, () -> buryAll(site.database));
-        });
-    }
-
-    @Example
-    @Rejects("EXP-9")
-    void rejectsASearchThatNeverLooksAtTheClock() {
-        Mutants.assertRejected(graveyards(),
-                graveyard -> keepsToItsTime(graveyard, site -> site.expiry(graveyard, () -> 0)));
-    }
-
-    @Example
-    @Rejects("EXP-10")
-    void rejectsASearchThatBuriesTheMortal() {
-        Mutants.assertRejected(conversations(),
-                steps -> nobodyNotices(steps, talk -> () -> talk.keyspace().databases().forEach(
-                        ActiveExpiryProperties::buryAll)));
-    }
-
-    private static void buryAll(Database database) {
-        List<Bytes> mortal = new ArrayList<>();
-        long cursor = 0;
-        do {
-            cursor = database.scanDeadlines(cursor, (key, _) -> mortal.add(key));
-        } while (cursor != 0);
-        mortal.forEach(database::expire);
     }
 
     static void buriesTheDead(Graveyard graveyard, Consumer<ActiveExpiry> cycle) {

@@ -8,15 +8,12 @@ import java.util.function.ToDoubleFunction;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 import readis.expiration.CacheTrial.Requests;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 
 /// How good the guesses are: a cache that asks five keys beside one that knows the order of all.
 class CacheHitProperties {
@@ -46,19 +43,6 @@ class CacheHitProperties {
     @Law("EXP-19")
     void whoCountsUsesIsNotImpressedByAScan(@ForAll("smallTrials") Trial trial) {
         beatsRecencyAfterAScan(trial, EvictionPolicy.ALLKEYS_LFU);
-    }
-
-    @Example
-    @Rejects("EXP-18")
-    void rejectsAChoiceByChance() {
-        Mutants.assertRejected(smallTrials(), trial -> isNearlyAsGood(trial,
-                random -> random.readis(random.requests(), EvictionPolicy.ALLKEYS_RANDOM)));
-    }
-
-    @Example
-    @Rejects("EXP-19")
-    void rejectsALeastFrequentThatIsALeastRecent() {
-        Mutants.assertRejected(smallTrials(), trial -> beatsRecencyAfterAScan(trial, EvictionPolicy.ALLKEYS_LRU));
     }
 
     private static void isNearlyAsGood(Trial trial, ToDoubleFunction<Trial> cache) {

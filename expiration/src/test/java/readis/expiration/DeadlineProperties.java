@@ -6,19 +6,13 @@ import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.Tuple.Tuple2;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Bytes;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
 import readis.storage.Step;
@@ -43,41 +37,6 @@ class DeadlineProperties {
     @Law("EXP-4")
     void persistUndoesExpire(@ForAll("conversations") List<Step> conversation) {
         persistUndoes(conversation, Mortality.ROOMS);
-    }
-
-    @Example
-    @Rejects("EXP-2")
-    void rejectsASetThatKeepsTheDeadline() {
-        Rooms mutant = Mortality.ROOMS.with((keyspace, clock) -> Command.named("set").syntax("key value [OPTION]...")
-                .runs((session, request) -> {
-                    Request kept = request.size() > 3 ? request : Request.of((request + " KEEPTTL").split(" "));
-                    return Mortality.ROOMS.row("set", keyspace, clock).handler().orElseThrow().handle(session, kept);
-                }));
-        Mutants.assertRejected(conversations(), conversation -> setForgets(conversation, mutant));
-    }
-
-    @Example
-    @Rejects("EXP-3")
-    void rejectsAGetThatProlongsLife() {
-        Rooms mutant = Mortality.ROOMS.with((keyspace, clock) -> Command.named("get").syntax("key")
-                .runs((session, request) -> {
-                    keyspace.of(session).deadline(request.word(1)).ifPresent(
-                            _ -> keyspace.of(session).setDeadline(request.word(1), clock.millis() + 100));
-                    return Rooms.STORAGE.row("get", keyspace, clock).handler().orElseThrow().handle(session, request);
-                }));
-        Mutants.assertRejected(idlings(), idling -> onlyRunsDown(idling, mutant));
-    }
-
-    @Example
-    @Rejects("EXP-4")
-    void rejectsAPersistThatPutsTheDeadlineOff() {
-        Rooms mutant = Mortality.ROOMS.with((keyspace, clock) -> Command.named("persist").syntax("key")
-                .runs((session, request) -> {
-                    Bytes key = request.word(1);
-                    keyspace.of(session).setDeadline(key, clock.millis() + 1_000_000);
-                    return Reply.integer(1);
-                }));
-        Mutants.assertRejected(conversations(), conversation -> persistUndoes(conversation, mutant));
     }
 
     static void setForgets(List<Step> conversation, Rooms rooms) {

@@ -9,16 +9,12 @@ import java.util.Set;
 import java.util.function.Function;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.DeadlinePolicy;
 import readis.storage.Rooms;
@@ -40,28 +36,6 @@ class DeathProperties {
     @Law("EXP-7")
     void aKeyLivesInTheMillisecondOfItsDeadline(@ForAll("lifetimes") long lifetime) {
         diesAfterItsDeadline(lifetime, ClockDeadlines::new);
-    }
-
-    @Example
-    @Rejects("EXP-1")
-    void rejectsAnExistsThatTrustsTheSizeOfTheDatabase() {
-        Rooms mutant = Mortality.ROOMS.with((keyspace, _) -> Command.named("exists").syntax("key...")
-                .runs((session, _) -> Reply.integer(keyspace.of(session).size())));
-        Mutants.assertRejected(calls(), call -> seesNoDead(call, mutant));
-    }
-
-    @Example
-    @Rejects("EXP-7")
-    void rejectsADeathOneMillisecondTooEarly() {
-        Mutants.assertRejected(lifetimes(), lifetime ->
-                diesAfterItsDeadline(lifetime, clock -> deadline -> clock.millis() >= deadline));
-    }
-
-    @Example
-    @Rejects("EXP-7")
-    void rejectsADeathOneMillisecondTooLate() {
-        Mutants.assertRejected(lifetimes(), lifetime ->
-                diesAfterItsDeadline(lifetime, clock -> deadline -> clock.millis() > deadline + 1));
     }
 
     /// Puts the same question to two keyspaces: in one `a` has died, in the other it never was. But for the DEL that

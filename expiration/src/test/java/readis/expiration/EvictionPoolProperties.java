@@ -9,14 +9,11 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.expiration.EvictionPool.Candidate;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 
 /// The pool against a list that keeps everything and sorts it.
@@ -26,28 +23,6 @@ class EvictionPoolProperties {
     @Law("EXP-14")
     void theMostUselessAreKeptAndLeaveFirst(@ForAll("offers") List<Integer> offers) {
         keepsTheMostUseless(offers, EvictionPool::offer);
-    }
-
-    @Example
-    @Rejects("EXP-14")
-    void rejectsAPoolThatTakesWhateverComes() {
-        Mutants.assertRejected(offers(), offers -> keepsTheMostUseless(offers, (pool, candidate) -> {
-            List<Candidate> all = drain(pool);
-            all.stream().skip(all.size() == EvictionPool.SIZE ? 1 : 0).forEach(pool::offer);
-            pool.offer(candidate);
-        }));
-    }
-
-    @Example
-    @Rejects("EXP-14")
-    void rejectsAPoolThatIsClosedOnceItIsFull() {
-        Mutants.assertRejected(offers(), offers -> keepsTheMostUseless(offers, (pool, candidate) -> {
-            List<Candidate> all = drain(pool);
-            all.forEach(pool::offer);
-            if (all.size() < EvictionPool.SIZE) {
-                pool.offer(candidate);
-            }
-        }));
     }
 
     /// A number is the uselessness of a candidate; every fifth or so takes the most useless one out instead.

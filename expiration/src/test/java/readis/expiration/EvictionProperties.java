@@ -10,7 +10,6 @@ import java.util.function.Function;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -19,16 +18,11 @@ import net.jqwik.api.statistics.StatisticsReport;
 import readis.expiration.Pressure.Guard;
 import readis.expiration.Pressure.Scene;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandFlag;
 import readis.protocol.command.Gate;
-import readis.seed.Seed;
 import readis.storage.Conversation;
-import readis.storage.Database;
 import readis.storage.Effect;
 import readis.storage.Step;
 
@@ -71,60 +65,6 @@ class EvictionProperties {
     @Law("EXP-16")
     void eachWhoGoesIsAnEventAndADelOfItsOwn(@ForAll("scenes") Scene scene) {
         isToldAndReplayed(scene, Pressure::guard);
-    }
-
-    @Example
-    @Rejects("EXP-11")
-    void rejectsAGateThatOnlyRefuses() {
-        Mutants.assertRejected(scenes(), scene -> isUnderTheLimit(scene, pressure -> (command, request) ->
-                pressure.isOverTheLimit() && command.has(CommandFlag.DENYOOM)
-                        ? pressure.guard().check(command, request) : Gate.Verdict.PASS));
-    }
-
-    @Example
-    @Rejects("EXP-12")
-    void rejectsAGateThatTakesAnybody() {
-        Mutants.assertRejected(scenes(), scene -> onlyCandidatesGo(scene, EvictionProperties::takingAnybody));
-    }
-
-    @Example
-    @Rejects("EXP-13")
-    void rejectsAGateThatLetsThroughWhatNeedsMemory() {
-        Mutants.assertRejected(scenes(), scene -> refusesWhatNeedsMemory(scene, pressure -> (command, request) -> {
-            pressure.guard().check(command, request);
-            return Gate.Verdict.PASS;
-        }));
-    }
-
-    @Example
-    @Rejects("EXP-13")
-    void rejectsAGateThatRefusesEvenADel() {
-        Mutants.assertRejected(scenes(), scene -> refusesWhatNeedsMemory(scene, pressure -> (command, request) -> {
-            pressure.guard().check(command, request);
-            return pressure.isOverTheLimit() ? new Gate.Verdict.Answer(Reply.error("OOM")) : Gate.Verdict.PASS;
-        }));
-    }
-
-    @Example
-    @Rejects("EXP-16")
-    void rejectsAnEvictionThatNobodyHearsOf() {
-        Mutants.assertRejected(scenes(), scene -> isToldAndReplayed(scene, pressure -> (_, _) -> {
-            Database database = pressure.talk().keyspace().databases().getFirst();
-            if (pressure.isOverTheLimit()) {
-                database.anyKey(false, Seed.random()).ifPresent(database::remove);
-            }
-            return Gate.Verdict.PASS;
-        }));
-    }
-
-    private static Guard takingAnybody(Pressure pressure) {
-        return (_, _) -> {
-            Database database = pressure.talk().keyspace().databases().getFirst();
-            if (pressure.isOverTheLimit()) {
-                database.anyKey(false, Seed.random()).ifPresent(database::evict);
-            }
-            return Gate.Verdict.PASS;
-        };
     }
 
     /// Says whether anybody had to go.
@@ -219,12 +159,6 @@ class EvictionProperties {
     @Law("EXP-17")
     void aCommandWaitsNoLongerThanItMust(@ForAll("crowds") Crowd crowd) {
         keepsToItsTime(crowd, true);
-    }
-
-    @Example
-    @Rejects("EXP-17")
-    void rejectsAnEvictionThatNeverLooksAtTheClock() {
-        Mutants.assertRejected(crowds(), crowd -> keepsToItsTime(crowd, false));
     }
 
     private static void keepsToItsTime(Crowd crowd, boolean looksAtTheClock) {

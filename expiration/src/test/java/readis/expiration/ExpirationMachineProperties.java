@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.Supplier;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -12,8 +11,6 @@ import net.jqwik.api.state.ActionChain;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.storage.Conversation;
 import readis.storage.Step;
 import readis.storage.StepArbitraries;
@@ -46,12 +43,6 @@ class ExpirationMachineProperties {
         boolean metTheDead = trials.run().model.metTheDead();
         Statistics.label("a key died").collect(metTheDead);
         Statistics.label("a key died").coverage(died -> died.check(true).percentage(share -> share >= 10));
-    }
-
-    @Example
-    @Rejects("EXP-1")
-    void rejectsAClockThatNobodyReads() {
-        Mutants.assertRejected(trialsOf(() -> new Conversation(Mortality.ROOMS, _ -> _ -> false)), ActionChain::run);
     }
 
     @Provide

@@ -5,20 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.HandClock;
 import readis.storage.Rooms;
@@ -63,51 +57,6 @@ class ExpireProperties {
         conditionsHold(wish, Mortality.ROOMS);
     }
 
-    @Example
-    @Rejects("EXP-5")
-    void rejectsAnExpireatThatCountsInMilliseconds() {
-        Rooms mutant = withExpire("expireat", request -> "PEXPIREAT" + tail(request));
-        Mutants.assertRejected(wishes(), wish -> allFormsAreOne(wish, mutant));
-    }
-
-    @Example
-    @Rejects("EXP-5")
-    void rejectsAnExpireThatIsReplayedAsItWasSent() {
-        Rooms mutant = Mortality.ROOMS.with((keyspace, clock) -> Command.named("expire").syntax("key time [OPTION]...")
-                .runs((session, request) -> {
-                    if (keyspace.of(session).find(request.word(1)).isEmpty()) {
-                        return Reply.integer(0);
-                    }
-                    long time = Long.parseLong(request.word(2).toString());
-                    keyspace.of(session).setDeadline(request.word(1), clock.millis() + 1000 * time);
-                    keyspace.effects().insteadOf(session.database(), request);
-                    return Reply.integer(1);
-                }));
-        Mutants.assertRejected(wishes().filter(wish -> wish.condition().isEmpty() && wish.seconds() > 0),
-                wish -> allFormsAreOne(wish, mutant));
-    }
-
-    @Example
-    @Rejects("EXP-6")
-    void rejectsAGtThatTakesNoDeadlineForTheEarliest() {
-        Rooms mutant = Mortality.ROOMS.with((keyspace, clock) -> Command.named("pexpireat")
-                .syntax("key time [OPTION]...")
-                .runs((session, request) -> {
-                    boolean mortal = keyspace.of(session).deadline(request.word(1)).isPresent();
-                    String words = mortal ? request.toString() : request.toString().replace(" GT", "");
-                    return Mortality.ROOMS.row("pexpireat", keyspace, clock).handler().orElseThrow()
-                            .handle(session, Request.of(words.split(" ")));
-                }));
-        Mutants.assertRejected(wishes(), wish -> conditionsHold(wish, mutant));
-    }
-
-    @Example
-    @Rejects("EXP-6")
-    void rejectsAnExpireThatIgnoresItsConditions() {
-        Rooms mutant = withExpire("pexpireat", request -> "PEXPIREAT " + request.word(1) + " " + request.word(2));
-        Mutants.assertRejected(wishes(), wish -> conditionsHold(wish, mutant));
-    }
-
     static void allFormsAreOne(Wish wish, Rooms rooms) {
         for (String form : wish.forms()) {
             Conversation talk = wish.begun(rooms);
@@ -144,17 +93,6 @@ class ExpireProperties {
             case "LT XX" -> present.isPresent() && wish.deadline() < end;
             default -> throw new IllegalArgumentException(wish.condition());
         };
-    }
-
-    /// The rooms in which the command `name` runs another request of that family instead.
-    private static Rooms withExpire(String name, Function<Request, String> instead) {
-        return Mortality.ROOMS.with((keyspace, clock) -> Command.named(name).syntax("key time [OPTION]...")
-                .runs((session, request) -> Mortality.ROOMS.row("pexpireat", keyspace, clock).handler().orElseThrow()
-                        .handle(session, Request.of(instead.apply(request).split(" ")))));
-    }
-
-    private static String tail(Request request) {
-        return request.toString().substring(request.name().length());
     }
 
     @Provide

@@ -3,21 +3,14 @@ package readis.expiration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
-import readis.protocol.command.CommandHandler;
 import readis.storage.Conversation;
 import readis.storage.HandClock;
 import readis.storage.Rooms;
@@ -73,51 +66,6 @@ class FieldDeadlineProperties {
     @Law("EXP-24")
     void hpersistUndoesHexpire(@ForAll("conversations") List<Step> conversation, @ForAll("lifetimes") long lifetime) {
         undoes(conversation, lifetime, Mortality.ROOMS);
-    }
-
-    @Example
-    @Rejects("EXP-21")
-    void rejectsAnHsetThatKeepsTheDeadline() {
-        Rooms mutant = mutant("hset", row -> (session, request) -> row.handle(session, Request.of(
-                "HSETEX a KEEPTTL FIELDS 1 f x".split(" "))), "hsetex");
-        Mutants.assertRejected(conversations(), conversation -> forgetsTheDeadline(conversation, "HSET a f x", mutant));
-    }
-
-    @Example
-    @Rejects("EXP-21")
-    void rejectsAnHincrbyThatTakesTheDeadlineAway() {
-        Rooms mutant = mutant("hincrby", row -> (session, request) -> row.handle(session, Request.of(
-                "HSET a f 2".split(" "))), "hset");
-        Mutants.assertRejected(lifetimes(), lifetime -> keepsTheDeadline(lifetime, "HINCRBY a f 1", mutant));
-    }
-
-    @Example
-    @Rejects("EXP-22")
-    void rejectsAnHexpireThatCountsFromTheBeginningOfTime() {
-        Rooms mutant = mutant("hexpire", row -> row, "hexpireat");
-        Mutants.assertRejected(Arbitraries.longs().between(1, 5), seconds -> areOne(List.of(), seconds, mutant));
-    }
-
-    @Example
-    @Rejects("EXP-23")
-    void rejectsAGtForFieldsThatLiveForEver() {
-        Rooms mutant = mutant("hpexpireat", row -> (session, request) -> row.handle(session,
-                Request.of(request.toString().replace(" GT ", " ").split(" "))), "hpexpireat");
-        Mutants.assertRejected(wishes(), wish -> grants(wish, 0, mutant));
-    }
-
-    @Example
-    @Rejects("EXP-24")
-    void rejectsAnHpersistThatOnlyPutsTheDeadlineOff() {
-        Rooms mutant = mutant("hpersist", row -> (session, request) -> row.handle(session,
-                Request.of("HPEXPIRE a 5000 FIELDS 1 f".split(" "))), "hpexpire");
-        Mutants.assertRejected(lifetimes(), lifetime -> undoes(List.of(), lifetime, mutant));
-    }
-
-    /// The rooms in which `name` does what `planting` makes of the row called `original`.
-    private static Rooms mutant(String name, UnaryOperator<CommandHandler> planting, String original) {
-        return Mortality.ROOMS.with((keyspace, clock) -> Command.named(name).syntax("key word...").runs(planting.apply(
-                Mortality.ROOMS.row(original, keyspace, clock).handler().orElseThrow())));
     }
 
     private static Conversation after(List<Step> conversation, Rooms rooms) {

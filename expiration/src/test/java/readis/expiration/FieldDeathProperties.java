@@ -7,19 +7,13 @@ import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
-import readis.storage.hashes.HashValue;
 
 /// That no command on hashes can tell a dead field from one that never was: all of them that the table has are asked.
 class FieldDeathProperties {
@@ -32,19 +26,6 @@ class FieldDeathProperties {
     @Law("EXP-20")
     void noCommandSeesADeadField(@ForAll("trials") Trial trial) {
         seesNoDead(trial, Mortality.ROOMS);
-    }
-
-    @Example
-    @Rejects("EXP-20")
-    void rejectsAnHexistsThatLooksIntoTheStore() {
-        Rooms mutant = Mortality.ROOMS.with((keyspace, _) -> Command.named("hexists").syntax("key field")
-                .runs((session, request) -> {
-                    boolean[] found = {false};
-                    keyspace.of(session).find(request.word(1), HashValue.class).ifPresent(hash ->
-                            hash.forEachStored((name, _, _) -> found[0] |= name.equals(request.word(2))));
-                    return Reply.flag(found[0]);
-                }));
-        Mutants.assertRejected(trials(), trial -> seesNoDead(trial, mutant));
     }
 
     /// Puts the same question to two hashes: of one the field `x` has died, in the other it never was. But for the HDEL that

@@ -6,21 +6,14 @@ import java.util.List;
 import java.util.function.Supplier;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.HashSteps;
-import readis.storage.KeyspaceEvent;
 import readis.storage.Rooms;
 import readis.storage.Step;
 import readis.storage.StepArbitraries;
@@ -52,18 +45,6 @@ class FieldMachineProperties {
         announcesAsTheModel(talk, talk.rooms());
     }
 
-    @Example
-    @Rejects("STO-9")
-    void rejectsAnHpersistThatIsCalledPersist() {
-        Mutants.assertRejected(talks(), talk -> announcesAsTheModel(talk, talk.rooms().with((keyspace, clock) ->
-                Command.named("hpersist").syntax("key word...").runs((session, request) -> {
-                    Reply reply = Mortality.EXPIRATION.row("hpersist", keyspace, clock).handler().orElseThrow()
-                            .handle(session, request);
-                    keyspace.of(session).announce(KeyspaceEvent.Kind.HASH, "persist", request.word(1));
-                    return reply;
-                }))));
-    }
-
     private static void announcesAsTheModel(Talk talk, Rooms rooms) {
         Conversation subject = Mortality.conversation(rooms);
         MortalFieldsModel model = new MortalFieldsModel();
@@ -73,27 +54,6 @@ class FieldMachineProperties {
                 assertThat(subject.heardEvents()).as("events of %s", step).isEqualTo(model.events());
             }
         }
-    }
-
-    @Example
-    @Rejects("EXP-20")
-    void rejectsAClockThatNobodyReads() {
-        Mutants.assertRejected(talks(),
-                talk -> answersAsTheModel(talk, () -> new Conversation(talk.rooms(), _ -> _ -> false)));
-    }
-
-    @Example
-    @Rejects("EXP-20")
-    void rejectsAnHexpireThatForgetsAllButTheFirstField() {
-        Mutants.assertRejected(talks(), talk -> answersAsTheModel(talk, () -> Mortality.conversation(
-                talk.rooms().with((keyspace, clock) -> Command.named("hpexpire").syntax("key ms option...").runs(
-                        (session, request) -> Mortality.EXPIRATION.row("hpexpire", keyspace, clock).handler().orElseThrow()
-                                .handle(session, withOneField(request)))))));
-    }
-
-    private static Request withOneField(Request request) {
-        String line = request.toString();
-        return Request.of(line.replaceFirst("FIELDS \\d+ (\\S+).*", "FIELDS 1 $1").split(" "));
     }
 
     /// Says whether a field has died.

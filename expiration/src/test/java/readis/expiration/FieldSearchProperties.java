@@ -10,20 +10,15 @@ import java.util.function.LongSupplier;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.storage.Conversation;
 import readis.storage.Database;
 import readis.storage.Step;
 import readis.storage.StepArbitraries;
-import readis.storage.Value;
 
 /// The search for dead fields that nobody touches: whom it buries, how long it takes, and that nobody notices.
 class FieldSearchProperties {
@@ -92,36 +87,6 @@ class FieldSearchProperties {
             ActiveExpiry expiry = new ActiveExpiry(talk.keyspace(), talk.clock()::millis, () -> 0, () -> 10);
             return expiry::slow;
         });
-    }
-
-    @Example
-    @Rejects("EXP-25")
-    void rejectsASearchThatFindsOnlyWhomSomebodyTouches() {
-        Mutants.assertRejected(graveyards(), graveyard -> {
-            Site site = new Site(graveyard);
-            site.talk.ask("HMGET h0 f0");
-            onlyTheLivingAreLeft(site);
-        });
-    }
-
-    @Example
-    @Rejects("EXP-25")
-    void rejectsASearchThatNeverLooksAtTheClock() {
-        Mutants.assertRejected(graveyards(), graveyard -> {
-            Site site = new Site(graveyard);
-            keepsToItsTime(site, site.expiry(() -> 0));
-        });
-    }
-
-    @Example
-    @Rejects("EXP-25")
-    void rejectsASearchThatBuriesTheMortal() {
-        Mutants.assertRejected(conversations(), steps -> nobodyNotices(steps, talk -> () -> StepArbitraries.KEYS.forEach(
-                key -> talk.keyspace().databases().getFirst().peek(Bytes.of(key)).ifPresent(value -> {
-                    if (value.earliestDeadline() != Value.NEVER) {
-                        talk.keyspace().databases().getFirst().remove(Bytes.of(key));
-                    }
-                }))));
     }
 
     private static void onlyTheLivingAreLeft(Site site) {

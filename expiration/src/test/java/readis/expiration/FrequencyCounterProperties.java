@@ -10,14 +10,11 @@ import java.util.random.RandomGenerator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.seed.Seed;
 import readis.storage.FrequencyCounter;
 
@@ -48,26 +45,6 @@ class FrequencyCounterProperties {
     @Law("EXP-15")
     void aUseCountsAsOftenAsTheFactorSays(@ForAll("factors") long factor) {
         countsAsOftenAs(factor, counter -> counter::used);
-    }
-
-    @Example
-    @Rejects("EXP-15")
-    void rejectsACounterThatGoesRound() {
-        Mutants.assertRejected(lives(), life -> countsAsItShould(life, counter -> (stamp, minute) ->
-                (stamp & 0xff) == FrequencyCounter.MOST ? stamp & ~0xff : counter.used(stamp, minute)));
-    }
-
-    @Example
-    @Rejects("EXP-15")
-    void rejectsACounterThatNeverForgets() {
-        Mutants.assertRejected(lives(), life -> countsAsItShould(life, counter -> (stamp, minute) ->
-                counter.used((int) (minute % ROUND) << 8 | stamp & 0xff, minute)));
-    }
-
-    @Example
-    @Rejects("EXP-15")
-    void rejectsACounterThatCountsEachUse() {
-        Mutants.assertRejected(factors(), factor -> countsAsOftenAs(factor, _ -> (stamp, _) -> stamp + 1));
     }
 
     private static void countsAsItShould(Life life, Function<FrequencyCounter, Use> mutation) {

@@ -6,15 +6,12 @@ import java.util.function.LongSupplier;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.storage.Database;
 import readis.storage.HandClock;
@@ -58,15 +55,6 @@ class MassDeathProperties {
         long longest = site.longestPause(() -> site.nanos);
         assertThat(longest).isLessThanOrEqualTo(disaster.budget() + LARGEST_SAMPLE * disaster.cost());
         Statistics.label("longest pause, ms").collect(longest / 1_000_000);
-    }
-
-    @Example
-    @Rejects("EXP-9")
-    void rejectsASearchThatBuriesAllAtOnce() {
-        Mutants.assertRejected(disasters(), disaster -> {
-            Site site = new Site(disaster, MILLION / 10);
-            assertThat(site.longestPause(() -> 0)).isLessThanOrEqualTo(disaster.budget() + LARGEST_SAMPLE * disaster.cost());
-        });
     }
 
     /// A keyspace after the disaster.

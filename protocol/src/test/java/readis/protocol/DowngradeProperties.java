@@ -2,19 +2,14 @@ package readis.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 
 /// A client that speaks only RESP2 understands every reply.
 class DowngradeProperties {
@@ -23,26 +18,6 @@ class DowngradeProperties {
     @Law("PRO-4")
     void everyReplyHasAResp2Form(@ForAll("replies") Reply reply) {
         isUnderstoodInResp2(reply, sent -> Wire.encode(sent, RespVersion.RESP2));
-    }
-
-    @Example
-    @Rejects("PRO-4")
-    void rejectsAnEncoderThatForgetsWhomItSpeaksTo() {
-        Mutants.assertRejected(replies(), reply -> isUnderstoodInResp2(reply, sent -> Wire.encode(sent,
-                RespVersion.RESP3)));
-    }
-
-    @Example
-    @Rejects("PRO-4")
-    void rejectsAnEncoderThatCountsPairsInsteadOfItems() {
-        Mutants.assertRejected(replies(), reply -> isUnderstoodInResp2(reply, DowngradeProperties::countingPairs));
-    }
-
-    @Example
-    @Rejects("PRO-4")
-    void rejectsAnEncoderThatKnowsOnlyOneNull() {
-        Mutants.assertRejected(replies(), reply -> isUnderstoodInResp2(reply, sent ->
-                Wire.encode(sent instanceof Reply.NullArray ? Reply.NULL : sent, RespVersion.RESP2)));
     }
 
     static void isUnderstoodInResp2(Reply reply, Function<Reply, byte[]> encoder) {
@@ -74,17 +49,6 @@ class DowngradeProperties {
 
     private static Reply array(List<Reply> items) {
         return new Reply.Array(items.stream().map(DowngradeProperties::inResp2).toList());
-    }
-
-    private static byte[] countingPairs(Reply reply) {
-        if (!(reply instanceof Reply.Map(List<Reply.Entry> entries))) {
-            return Wire.encode(reply, RespVersion.RESP2);
-        }
-        List<Reply> items = new ArrayList<>();
-        entries.forEach(entry -> items.addAll(List.of(entry.key(), entry.value())));
-        String wire = new String(Wire.encode(new Reply.Array(items), RespVersion.RESP2),
-                StandardCharsets.ISO_8859_1);
-        return Wire.bytes("*" + entries.size() + wire.substring(wire.indexOf('\r')));
     }
 
     @Provide

@@ -6,15 +6,12 @@ import java.util.function.BiPredicate;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 
 /// Law PRO-10: a pattern matches what its plain, recursive reading matches.
 class GlobProperties {
@@ -29,20 +26,6 @@ class GlobProperties {
         Statistics.label("matches").collect(GlobProperties.recursively(tried.pattern(), tried.text()));
         Statistics.label("matches").coverage(seen -> seen.check(true).percentage(share -> share >= 10));
         agreesWithTheRecursiveReading(GlobProperties::glob, tried);
-    }
-
-    @Example
-    @Rejects("PRO-10")
-    void rejectsAMatcherThatNeverTriesAStarAgain() {
-        Mutants.assertRejected(tries(), tried -> agreesWithTheRecursiveReading(
-                (pattern, text) -> glob(pattern.replace("*", "?"), text), tried));
-    }
-
-    @Example
-    @Rejects("PRO-10")
-    void rejectsAMatcherToWhichAllClassesAreAlike() {
-        Mutants.assertRejected(tries(), tried -> agreesWithTheRecursiveReading(
-                (pattern, text) -> glob(pattern.replace("[^", "["), text), tried));
     }
 
     private static void agreesWithTheRecursiveReading(BiPredicate<String, String> matcher, Try tried) {

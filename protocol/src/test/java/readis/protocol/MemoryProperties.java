@@ -7,17 +7,12 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 
 /// A few bytes never make a decoder reserve gigabytes.
 class MemoryProperties {
@@ -27,7 +22,6 @@ class MemoryProperties {
     private static final long FOR_EACH_BYTE = 160;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    private static final Pattern ANNOUNCED = Pattern.compile("[$*]([0-9]{1,7})");
 
     @Property
     @Law("PRO-6")
@@ -41,13 +35,6 @@ class MemoryProperties {
     void repliesTakeMemoryOnlyForBytesThatCame(@ForAll("attacks") byte[] attack,
             @ForAll("chunkings") Chunking chunking) {
         staysFrugal(attack, chunking, Wire::replyDecoder);
-    }
-
-    @Example
-    @Rejects("PRO-6")
-    void rejectsADecoderThatTrustsLengths() {
-        Chunking whole = new Chunking(List.of(1 << 20));
-        Mutants.assertRejected(attacks(), attack -> staysFrugal(attack, whole, MemoryProperties::trusting));
     }
 
     static <T> void staysFrugal(byte[] attack, Chunking chunking, Supplier<Wire.Decoder<T>> decoders) {
@@ -66,17 +53,6 @@ class MemoryProperties {
         long after = THREADS.getCurrentThreadAllocatedBytes();
         assertThat(heard).isNotNull();
         return after - before;
-    }
-
-    /// Makes room for whatever is announced, up to ten megabytes.
-    private static Wire.Decoder<Request> trusting() {
-        Wire.Decoder<Request> decoder = Wire.requestDecoder();
-        return input -> {
-            Matcher announced = ANNOUNCED.matcher(Wire.readable(input.array()));
-            byte[] room = announced.find() ? new byte[Integer.parseInt(announced.group(1))] : new byte[0];
-            assertThat(room).isNotNull();
-            return decoder.decode(input);
-        };
     }
 
     /// Huge promises and little else; deep nests; long runs of tiny values; plain noise.

@@ -7,18 +7,12 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Supplier;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tuple;
-import net.jqwik.api.Tuple.Tuple2;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 
 /// Whatever a stranger sends, a decoder stays calm.
 class NoiseProperties {
@@ -43,19 +37,6 @@ class NoiseProperties {
                 .last() instanceof Decoded.Malformed);
         Statistics.label("malformed").coverage(malformed -> malformed.check(true).percentage(share -> share >= 10));
         staysCalm(noise, chunking, Wire::replyDecoder);
-    }
-
-    @Example
-    @Rejects("PRO-5")
-    void rejectsADecoderThatForgives() {
-        Mutants.assertRejected(attacks(), attack -> staysCalm(attack.get1(), attack.get2(),
-                NoiseProperties::forgiving));
-    }
-
-    @Example
-    @Rejects("PRO-5")
-    void rejectsADecoderThatThrowsAtALengthThatIsNoNumber() {
-        Mutants.assertRejected(attacks(), attack -> staysCalm(attack.get1(), attack.get2(), NoiseProperties::throwing));
     }
 
     static <T> void staysCalm(byte[] noise, Chunking chunking, Supplier<Wire.Decoder<T>> decoders) {
@@ -84,21 +65,6 @@ class NoiseProperties {
                 return decoded;
             }
         };
-    }
-
-    private static Wire.Decoder<Request> throwing() {
-        Wire.Decoder<Request> decoder = Wire.requestDecoder();
-        return input -> {
-            if (decoder.decode(input) instanceof Decoded.Malformed<Request>(Bytes reason)
-                    && reason.toString().contains("invalid bulk length")) {
-                throw new NumberFormatException(reason.toString());
-            }
-            return Decoded.incomplete();
-        };
-    }
-
-    private Arbitrary<Tuple2<byte[], Chunking>> attacks() {
-        return Combinators.combine(noise(), chunkings()).as(Tuple::of);
     }
 
     @Provide

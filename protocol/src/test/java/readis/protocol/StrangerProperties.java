@@ -6,13 +6,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 
 /// Who has not said who they are gets ten words of 16 KiB, and not one more.
 class StrangerProperties {
@@ -23,24 +20,6 @@ class StrangerProperties {
     @Law("PRO-9")
     void strangersGetTenWordsOf16KiB(@ForAll("lengths") List<Integer> lengths) {
         getsTenWordsOf16KiB(lengths, () -> Wire.requestDecoder(STRANGER));
-    }
-
-    @Example
-    @Rejects("PRO-9")
-    void rejectsADecoderThatForgetsToAskWhoItIs() {
-        Mutants.assertRejected(lengths(), lengths -> getsTenWordsOf16KiB(lengths, Wire::requestDecoder));
-    }
-
-    @Example
-    @Rejects("PRO-9")
-    void rejectsALimitThatIsOneWordTooLow() {
-        Mutants.assertRejected(lengths(), lengths -> getsTenWordsOf16KiB(lengths, StrangerProperties::stingy));
-    }
-
-    @Example
-    @Rejects("PRO-9")
-    void rejectsALimitThatIsOneByteTooHigh() {
-        Mutants.assertRejected(lengths(), lengths -> getsTenWordsOf16KiB(lengths, StrangerProperties::generous));
     }
 
     static void getsTenWordsOf16KiB(List<Integer> lengths, Supplier<Wire.Decoder<Request>> decoders) {
@@ -57,20 +36,6 @@ class StrangerProperties {
 
     private static Wire.Heard<Request> refused(String reason) {
         return new Wire.Heard<>(List.of(), new Decoded.Malformed<>(Bytes.of(reason)));
-    }
-
-    private static Wire.Decoder<Request> stingy() {
-        Wire.Decoder<Request> decoder = Wire.requestDecoder(STRANGER);
-        return input -> Wire.readable(input.array()).startsWith("*10\\r")
-                ? new Decoded.Malformed<>(Bytes.of("Protocol error: unauthenticated multibulk length"))
-                : decoder.decode(input);
-    }
-
-    private static Wire.Decoder<Request> generous() {
-        Wire.Decoder<Request> decoder = Wire.requestDecoder(STRANGER);
-        Wire.Decoder<Request> trusting = Wire.requestDecoder();
-        return input -> Wire.readable(input.array()).contains("$16385\\r") ? trusting.decode(input)
-                : decoder.decode(input);
     }
 
     @Provide

@@ -8,7 +8,7 @@ import java.util.List;
 /// The wire, for tests: values become bytes, and bytes in pieces become values.
 public final class Wire {
 
-    /// A decoder on trial, the real one or a mutant.
+    /// A decoder on trial.
     @FunctionalInterface
     public interface Decoder<T> {
         Decoded<T> decode(ByteBuffer input);

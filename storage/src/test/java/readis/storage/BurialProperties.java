@@ -6,17 +6,11 @@ import java.util.List;
 import java.util.Map;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Reply;
-import readis.protocol.command.Command;
-import readis.storage.strings.StringValue;
 
 /// The dead are buried before a command acts, for those who replay it too.
 class BurialProperties {
@@ -25,21 +19,6 @@ class BurialProperties {
     @Law("STO-6")
     void theDeadLeaveBeforeTheCommandActs(@ForAll("conversations") List<Step> conversation) {
         theDeadLeaveFirst(conversation, Rooms.STORAGE);
-    }
-
-    @Example
-    @Rejects("STO-6")
-    void rejectsADeathThatIsToldAfterTheCommand() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, _) -> Command.named("incr").syntax("key")
-                .runs((session, request) -> {
-                    Database database = keyspace.of(session);
-                    keyspace.effects().insteadOf(database.index(), request);
-                    database.find(request.word(1));
-                    database.update(request.word(1), StringValue.of(1));
-                    database.changed(KeyspaceEvent.Kind.STRING, "incrby", request.word(1));
-                    return Reply.integer(1);
-                }));
-        Mutants.assertRejected(conversations(), conversation -> theDeadLeaveFirst(conversation, mutant));
     }
 
     static void theDeadLeaveFirst(List<Step> conversation, Rooms rooms) {

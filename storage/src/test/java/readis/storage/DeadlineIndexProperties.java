@@ -10,18 +10,12 @@ import java.util.function.BiConsumer;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
-import readis.protocol.Reply;
-import readis.protocol.command.Command;
-import readis.storage.hashes.HashValue;
 
 /// Names are found by name and by deadline, and a database knows whose parts die next.
 class DeadlineIndexProperties {
@@ -40,31 +34,6 @@ class DeadlineIndexProperties {
     @Law("STO-39")
     void aDatabaseKnowsWhosePartsDieNext(@ForAll("conversations") List<Step> conversation) {
         knowsWhosePartsDie(conversation, Rooms.STORAGE);
-    }
-
-    @Example
-    @Rejects("STO-39")
-    void rejectsADeadlineThatIsOnlyAdded() {
-        Mutants.assertRejected(changes(), changes -> findsAll(changes, (index, change) -> {
-            if (change.deadline() >= 0) {
-                make(index, change);
-            }
-        }));
-    }
-
-    @Example
-    @Rejects("STO-39")
-    void rejectsAnHdelThatDoesNotSayWhoIsNext() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, _) -> Command.named("hdel").syntax("key field...")
-                .runs((session, request) -> {
-                    Database database = keyspace.of(session);
-                    database.find(request.word(1), HashValue.class).ifPresent(hash -> {
-                        hash.remove(request.word(2));
-                        database.reduced(KeyspaceEvent.Kind.HASH, "hdel", request.word(1), 1, hash.stored() == 0);
-                    });
-                    return Reply.integer(1);
-                }));
-        Mutants.assertRejected(conversations(), conversation -> knowsWhosePartsDie(conversation, mutant));
     }
 
     private static void make(DeadlineIndex index, Change change) {

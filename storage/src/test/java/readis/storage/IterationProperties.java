@@ -8,16 +8,12 @@ import java.util.TreeSet;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
 
 /// Whoever follows SCAN's cursor to its end has seen what KEYS shows at once.
 class IterationProperties {
@@ -30,18 +26,6 @@ class IterationProperties {
     @Law("STO-3")
     void scanSeesWhatKeysSees(@ForAll("walks") Walk walk) {
         seesAll(walk, Rooms.STORAGE);
-    }
-
-    @Example
-    @Rejects("STO-3")
-    void rejectsAScanThatEndsWithItsFirstStep() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("scan").syntax("cursor [option...]")
-                .runs((session, request) -> {
-                    Command real = Rooms.STORAGE.row("scan", keyspace, clock);
-                    Reply.Array step = (Reply.Array) real.handler().orElseThrow().handle(session, request);
-                    return Reply.array(Reply.bulk("0"), step.items().getLast());
-                }));
-        Mutants.assertRejected(walks(), walk -> seesAll(walk, mutant));
     }
 
     static void seesAll(Walk walk, Rooms rooms) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.Supplier;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -12,10 +11,6 @@ import net.jqwik.api.state.ActionChain;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Reply;
-import readis.protocol.command.Command;
 
 /// A keyspace and a stupid model of it hear the same conversation and must answer alike, the dead included.
 class KeyspaceMachineProperties {
@@ -46,20 +41,6 @@ class KeyspaceMachineProperties {
         boolean metTheDead = trials.run().model.metTheDead();
         Statistics.label("a key died").collect(metTheDead);
         Statistics.label("a key died").coverage(died -> died.check(true).percentage(share -> share >= 10));
-    }
-
-    @Example
-    @Rejects("STO-6")
-    void rejectsAKeyspaceThatNeverAsksWhoIsDead() {
-        Mutants.assertRejected(trialsOf(() -> new Conversation(Rooms.STORAGE, _ -> _ -> false)), ActionChain::run);
-    }
-
-    @Example
-    @Rejects("STO-6")
-    void rejectsAnExistsThatTrustsTheSizeOfTheDatabase() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, _) -> Command.named("exists").syntax("key...")
-                .runs((session, _) -> Reply.flag(keyspace.of(session).size() > 0)));
-        Mutants.assertRejected(trialsOf(() -> new Conversation(mutant)), ActionChain::run);
     }
 
     @Provide

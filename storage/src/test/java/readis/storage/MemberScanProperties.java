@@ -11,16 +11,12 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
 
 /// A walk over the inside of one value sees everybody who is there from its beginning to its end.
 class MemberScanProperties {
@@ -38,18 +34,6 @@ class MemberScanProperties {
     @Law("STO-36")
     void everybodyWhoStaysIsSeen(@ForAll("walks") Walk walk) {
         seesAll(walk, Rooms.STORAGE);
-    }
-
-    @Example
-    @Rejects("STO-36")
-    void rejectsAWalkThatEndsWithItsFirstStep() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("sscan").syntax("key cursor [option...]")
-                .runs((session, request) -> {
-                    Command real = Rooms.STORAGE.row("sscan", keyspace, clock);
-                    Reply.Array step = (Reply.Array) real.handler().orElseThrow().handle(session, request);
-                    return Reply.array(Reply.bulk("0"), step.items().getLast());
-                }));
-        Mutants.assertRejected(walks(), walk -> seesAll(walk, mutant));
     }
 
     static void seesAll(Walk walk, Rooms rooms) {

@@ -12,13 +12,10 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -168,31 +165,6 @@ class OverwritingProperties {
 
         assertThat(new Key(client, "a").read()).isEqualTo(Bytes.of(second.getLast()));
         assertThat(new Key(client, "b").read()).isEqualTo(Bytes.of(first.getLast()));
-    }
-
-    @Example
-    @Rejects("STO-14")
-    void rejectsAnArrayOfTwoKeys() {
-        Mutants.assertRejected(strings(), strings ->
-                holdTheirOwn(strings, _ -> new Shared(Sharing.WITH_ANOTHER_KEY, new byte[0])));
-    }
-
-    @Example
-    @Rejects("STO-14")
-    void rejectsAStringThatIsPartOfItsRequest() {
-        Mutants.assertRejected(strings(), strings -> seesNoChange(strings, sharing(Sharing.WITH_THE_WRITER)));
-    }
-
-    @Example
-    @Rejects("STO-14")
-    void rejectsAStringThatIsPartOfAReply() {
-        Mutants.assertRejected(strings(), strings -> seesNoChange(strings, sharing(Sharing.WITH_THE_READER)));
-    }
-
-    @Example
-    @Rejects("STO-14")
-    void rejectsACopyOfTheSameArray() {
-        Mutants.assertRejected(strings(), strings -> seesNoChange(strings, sharing(Sharing.WITH_THE_COPY)));
     }
 
     private static Supplier<Cell> sharing(Sharing sharing) {

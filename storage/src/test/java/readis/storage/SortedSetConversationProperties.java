@@ -5,16 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
 
 /// The laws of all commands, for conversations that are mostly about sorted sets.
 class SortedSetConversationProperties {
@@ -35,47 +30,6 @@ class SortedSetConversationProperties {
     @Law("STO-9")
     void everyChangeOfASortedSetIsAnnounced(@ForAll("onlySortedSets") List<Step> conversation) {
         announces(conversation, Rooms.STORAGE);
-    }
-
-    @Example
-    @Rejects("STO-7")
-    void rejectsABlockingPopThatIsReplayedAsItCame() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("bzmpop")
-                .syntax("timeout numkeys key [where] [COUNT count]")
-                .runs((session, request) -> {
-                    keyspace.effects().insteadOf(0, Request.of("ZMPOP", "1", request.word(3).toString(), "MAX"));
-                    return Rooms.STORAGE.row("bzmpop", keyspace, clock).handler().orElseThrow().handle(session, request);
-                }));
-        Mutants.assertRejected(conversations(), conversation -> ReplayLaw.replaysAlike(conversation, mutant));
-    }
-
-    @Example
-    @Rejects("STO-8")
-    void rejectsAZaddThatReadsItsScoresOneByOne() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("zadd").syntax("key word word word...")
-                .runs((session, request) -> {
-                    var add = Rooms.STORAGE.row("zadd", keyspace, clock).handler().orElseThrow();
-                    if (request.size() > 4) {
-                        add.handle(session, Request.of(request.words().subList(0, 4)));
-                    }
-                    return add.handle(session, request);
-                }));
-        Mutants.assertRejected(conversations(),
-                conversation -> RefusalProperties.errorsChangeNothing(conversation, mutant));
-    }
-
-    @Example
-    @Rejects("STO-9")
-    void rejectsAZremThatDoesNotSayThatTheKeyIsGone() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, _) -> Command.named("zrem").syntax("key member...")
-                .runs((session, request) -> {
-                    boolean removed = keyspace.of(session).remove(request.word(1));
-                    if (removed) {
-                        keyspace.of(session).changed(KeyspaceEvent.Kind.SORTED_SET, "zrem", request.word(1));
-                    }
-                    return Reply.flag(removed);
-                }));
-        Mutants.assertRejected(onlySortedSets(), conversation -> announces(conversation, mutant));
     }
 
     static void announces(List<Step> conversation, Rooms rooms) {

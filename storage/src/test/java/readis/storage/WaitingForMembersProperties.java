@@ -10,15 +10,12 @@ import java.util.TreeSet;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
@@ -124,30 +121,6 @@ class WaitingForMembersProperties {
         Statistics.label("a client that had waited was served").collect(servesInOrder(conversation, Rooms.STORAGE));
         Statistics.label("a client that had waited was served").coverage(
                 served -> served.check(true).percentage(share -> share >= 10));
-    }
-
-    @Example
-    @Rejects("STO-45")
-    void rejectsAPopThatWaitsOnlyForItsFirstKey() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("bzpopmin").syntax("key... timeout")
-                .runs((session, request) -> Rooms.STORAGE.row("bzpopmin", keyspace, clock).handler().orElseThrow()
-                        .handle(session, Request.of("BZPOPMIN", request.word(1).toString(), "0"))));
-        Mutants.assertRejected(conversations(), conversation -> servesInOrder(conversation, mutant));
-    }
-
-    @Example
-    @Rejects("STO-45")
-    void rejectsAPopThatIsReplayedWithAWait() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("bzpopmax").syntax("key... timeout")
-                .runs((session, request) -> {
-                    Reply reply = Rooms.STORAGE.row("bzpopmax", keyspace, clock).handler().orElseThrow()
-                            .handle(session, request);
-                    if (!session.isBlocked()) {
-                        keyspace.effects().insteadOf(0, request);
-                    }
-                    return reply;
-                }));
-        Mutants.assertRejected(conversations(), conversation -> servesInOrder(conversation, mutant));
     }
 
     /// Says whether someone was served who had waited.

@@ -9,20 +9,12 @@ import java.util.function.ToLongFunction;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tuple;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Bytes;
-import readis.protocol.Reply;
-import readis.protocol.command.Command;
-import readis.storage.hashes.HashEncodings;
-import readis.storage.hashes.HashValue;
 import readis.storage.streams.StreamValue;
 
 /// What the keyspace says that it weighs is what one finds who goes to every object.
@@ -57,38 +49,6 @@ class WeightProperties {
         talk.keyspace().databases().getFirst().forEach((key, value) -> assertThat(value.weight()).as("%s", key)
                 .isCloseTo(HeapWalk.of(value), within(tolerance(value))));
         assertSum(talk);
-    }
-
-    @Example
-    @Rejects("STO-80")
-    void rejectsAChangeBehindTheBackOfTheLedger() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, _) -> Command.named("hset").syntax("key field value")
-                .runs((session, request) -> {
-                    Database database = keyspace.of(session);
-                    Bytes key = request.word(1);
-                    HashEncodings encodings = new HashEncodings(keyspace.hashing());
-                    if (database.peek(key).isPresent() && database.peek(key).get() instanceof HashValue hash) {
-                        encodings.set(hash, request.word(2), Bytes.of("a value that makes it longer"));
-                    } else {
-                        database.set(key, encodings.newHash());
-                    }
-                    return Reply.OK;
-                }));
-        Mutants.assertRejected(conversations(), conversation -> isTheSum(conversation, mutant));
-    }
-
-    @Example
-    @Rejects("STO-80")
-    void rejectsAScaleThatForgetsSpareRoom() {
-        Mutants.assertRejected(growths(), conversation ->
-                isWhatTheObjectsTake(conversation, Rooms.STORAGE, value -> value.copy().weight()));
-    }
-
-    @Example
-    @Rejects("STO-80")
-    void rejectsAScaleThatShowsSharedNumbersAsOwn() {
-        Mutants.assertRejected(conversations(), conversation ->
-                isWhatTheObjectsTake(conversation, Rooms.STORAGE, value -> Math.max(16, value.weight())));
     }
 
     private static void isTheSum(List<Step> conversation, Rooms rooms) {

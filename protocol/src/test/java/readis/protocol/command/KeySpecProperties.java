@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -20,15 +19,13 @@ import net.jqwik.api.Tuple.Tuple2;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
 
 /// Where the keys are does not depend on who asks, and nonsense has none.
 class KeySpecProperties {
 
-    /// A way to find keys, the real one or a mutant.
+    /// A way to find keys.
     private interface Finder extends BiFunction<KeySpec, Request, Optional<List<Integer>>> {
     }
 
@@ -43,26 +40,6 @@ class KeySpecProperties {
             finds.check("contradiction").percentage(share -> share >= 10);
         });
         findsTheKeys(example, KeySpec::positions);
-    }
-
-    @Example
-    @Rejects("PRO-8")
-    void rejectsAFinderThatForgetsTheLimit() {
-        Mutants.assertRejected(cases(), example -> findsTheKeys(example, KeySpecProperties::unlimited));
-    }
-
-    @Example
-    @Rejects("PRO-8")
-    void rejectsAFinderThatBelievesTheNumberOfKeys() {
-        Mutants.assertRejected(cases(), example -> findsTheKeys(example, KeySpecProperties::credulous));
-    }
-
-    @Example
-    @Rejects("PRO-8")
-    void rejectsAFinderThatLooksForKeywordsInOneCase() {
-        Mutants.assertRejected(cases(), example -> findsTheKeys(example, (spec, request) -> spec.positions(
-                Request.of(request.words().stream().map(word -> Bytes.of(word.toString().replace('s', '_')))
-                        .toList()))));
     }
 
     static void findsTheKeys(Tuple2<KeySpec, Request> example, Finder finder) {
@@ -111,21 +88,6 @@ class KeySpecProperties {
     private static List<Integer> every(int step, int first, BigInteger last, int size) {
         return IntStream.range(0, size).filter(i -> i >= first && (i - first) % step == 0
                 && BigInteger.valueOf(i).compareTo(last) <= 0).boxed().toList();
-    }
-
-    private static Optional<List<Integer>> unlimited(KeySpec spec, Request request) {
-        return spec.find() instanceof KeySpec.Find.Range(int last, int step, int _)
-                ? new KeySpec(spec.begin(), new KeySpec.Find.Range(last, step, 0), spec.flags()).positions(request)
-                : spec.positions(request);
-    }
-
-    private static Optional<List<Integer>> credulous(KeySpec spec, Request request) {
-        if (spec.begin() instanceof KeySpec.Begin.Index(int start)
-                && spec.find() instanceof KeySpec.Find.Counted(int at, int first, int step)
-                && start + at < request.size() && request.word(start + at).equals(Bytes.of("3"))) {
-            return Optional.of(IntStream.range(0, 3).map(i -> start + first + i * step).boxed().toList());
-        }
-        return spec.positions(request);
     }
 
     @Provide

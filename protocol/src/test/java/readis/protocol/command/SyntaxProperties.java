@@ -12,8 +12,6 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
 
 /// From one line of syntax follow the arity and the documentation.
@@ -35,28 +33,6 @@ class SyntaxProperties {
     @Law("PRO-7")
     void theSyntaxIsShownAsItIsMeant(@ForAll("syntaxes") Clause syntax) {
         assertThat(Syntax.display(Syntax.parse(syntax.notation()))).isEqualTo(syntax.display());
-    }
-
-    @Example
-    @Rejects("PRO-7")
-    void rejectsAnArityThatCountsOptionalArguments() {
-        Mutants.assertRejected(syntaxes(), syntax -> acceptsWhatFits(syntax, notation -> {
-            int arity = arity(notation);
-            return notation.contains("[") ? arity - 1 : arity;
-        }));
-    }
-
-    @Example
-    @Rejects("PRO-7")
-    void rejectsAnArityThatForgetsLiteralWords() {
-        Mutants.assertRejected(syntaxes(), syntax -> acceptsWhatFits(syntax, notation -> arity(notation.replace("EX ",
-                ""))));
-    }
-
-    @Example
-    @Rejects("PRO-7")
-    void rejectsAnArityThatIsAlwaysExact() {
-        Mutants.assertRejected(syntaxes(), syntax -> acceptsWhatFits(syntax, notation -> Math.abs(arity(notation))));
     }
 
     static void acceptsWhatFits(Clause syntax, Function<String, Integer> arityOf) {

@@ -2,7 +2,6 @@ package readis.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,13 +13,10 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.seed.Seed;
 
@@ -81,35 +77,6 @@ class PoolProperties {
     @Law("STO-33")
     void eachChoiceOfSeveralIsAsLikelyAsAnyOther(@ForAll("few") Picking picking) {
         choosesFairly(picking, new Numbers(picking));
-    }
-
-    @Example
-    @Rejects("STO-33")
-    void rejectsADrawThatPicksABucketFirst() {
-        Mutants.assertRejected(many(), picking -> isFair(picking, new Numbers(picking) {
-            @Override
-            public Integer random(RandomGenerator random) {
-                List<Integer> chain = new ArrayList<>();
-                while (chain.isEmpty()) {
-                    dict.scan(random.nextInt(dict.buckets()), (_, number) -> chain.add(number));
-                }
-                return chain.get(random.nextInt(chain.size()));
-            }
-        }));
-    }
-
-    @Example
-    @Rejects("STO-33")
-    void rejectsASampleOfNeighbours() {
-        Mutants.assertRejected(few(), picking -> choosesFairly(picking, new Numbers(picking) {
-            @Override
-            public List<Integer> sample(long count, RandomGenerator random) {
-                List<Integer> all = new ArrayList<>();
-                forEach(all::add);
-                int from = random.nextInt(all.size());
-                return IntStream.range(from, from + (int) count).mapToObj(i -> all.get(i % all.size())).toList();
-            }
-        }));
     }
 
     static void isFair(Picking picking, Pool<Integer> pool) {

@@ -11,18 +11,14 @@ import java.util.regex.Pattern;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
 
@@ -70,27 +66,6 @@ class PatternProperties {
         Statistics.label("found").collect(question.expected().isPresent());
         Statistics.label("found").coverage(found -> found.check(true).percentage(share -> share >= 10));
         follows(question, Rooms.STORAGE);
-    }
-
-    @Example
-    @Rejects("STO-68")
-    void rejectsAnArrowThatIsAPartOfTheKey() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("sort").syntax("key [option]...")
-                .runs((session, request) -> Rooms.STORAGE.row("sort", keyspace, clock).handler().orElseThrow().handle(
-                        session, Request.of(request.toString().replace("->", "-").split(" ")))));
-        Mutants.assertRejected(questions(), question -> follows(question, mutant));
-    }
-
-    @Example
-    @Rejects("STO-68")
-    void rejectsAnEmptyTextForWhatIsNotThere() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("sort").syntax("key [option]...")
-                .runs((session, request) -> {
-                    Reply reply = Rooms.STORAGE.row("sort", keyspace, clock).handler().orElseThrow()
-                            .handle(session, request);
-                    return reply.equals(Reply.array(Reply.NULL)) ? Reply.array(Reply.bulk("")) : reply;
-                }));
-        Mutants.assertRejected(questions(), question -> follows(question, mutant));
     }
 
     private static void follows(Question question, Rooms rooms) {

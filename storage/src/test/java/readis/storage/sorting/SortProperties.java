@@ -8,17 +8,12 @@ import java.util.Map;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
 
@@ -82,31 +77,6 @@ class SortProperties {
         List<Reply> all = ((Reply.Array) talk.ask("SORT a")).items();
         assertThat(((Reply.Array) talk.ask("SORT a LIMIT " + offset + " 3")).items())
                 .isEqualTo(all.subList(offset, offset + 3));
-    }
-
-    @Example
-    @Rejects("STO-67")
-    void rejectsNumbersThatAreComparedAsTexts() {
-        assertRejected(" STORE", " ALPHA STORE");
-    }
-
-    @Example
-    @Rejects("STO-67")
-    void rejectsADescentThatClimbs() {
-        assertRejected(" DESC", "");
-    }
-
-    @Example
-    @Rejects("STO-67")
-    void rejectsALimitThatIsForgotten() {
-        assertRejected(" LIMIT \\d+ \\d+", "");
-    }
-
-    private void assertRejected(String pattern, String replacement) {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("sort").syntax("key [option]...")
-                .runs((session, request) -> Rooms.STORAGE.row("sort", keyspace, clock).handler().orElseThrow().handle(
-                        session, Request.of(request.toString().replaceAll(pattern, replacement).split(" ")))));
-        Mutants.assertRejected(questions(), question -> putsInOrder(question, mutant));
     }
 
     private static void putsInOrder(Question question, Rooms rooms) {

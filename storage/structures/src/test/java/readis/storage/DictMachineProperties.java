@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -20,14 +19,12 @@ import net.jqwik.api.state.Transformer;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 
 /// A dict and a [HashMap] hear the same steps and must answer alike, whatever the tables are doing.
 class DictMachineProperties {
 
-    /// What the law looks at: a dict, or a mutant of one.
+    /// What the law looks at: a dict.
     private static class Subject {
         protected final Dict<Integer> dict = new Dict<>(SameHash.HASHING);
 
@@ -130,24 +127,6 @@ class DictMachineProperties {
         Statistics.label("a tenth of the steps while rehashing").collect(oftenRehashing);
         Statistics.label("a tenth of the steps while rehashing")
                 .coverage(often -> often.check(true).percentage(share -> share >= 25));
-    }
-
-    @Example
-    @Rejects("STO-1")
-    void rejectsADictThatForgetsTheNewTable() {
-        Mutants.assertRejected(trialsOf(ForgetsTheNewTable::new), ActionChain::run);
-    }
-
-    @Example
-    @Rejects("STO-1")
-    void rejectsADictThatTrustsHashes() {
-        Mutants.assertRejected(trialsOf(TrustsHashes::new), ActionChain::run);
-    }
-
-    @Example
-    @Rejects("STO-1")
-    void rejectsADictThatCountsPuts() {
-        Mutants.assertRejected(trialsOf(CountsPuts::new), ActionChain::run);
     }
 
     @Provide

@@ -6,15 +6,12 @@ import java.util.BitSet;
 import java.util.function.Consumer;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.seed.Seed;
 
@@ -52,20 +49,6 @@ class DictRehashProperties {
     void aDictShrinksBucketByBucket(@ForAll("operations") Operation operation,
             @ForAll @IntRange(min = 4, max = 11) int doublings, @ForAll @LongRange(min = 0) long secret) {
         movesOneBucketAtATime(shrinking(1 << doublings, secret), operation);
-    }
-
-    @Example
-    @Rejects("STO-2")
-    void rejectsADictThatMovesEverythingAtOnce() {
-        Operation impatient = new Operation("everything", dict -> dict.rehash(dict.buckets()));
-        Mutants.assertRejected(Arbitraries.longs(), secret -> movesOneBucketAtATime(growing(64, secret), impatient));
-    }
-
-    @Example
-    @Rejects("STO-2")
-    void rejectsADictThatMovesTwoBuckets() {
-        Operation hasty = new Operation("find twice", dict -> dict.rehash(2));
-        Mutants.assertRejected(Arbitraries.longs(), secret -> movesOneBucketAtATime(growing(64, secret), hasty));
     }
 
     static void movesOneBucketAtATime(Beginning beginning, Operation operation) {

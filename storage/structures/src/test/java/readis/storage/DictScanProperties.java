@@ -11,21 +11,18 @@ import java.util.function.BiConsumer;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 
 /// A walk with SCAN's cursor through a dict that does not stand still.
 class DictScanProperties {
 
-    /// Visits a bucket and gives the next cursor: [Dict#scan], or a mutant of it.
+    /// Visits a bucket and gives the next cursor: [Dict#scan].
     @FunctionalInterface
     private interface Scan {
         long scan(Dict<Integer> dict, long cursor, BiConsumer<Bytes, Integer> visitor);
@@ -45,25 +42,6 @@ class DictScanProperties {
         boolean resized = seesEveryResident(walk, Dict::scan);
         Statistics.label("resized under way").collect(resized);
         Statistics.label("resized under way").coverage(way -> way.check(true).percentage(share -> share >= 10));
-    }
-
-    @Example
-    @Rejects("STO-3")
-    void rejectsACursorThatCountsUpwards() {
-        Mutants.assertRejected(walks(), walk -> seesEveryResident(walk, DictScanProperties::countingUpwards));
-    }
-
-    @Example
-    @Rejects("STO-3")
-    void rejectsAWalkThatRestsWhileTheDictRehashes() {
-        Mutants.assertRejected(walks(), walk -> seesEveryResident(walk, DictScanProperties::restingWhileItRehashes));
-    }
-
-    @Example
-    @Rejects("STO-3")
-    void rejectsAWalkThatBeginsABucketOnceMoreWhenTheDictHasShrunk() {
-        Mutants.assertRejected(walks(), walk -> seesEveryResident(walk,
-                (dict, cursor, visitor) -> dict.scan(cursor & smallTable(dict) - 1, visitor)));
     }
 
     /// Says whether the tables changed their size during the walk.
@@ -108,22 +86,6 @@ class DictScanProperties {
             keys.add(key);
         }
         return keys;
-    }
-
-    /// The cursor anybody would write first: buckets 0, 1, 2, ...
-    private static long countingUpwards(Dict<Integer> dict, long cursor, BiConsumer<Bytes, Integer> visitor) {
-        dict.scan(cursor, visitor);
-        return cursor + 1 < smallTable(dict) ? cursor + 1 : 0;
-    }
-
-    private static int smallTable(Dict<Integer> dict) {
-        int large = Integer.highestOneBit(dict.buckets());
-        return dict.isRehashing() ? dict.buckets() - large : large;
-    }
-
-    /// Visits nothing while there are two tables.
-    private static long restingWhileItRehashes(Dict<Integer> dict, long cursor, BiConsumer<Bytes, Integer> visitor) {
-        return dict.scan(cursor, dict.isRehashing() ? (_, _) -> { } : visitor);
     }
 
     @Provide

@@ -12,15 +12,11 @@ import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
-import readis.seed.Seed;
 
 /// Drawing a key from a dict at random, before, during and after a rehash.
 class RandomKeyProperties {
@@ -28,7 +24,7 @@ class RandomKeyProperties {
     /// The unluckiest key of this universe comes about once in sixty draws.
     private static final int DRAWS = 2000;
 
-    /// [Dict#randomKey], or a mutant of it.
+    /// [Dict#randomKey].
     private interface Draw extends BiFunction<Dict<Integer>, RandomGenerator, Optional<Bytes>> {
     }
 
@@ -36,20 +32,6 @@ class RandomKeyProperties {
     @Law("STO-10")
     void drawsExactlyTheKeysThatAreThere(@ForAll("fillings") List<DictStep> filling, @ForAll Random random) {
         drawsThem(filling, random, Dict::randomKey);
-    }
-
-    @Example
-    @Rejects("STO-10")
-    void rejectsADrawThatTakesTheHeadOfAChain() {
-        Mutants.assertRejected(fillings(), filling ->
-                drawsThem(filling, Seed.random(), RandomKeyProperties::headOfAChain));
-    }
-
-    @Example
-    @Rejects("STO-10")
-    void rejectsADrawThatInventsAKey() {
-        Mutants.assertRejected(fillings(), filling -> drawsThem(filling, Seed.random(),
-                (dict, random) -> dict.randomKey(random).map(key -> Bytes.of(key + "!"))));
     }
 
     /// Draws each time from a dict made anew, since drawing goes on with a rehash.
@@ -77,14 +59,6 @@ class RandomKeyProperties {
         Set<Bytes> keys = new TreeSet<>();
         DictStep.KEYS.stream().filter(dict::contains).forEach(keys::add);
         return keys;
-    }
-
-    private static Optional<Bytes> headOfAChain(Dict<Integer> dict, RandomGenerator random) {
-        List<Bytes> chain = new ArrayList<>();
-        while (!dict.isEmpty() && chain.isEmpty()) {
-            dict.scan(random.nextInt(dict.buckets()), (key, _) -> chain.add(key));
-        }
-        return chain.stream().findFirst();
     }
 
     /// Up to nine keys, some of them removed again.

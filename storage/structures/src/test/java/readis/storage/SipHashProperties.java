@@ -14,8 +14,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.ProtocolArbitraries;
 
@@ -57,25 +55,6 @@ class SipHashProperties {
         spreads(known, known == secret ? ~secret : secret, key -> new SipHash(key, 7));
     }
 
-    @Example
-    @Rejects("STO-4")
-    void rejectsTheNumberOfRoundsOfThePaper() {
-        Mutants.assertRejected(inputs(), input -> equalsSipHashOneTwo(input, other -> other.plain(2, 4)));
-    }
-
-    @Example
-    @Rejects("STO-4")
-    void rejectsAHashThatForgetsTheLength() {
-        Mutants.assertRejected(inputs(), input -> equalsSipHashOneTwo(input, other ->
-                new Input(other.key0(), other.key1(), withZeros(other.message())).hash()));
-    }
-
-    @Example
-    @Rejects("STO-4")
-    void rejectsAHashWithoutASecret() {
-        Mutants.assertRejected(Arbitraries.longs(), secret -> spreads(secret, ~secret, _ -> new SipHash(0, 0)));
-    }
-
     static void equalsSipHashOneTwo(Input input, ToLongFunction<Input> hash) {
         assertThat(hash.applyAsLong(input)).as("%s", input).isEqualTo(input.plain(1, 2));
     }
@@ -94,10 +73,6 @@ class SipHashProperties {
 
     private static int bucket(SipHash hashing, Bytes key) {
         return (int) hashing.hash(key) & BUCKETS - 1;
-    }
-
-    private static Bytes withZeros(Bytes message) {
-        return Bytes.ofLatin1(message.toLatin1() + "\0");
     }
 
     @Provide

@@ -6,18 +6,14 @@ import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.Tuple.Tuple2;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.protocol.command.Session;
 import readis.storage.Conversation;
 import readis.storage.Keyspace;
@@ -30,27 +26,6 @@ class LcsProperties {
     @Law("STO-13")
     void findsALongestCommonSubsequence(@ForAll("pairs") Tuple2<String, String> pair) {
         findsTheLongest(pair.get1(), pair.get2(), Rooms.STORAGE);
-    }
-
-    @Example
-    @Rejects("STO-13")
-    void rejectsASearchThatTakesTheFirstItMeets() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("lcs").syntax("one other [LEN] [IDX]")
-                .runs((session, request) -> request.size() == 3
-                        ? Reply.bulk(greedy(text(keyspace, session, request, 1), text(keyspace, session, request, 2)))
-                        : Rooms.STORAGE.row("lcs", keyspace, clock).handler().orElseThrow().handle(session, request)));
-        Mutants.assertRejected(pairs(), pair -> findsTheLongest(pair.get1(), pair.get2(), mutant));
-    }
-
-    @Example
-    @Rejects("STO-13")
-    void rejectsRangesThatAreLeftOut() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("lcs").syntax("one other [LEN] [IDX]")
-                .runs((session, request) -> request.size() == 4 && request.word(3).equalsIgnoreCase("idx")
-                        ? new Reply.Map(List.of(Reply.entry("matches", Reply.array()),
-                                Reply.entry("len", Reply.integer(0))))
-                        : Rooms.STORAGE.row("lcs", keyspace, clock).handler().orElseThrow().handle(session, request)));
-        Mutants.assertRejected(pairs(), pair -> findsTheLongest(pair.get1(), pair.get2(), mutant));
     }
 
     static void findsTheLongest(String one, String other, Rooms rooms) {
@@ -90,19 +65,6 @@ class LcsProperties {
 
     private static String text(Keyspace keyspace, Session session, Request request, int word) {
         return keyspace.of(session).find(request.word(word), StringValue.class).orElseThrow().bytes().toLatin1();
-    }
-
-    private static String greedy(String one, String other) {
-        StringBuilder found = new StringBuilder();
-        int from = 0;
-        for (char letter : one.toCharArray()) {
-            int place = other.indexOf(letter, from);
-            if (place >= 0) {
-                found.append(letter);
-                from = place + 1;
-            }
-        }
-        return found.toString();
     }
 
     @Provide

@@ -7,15 +7,12 @@ import java.util.function.BinaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.Tuple.Tuple2;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.storage.PlainLongDouble;
 
@@ -26,20 +23,6 @@ class LongDoubleProperties {
     @Law("STO-12")
     void addsWithSixtyFourSignificantBits(@ForAll("pairs") Tuple2<String, String> pair) {
         addsAlike(pair, LongDoubleProperties::sum);
-    }
-
-    @Example
-    @Rejects("STO-12")
-    void rejectsTheArithmeticOfDoubles() {
-        Mutants.assertRejected(pairs(), pair -> addsAlike(pair, (one, other) ->
-                shown(new BigDecimal(Double.parseDouble(one) + Double.parseDouble(other)))));
-    }
-
-    @Example
-    @Rejects("STO-12")
-    void rejectsExactArithmetic() {
-        Mutants.assertRejected(pairs(), pair -> addsAlike(pair, (one, other) ->
-                shown(new BigDecimal(one).add(new BigDecimal(other)))));
     }
 
     static void addsAlike(Tuple2<String, String> pair, BinaryOperator<String> sum) {

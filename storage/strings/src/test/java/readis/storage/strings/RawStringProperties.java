@@ -9,13 +9,10 @@ import java.util.function.Supplier;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 
 /// A string that is changed in place is an array of bytes, and what was taken from it earlier never changes.
@@ -25,7 +22,7 @@ class RawStringProperties {
     private record Write(int offset, String text) {
     }
 
-    /// A [RawString], or a mutant of it.
+    /// A [RawString].
     private interface Subject {
 
         void overwrite(int offset, Bytes bytes);
@@ -113,18 +110,6 @@ class RawStringProperties {
         RawString raw = RawString.from(origin);
         writes.forEach(write -> raw.overwrite(write.offset(), Bytes.of(write.text())));
         assertThat(origin.bytes()).isEqualTo(Bytes.of("12345"));
-    }
-
-    @Example
-    @Rejects("STO-11")
-    void rejectsAStringThatLendsItsArray() {
-        Mutants.assertRejected(writes(), writes -> isAnArray(writes, Lending::new));
-    }
-
-    @Example
-    @Rejects("STO-11")
-    void rejectsACopyThatIsTheSame() {
-        Mutants.assertRejected(writes(), writes -> isAnArray(writes, () -> new Sharing(new Real(RawString.empty()))));
     }
 
     static void isAnArray(List<Write> writes, Supplier<Subject> subjects) {

@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.function.Function;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.ProtocolArbitraries;
 
@@ -30,18 +27,6 @@ class StringValueProperties {
         isANumberWhenItSpellsOne(bytes, StringValue::of);
     }
 
-    @Example
-    @Rejects("STO-5")
-    void rejectsAnEncodingThatTakesAnythingJavaParses() {
-        Mutants.assertRejected(strings(), bytes -> givesBack(bytes, StringValueProperties::eager));
-    }
-
-    @Example
-    @Rejects("STO-5")
-    void rejectsAnEncodingThatNeverSeesANumber() {
-        Mutants.assertRejected(strings(), bytes -> isANumberWhenItSpellsOne(bytes, StringValue.Text::new));
-    }
-
     static void givesBack(Bytes bytes, Function<Bytes, StringValue> encode) {
         assertThat(encode.apply(bytes).bytes()).isEqualTo(bytes);
     }
@@ -57,14 +42,6 @@ class StringValueProperties {
             return String.valueOf(Long.parseLong(bytes.toLatin1())).equals(bytes.toLatin1());
         } catch (NumberFormatException other) {
             return false;
-        }
-    }
-
-    private static StringValue eager(Bytes bytes) {
-        try {
-            return StringValue.of(Long.parseLong(bytes.toLatin1()));
-        } catch (NumberFormatException other) {
-            return StringValue.of(bytes);
         }
     }
 

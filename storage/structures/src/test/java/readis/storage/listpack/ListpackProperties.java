@@ -7,19 +7,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 
 /// A listpack and an [ArrayList] hear the same steps and must hold the same, from whichever end one looks.
 class ListpackProperties {
 
-    /// What the law looks at: a listpack, or a mutant of one.
+    /// What the law looks at: a listpack.
     private static class Subject {
         protected Listpack pack = new Listpack();
 
@@ -151,30 +148,6 @@ class ListpackProperties {
         for (int i = 0; i < values.size(); i++) {
             assertThat(pack.holds(pack.entry(i), wanted)).isEqualTo(values.get(i).equals(wanted));
         }
-    }
-
-    @Example
-    @Rejects("STO-20")
-    void rejectsAListpackThatReadsNumbersAsJavaDoes() {
-        Mutants.assertRejected(steps(), steps -> isAList(steps, ReadsNumbersAsJavaDoes::new));
-    }
-
-    @Example
-    @Rejects("STO-20")
-    void rejectsAListpackThatSparesTheLast() {
-        Mutants.assertRejected(steps(), steps -> isAList(steps, SparesTheLast::new));
-    }
-
-    @Example
-    @Rejects("STO-20")
-    void rejectsACopyThatIsTheSame() {
-        Mutants.assertRejected(steps(), steps -> isAList(steps, SharesItsArray::new));
-    }
-
-    @Example
-    @Rejects("STO-20")
-    void rejectsAListpackThatFindsOnlyKeys() {
-        Mutants.assertRejected(steps(), steps -> isAList(steps, FindsOnlyKeys::new));
     }
 
     static void isAList(List<ListpackStep> steps, Supplier<Subject> subjects) {

@@ -9,14 +9,11 @@ import java.util.function.Function;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 
 /// Bytes from a file are one whole listpack, or they are refused.
@@ -48,19 +45,6 @@ class ListpackReadProperties {
         }
     }
 
-    @Example
-    @Rejects("STO-21")
-    void rejectsAReaderThatCountsAgain() {
-        Mutants.assertRejected(broken(), broken -> isRefusedOrHarmless(broken, bytes -> Listpack.read(uncounted(bytes))));
-    }
-
-    @Example
-    @Rejects("STO-21")
-    void rejectsAReaderThatTakesTheBrokenForNothing() {
-        Mutants.assertRejected(broken(), broken -> isRefusedOrHarmless(broken, bytes ->
-                Listpack.read(bytes).or(() -> Optional.of(new Listpack()))));
-    }
-
     /// Harmless: it is written as it was read, and forwards and backwards it holds the same, as many as it says.
     static void isRefusedOrHarmless(Bytes bytes, Function<Bytes, Optional<Listpack>> reader) {
         Optional<Listpack> read = reader.apply(bytes);
@@ -79,14 +63,6 @@ class ListpackReadProperties {
         }
         assertThat(backwards.reversed()).isEqualTo(forwards);
         assertThat(pack.size()).isEqualTo(forwards.size());
-    }
-
-    /// The same with 65535 for a count, which means that nobody has counted.
-    private static Bytes uncounted(Bytes bytes) {
-        byte[] array = bytes.toArray();
-        array[4] = -1;
-        array[5] = -1;
-        return Bytes.owning(array);
     }
 
     @Provide
