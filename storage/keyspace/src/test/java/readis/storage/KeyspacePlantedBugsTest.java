@@ -19,7 +19,7 @@ class KeyspacePlantedBugsTest {
     @Test
     @Rejects("STO-6")
     void delCountsAnExpiredKey() {
-        PlantedBug.in(KeyCommands.class).replace("database.discard(key)", "database.erase(key)")
+        PlantedBug.in(KeyCommands.class).replace("database.remove(key)", "database.erase(key)")
                 .assertCaughtBy(DatabaseMachineProperties.class, "everyCommandDoesWhatTheModelDoes");
     }
 
