@@ -75,9 +75,9 @@ public final class ServerInspector {
         return server.files().unwrittenBytes() > 0;
     }
 
-    /// The length of a list or string in database 0, and otherwise 0.
-    public long length(String key) {
-        return server.keyspace().databases().getFirst().contents().value(Bytes.of(key)).map(value -> switch (value) {
+    /// The length of a list or string, and otherwise 0.
+    public long length(int database, String key) {
+        return server.keyspace().databases().get(database).contents().value(Bytes.of(key)).map(value -> switch (value) {
             case ListValue list -> list.size();
             case StringValue string -> (long) string.length();
             default -> 0L;

@@ -9,21 +9,22 @@ import java.util.stream.IntStream;
 
 /// Checks that one node's restart recovers what the node had promised (law SIM-4).
 ///
-/// It keeps the lengths of the [workload's keys][Workload#KEYS] after every round. A promise discards the older states, and
+/// It keeps the lengths of the [workload's keys][Load#keys] after every round. A promise discards the older states, and
 /// a restart must recover at least one of those that remain. If the very last state was promised, all keys must match.
 final class Durability {
 
     /// `appendfsync everysec` starts an fsync each second, which may take another second.
     private static final long EVERYSEC_MS = 2000;
     private static final long LONGEST_SLEEP_MS = 500;
-    private static final List<Long> EMPTY = Collections.nCopies(Workload.KEYS.size(), 0L);
 
     private record State(long time, List<Long> lengths) {
     }
 
     private final World world;
     private final Node node;
-    private final List<State> states = new ArrayList<>(List.of(new State(0, EMPTY)));
+    private final Load load;
+    private final List<Long> empty;
+    private final List<State> states = new ArrayList<>();
     private Optional<Map<String, String>> promisedData = Optional.empty();
     private String promise = "";
     private boolean usesAof;
@@ -40,16 +41,23 @@ final class Durability {
     Durability(World world, Node node) {
         this.world = world;
         this.node = node;
+        load = world.workload.load;
+        empty = Collections.nCopies(load.keys().size(), 0L);
+        states.add(new State(0, empty));
+    }
+
+    private long length(int key) {
+        return node.inspector().length(load.database(key), load.keys().get(key));
     }
 
     /// Records the current data. A key that has shrunk may have been empty in between.
     void changed() {
-        List<Long> lengths = Workload.KEYS.stream().map(node.inspector()::length).toList();
+        List<Long> lengths = IntStream.range(0, empty.size()).mapToObj(this::length).toList();
         List<Long> before = states.getLast().lengths();
         if (IntStream.range(0, lengths.size()).anyMatch(key -> lengths.get(key) < before.get(key))) {
-            states.add(new State(world.now(), EMPTY));
+            states.add(new State(world.now(), empty));
         }
-        states.add(new State(world.now(), isReplacingRdb ? EMPTY : lengths));
+        states.add(new State(world.now(), isReplacingRdb ? empty : lengths));
     }
 
     private int latest() {
@@ -86,7 +94,7 @@ final class Durability {
         return usesAof && node.inspector().syncedOffset() >= 0;
     }
 
-    private boolean syncs(String policy) {
+    boolean syncs(String policy) {
         return isLogging() && node.inspector().setting("appendfsync").equals(policy)
                 && node.inspector().setting("no-appendfsync-on-rewrite").equals("no");
     }
@@ -149,7 +157,7 @@ final class Durability {
         boolean usedAof = usesAof;
         usesAof = node.inspector().setting("appendonly").equals("yes");
         if (usesAof == usedAof) {
-            IntStream.range(0, Workload.KEYS.size()).forEach(this::checkLength);
+            IntStream.range(0, empty.size()).forEach(this::checkLength);
             promisedData.map(data -> Datasets.difference(data, node.inspector().digests())).filter(keys -> !keys.isEmpty())
                     .ifPresent(keys -> violate("other data in " + keys));
         }
@@ -161,9 +169,9 @@ final class Durability {
 
     private void checkLength(int key) {
         long min = states.stream().skip(promised).mapToLong(state -> state.lengths().get(key)).min().orElseThrow();
-        long length = node.inspector().length(Workload.KEYS.get(key));
+        long length = length(key);
         if (length < min) {
-            violate(Workload.KEYS.get(key) + " of length " + length + " instead of " + min);
+            violate(load.keys().get(key) + " of length " + length + " instead of " + min);
         }
     }
 

@@ -2,33 +2,39 @@ package readis.simulation;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
-/// Checks votes and winners in the logs of sentinels and cluster nodes (law SIM-3). This memory survives their restarts.
+/// The ledger of votes and winners for [SentinelElections] and [ClusterElections] (law SIM-3). It survives the restarts of
+/// the nodes.
 final class Elections {
 
-    private record Vote(String voter, String candidate, long epoch) {
+    /// @param shard empty in a cluster, where a master has one vote per epoch for all shards together
+    record Election(String shard, long epoch) {
+
+        @Override
+        public String toString() {
+            return "epoch " + epoch + (shard.isEmpty() ? "" : " for the group of " + shard);
+        }
+    }
+
+    private record Ballot(Election election, String node) {
     }
 
     private final int masters;
-    private final int sentinels;
     private final Consumer<String> violation;
-    private final Set<Vote> votes = new LinkedHashSet<>();
-    private final Map<String, String> facts = new HashMap<>();
-    private final Map<String, String> ids = new HashMap<>();
+    private final Map<Ballot, String> candidateByVoter = new HashMap<>();
+    private final Map<Ballot, Set<String>> votersByCandidate = new HashMap<>();
+    private final Map<Election, String> winners = new HashMap<>();
+    private final Map<Ballot, Set<String>> loggedVotes = new HashMap<>();
     private final Map<String, Long> epochs = new HashMap<>();
-    private final Map<String, Long> candidacies = new HashMap<>();
     private final Set<String> forced = new HashSet<>();
 
-    /// @param masters how many votes a node has per epoch: a sentinel has one for each master that it monitors
-    Elections(int masters, int sentinels, Consumer<String> violation) {
+    /// @param masters how many masters each sentinel monitors
+    Elections(int masters, Consumer<String> violation) {
         this.masters = masters;
-        this.sentinels = sentinels;
         this.violation = violation;
     }
 
@@ -37,61 +43,61 @@ final class Elections {
         return epochs.getOrDefault(node, 0L);
     }
 
-    /// SENTINEL FAILOVER needs no votes.
+    /// SENTINEL FAILOVER and CLUSTER FAILOVER TAKEOVER need no votes.
     void force(String node) {
         forced.add(node);
     }
 
+    boolean isForced(String node) {
+        return forced.contains(node);
+    }
+
+    /// A sentinel's vote for itself is in no message, so its log counts too. The log does not name the master.
     void logged(String node, String line) {
-        List<String> words = List.of(line.split(" "));
-        if (line.startsWith("+vote-for-leader ")) {
-            count(new Vote(node, words.get(1), Long.parseLong(words.getLast())));
-        } else if (line.startsWith("Failover auth granted to ")) {
-            count(new Vote(node, words.get(4), Long.parseLong(words.getLast())));
-        } else if (line.startsWith("configEpoch set to ") && line.endsWith("after successful failover")) {
-            unique("election: two winners in epoch " + words.get(3), node);
-        } else if (line.startsWith("Sentinel ID is ")) {
-            ids.put(node, words.getLast());
-        } else if (line.startsWith("+new-epoch ")) {
-            epochs.put(node, Long.valueOf(words.getLast()));
-        } else if (line.startsWith("+try-failover ")) {
-            candidacies.put(node + " " + words.get(2), epoch(node));
-        } else if (line.startsWith("+elected-leader ") && !forced.remove(node)) {
-            elected(node, words.get(2));
+        if (line.startsWith("+new-epoch ")) {
+            epochs.put(node, Long.valueOf(line.substring(line.indexOf(' ') + 1)));
+        } else if (line.startsWith("+vote-for-leader ")) {
+            List<String> words = List.of(line.split(" "));
+            Election election = new Election("", Long.parseLong(words.getLast()));
+            Set<String> candidates = loggedVotes.computeIfAbsent(new Ballot(election, node), _ -> new HashSet<>());
+            candidates.add(words.get(1));
+            if (candidates.size() > masters) {
+                violation.accept("vote: " + node + " voted twice in " + election);
+            }
         }
     }
 
-    private void count(Vote vote) {
-        votes.add(vote);
-        if (votes.stream().filter(other -> other.voter().equals(vote.voter()) && other.epoch() == vote.epoch())
-                .count() > masters) {
-            violation.accept("vote: " + vote.voter() + " voted twice in epoch " + vote.epoch());
+    void cast(Election election, String voter, String candidate) {
+        String earlier = candidateByVoter.putIfAbsent(new Ballot(election, voter), candidate);
+        if (earlier != null && !earlier.equals(candidate)) {
+            violation.accept("vote: %s voted twice in %s, for %s and for %s".formatted(voter, election, earlier, candidate));
         }
     }
 
-    /// A sentinel's latest vote about one of several masters, which its log does not name.
-    void voted(String node, String master, String candidate, String epoch) {
-        unique("vote: " + node + " voted twice about " + master + " in epoch " + epoch, candidate);
+    boolean votedForAnother(Election election, String node) {
+        return !candidateByVoter.getOrDefault(new Ballot(election, node), node).equals(node);
     }
 
-    /// A candidate moves on to newer epochs, so the log does not say in which one it has won.
-    private void elected(String node, String master) {
-        long first = candidacies.getOrDefault(node + " " + master, 0L);
-        Map<Long, Long> tally = votes.stream()
-                .filter(vote -> vote.candidate().equals(ids.get(node)) && vote.epoch() >= first)
-                .collect(Collectors.groupingBy(Vote::epoch, Collectors.counting()));
-        List<Long> won = tally.keySet().stream().filter(epoch -> tally.get(epoch) > sentinels / 2).toList();
-        if (won.isEmpty()) {
-            violation.accept("election: " + node + " leads the failover of " + master + " without a majority");
-        } else if (won.size() == 1) {
-            unique("election: two winners for " + master + " in epoch " + won.getFirst(), node);
+    void received(Election election, String voter, String candidate) {
+        votersByCandidate.computeIfAbsent(new Ballot(election, candidate), _ -> new HashSet<>()).add(voter);
+    }
+
+    /// How many other nodes' votes have reached the candidate.
+    int votes(Election election, String candidate) {
+        return votersByCandidate.getOrDefault(new Ballot(election, candidate), Set.of()).size();
+    }
+
+    /// The node acts as the winner, for which it needs `needed` votes unless the operator has forced it.
+    void won(Election election, String node, int votes, int needed) {
+        if (forced.remove(node) && votes < needed) {
+            return;
         }
-    }
-
-    private void unique(String subject, String value) {
-        String earlier = facts.putIfAbsent(subject, value);
-        if (earlier != null && !earlier.equals(value)) {
-            violation.accept(subject + " (" + earlier + " and " + value + ")");
+        String earlier = winners.putIfAbsent(election, node);
+        if (votes < needed) {
+            violation.accept("election: %s won %s with %d of the %d votes that it needs"
+                    .formatted(node, election, votes, needed));
+        } else if (earlier != null && !earlier.equals(node)) {
+            violation.accept("election: both " + earlier + " and " + node + " won " + election);
         }
     }
 }

@@ -56,7 +56,7 @@ record Faults(World world) {
             default -> throw new IllegalArgumentException("unknown step " + verb);
         }
         if (verb.equals("pause") || verb.equals("skew")) {
-            world.lineage.expectSafeHandover(false);
+            world.lineage.expectSafeHandover(node.monitor.shard(), false);
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,15 +38,13 @@ final class History {
         void record(Run.Kind kind, String node, String text);
     }
 
-    /// A key's move between shards. It lasts until all nodes agree on the owner.
-    static final class Migration {
-        private final String key;
-        private final long start;
+    /// FLUSHALL or FLUSHDB on one shard. Until its reply arrives, it may run at any time.
+    static final class Flush {
+        private final String shard;
         long end = Long.MAX_VALUE;
 
-        private Migration(String key, long start) {
-            this.key = key;
-            this.start = start;
+        private Flush(String shard) {
+            this.shard = shard;
         }
     }
 
@@ -55,9 +54,10 @@ final class History {
     private final Map<String, List<Operation>> operations = new HashMap<>();
     private final Map<String, Long> sent = new HashMap<>();
     private final Map<String, String> predecessors = new HashMap<>();
-    private final List<Migration> migrations = new ArrayList<>();
+    private final Map<String, List<Migration>> migrations = new HashMap<>();
+    private final List<Flush> flushes = new ArrayList<>();
+    private final Set<List<String>> witnessed = new HashSet<>();
     private final Set<List<Object>> reported = new HashSet<>();
-    private long flushedUntil = -1;
 
     History(Lineage lineage, Consumer<String> violation, Anomalies anomalies) {
         this.lineage = lineage;
@@ -75,25 +75,32 @@ final class History {
         sent.remove(token);
     }
 
-    /// Values created up to `time` may have been deleted on purpose.
-    void flushedUntil(long time) {
-        flushedUntil = time;
+    Flush flushing(String shard) {
+        flushes.add(new Flush(shard));
+        return flushes.getLast();
     }
 
-    Migration migrating(String key, long start) {
-        migrations.add(new Migration(key, start));
-        return migrations.getLast();
+    void refused(Flush flush) {
+        flushes.remove(flush);
+    }
+
+    /// The moves of a key so far, to which the caller may add.
+    List<Migration> migrations(String key) {
+        return migrations.computeIfAbsent(key, _ -> new ArrayList<>());
     }
 
     void completed(Operation operation) {
         checkTokens(operation);
         List<Operation> earlier = operations.computeIfAbsent(operation.key(), _ -> new ArrayList<>());
         for (Operation before : earlier) {
-            if (before.end() <= operation.start() && !operation.sees(before) && !isFlushed(before, operation)) {
+            if (before.end() <= operation.start() && !operation.sees(before)) {
                 explain(before, operation);
             }
         }
-        earlier.add(operation);
+        // Later witnesses of the same value in the same history demand no more than the first.
+        if (!operation.value().isEmpty() && witnessed.add(List.of(operation.value().getLast(), operation.position().id()))) {
+            earlier.add(operation);
+        }
     }
 
     private void checkTokens(Operation operation) {
@@ -101,58 +108,82 @@ final class History {
         for (String token : operation.value()) {
             String known = predecessors.putIfAbsent(token, previous);
             if (!sent.containsKey(token)) {
-                violate(operation, "contains " + token + ", which was refused or never sent");
+                violate(operation, "with the append " + token + ", which was refused or never sent");
             } else if (known != null && !known.equals(previous)) {
-                violate(operation, "has " + token + " after " + previous + ", but it was appended after " + known);
+                violate(operation, "with the append " + token + " after " + previous + ", but it was made after " + known);
             }
             previous = token;
         }
         if (!operation.token().isEmpty() && !operation.token().equals(previous)) {
-            violate(operation, "does not end in " + operation.token() + " right after that append");
+            violate(operation, "without " + operation.token() + " at its end, right after that append");
         }
     }
 
-    private boolean isFlushed(Operation before, Operation after) {
+    /// Whether the whole value was deleted on purpose, in a shard that held it.
+    private boolean isFlushed(Operation before, Operation after, List<Migration> moves) {
         String first = before.value().getFirst();
-        return sent.getOrDefault(first, 0L) <= flushedUntil
-                && (after.value().isEmpty() || !after.value().getFirst().equals(first));
+        return (after.value().isEmpty() || !after.value().getFirst().equals(first)) && flushes.stream()
+                .anyMatch(flush -> sent.getOrDefault(first, 0L) <= flush.end
+                        && (flush.shard.equals(lineage.shard(before.position().id()))
+                                || moves.stream().anyMatch(move -> move.shards().contains(flush.shard))));
     }
 
+    /// Follows the write through the key's migrations, to the position that the reader's history must include.
     private void explain(Operation before, Operation after) {
+        List<Migration> moves = migrations(after.key()).stream()
+                .filter(move -> move.overlaps(before.start(), after.end())).toList();
+        if (isFlushed(before, after, moves)) {
+            return;
+        }
+        Position write = before.position();
+        for (Migration move : moves) {
+            Optional<String> loss = move.loss(write);
+            if (loss.isPresent()) {
+                allow(after.isOnMaster() ? Run.Kind.LOST : Run.Kind.STALE, before, after, loss.get());
+                return;
+            } else if (!after.isOnMaster() && move.overlaps(after.start(), after.end())) {
+                allow(Run.Kind.STALE, before, after, "a replica does not know that a key is migrating");
+                return;
+            }
+            write = move.destination(after);
+        }
+        explain(before, after, write, !moves.isEmpty());
+    }
+
+    private void explain(Operation before, Operation after, Position write, boolean hasMoved) {
         String id = after.position().id();
-        String earlierId = before.position().id();
-        boolean isIncluded = lineage.includes(after.isOnMaster() ? Position.end(id) : after.position(), before.position());
-        boolean hasMoved = migrations.stream()
-                .anyMatch(move -> move.key.equals(after.key()) && move.start <= after.end() && move.end >= before.start());
-        Optional<String> loss = lineage.loss(id, earlierId);
-        if (isIncluded && !hasMoved) {
-            violate(after, lacks(before) + ", although its replication history includes that write");
+        Optional<String> loss = lineage.loss(id, write.id());
+        if (lineage.includes(after.isOnMaster() ? Position.end(id) : after.position(), write)) {
+            violate(after, without(before) + (hasMoved ? ", although nothing disturbed the key's migration"
+                    : ", although its replication history includes that write"));
         } else if (!after.isOnMaster()) {
-            allow(Run.Kind.STALE, before, after, isIncluded ? "a replica does not know that a key has migrated"
-                    : "this replica lags or has another history");
+            allow(Run.Kind.STALE, before, after, "this replica lags or has another history");
         } else if (loss.isEmpty()) {
-            violate(after, lacks(before) + ", which no failover or restart explains");
-        } else if (hasMoved) {
-            allow(Run.Kind.LOST, before, after, "the key migrated, and a migration is not atomic across failovers");
-        } else if (lineage.isOlder(id, earlierId)) {
+            violate(after, without(before) + ", which no failover or restart explains");
+        } else if (lineage.isOlder(id, write.id())) {
             allow(Run.Kind.STALE, before, after, "a deposed master serves clients until it learns of its successor");
         } else {
-            allow(Run.Kind.LOST, before, after, loss.get());
+            allow(Run.Kind.LOST, before, after, (hasMoved ? "the key had just migrated; " : "") + loss.get());
         }
     }
 
     /// Reports only the first anomaly of a key for each replication ID.
     private void allow(Run.Kind kind, Operation before, Operation after, String reason) {
         if (!before.token().isEmpty() && reported.add(List.of(kind, after.key(), before.position().id()))) {
-            anomalies.record(kind, after.node(), after.key() + " on " + after.node() + " " + lacks(before) + ": " + reason);
+            anomalies.record(kind, after.node(), returned(after, without(before)) + ": " + reason);
         }
     }
 
-    private static String lacks(Operation before) {
-        return "lacks " + before.value().getLast() + ", seen on " + before.node();
+    private static String without(Operation before) {
+        return String.format(Locale.ROOT, "without the append that %s %s at %.3f s", before.node(),
+                before.token().isEmpty() ? "showed" : "acknowledged", before.end() / 1000.0);
+    }
+
+    private static String returned(Operation operation, String how) {
+        return operation.node() + " returned " + operation.key() + " " + how;
     }
 
     private void violate(Operation operation, String problem) {
-        violation.accept("history: " + operation.key() + " on " + operation.node() + " " + problem);
+        violation.accept("history: " + returned(operation, problem));
     }
 }

@@ -1,5 +1,6 @@
 package readis.simulation;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,15 +23,23 @@ final class Monitor {
     private static final long BUFFER_SLACK = 32 * 1024;
 
     final ScriptedWrites scriptedWrites;
+    final SavedState saved;
+    final Confirmations confirmations;
+    final Isolation isolation;
+
+    /// The replication links on which this node is or was the master.
+    final List<ReplicationLink> replicas = new ArrayList<>();
     private final World world;
     private final Node node;
     private final Durability durability;
     private Map<String, String> info = Map.of();
     private Optional<Map<String, String>> savedSlots = Optional.empty();
+    private String shard;
     private String role = "";
     private String state = "";
     private boolean isLoaded;
     private boolean hasRestarted;
+    private boolean wasMaster;
     private boolean hasLogged;
     private boolean isPromoted;
     private boolean isHandover;
@@ -43,6 +52,25 @@ final class Monitor {
         this.node = node;
         durability = new Durability(world, node);
         scriptedWrites = new ScriptedWrites(world, node);
+        saved = new SavedState(world, node);
+        confirmations = new Confirmations(world, node);
+        isolation = new Isolation(world, node);
+        shard = node.name;
+    }
+
+    /// The [shard][Lineage] of this node's latest master, or else its own name.
+    String shard() {
+        return shard;
+    }
+
+    /// The node has acknowledged an append of the workload.
+    void acknowledged(History.Operation append) {
+        if (isLoaded) {
+            isolation.accepted(append.start());
+            if (durability.syncs("always")) {
+                confirmations.promisedOnDisk(append.token(), "appendfsync always");
+            }
+        }
     }
 
     /// A field of INFO replication that changes only with a log line; empty while the node is down.
@@ -59,6 +87,8 @@ final class Monitor {
                 || line.startsWith("MASTER MODE enabled (failover request");
         world.record(isFailover ? Run.Kind.FAILOVER : Run.Kind.LOG, node.name, line);
         world.elections.logged(node.name, line);
+        world.sentinelElections.logged(node, line);
+        world.wire.logged(node, line);
         durability.logged(line);
         hasLogged = true;
         isPromoted |= line.startsWith("Setting secondary replication ID");
@@ -98,10 +128,13 @@ final class Monitor {
         if (isDue) {
             nextCheck = world.now() + PERIOD_MS;
             checkBuffers();
+            if (world.isCluster() && isLoaded) {
+                saved.checkSlots();
+            }
         }
+        isolation.roundEnded();
         if (node.isSentinel() && hasLogged) {
             show("sentinel, epoch " + world.elections.epoch(node.name));
-            readVotes();
         } else if (isLoaded) {
             observe(isDue);
         }
@@ -132,39 +165,39 @@ final class Monitor {
 
     private void readRole() {
         String oldId = field("master_replid");
+        boolean wasReplica = field("role").equals("slave");
         info = node.inspector().replication();
         String id = field("master_replid");
-        if (isPromoted) {
-            world.lineage.promoted(node.name,
-                    new Position(field("master_replid2"), Long.parseLong(field("second_repl_offset")) - 1), id, isHandover);
-        } else if (node.isMaster() && oldId.isEmpty() && hasRestarted) {
-            world.lineage.forked(Position.NONE, id, durability.loss());
+        shard = world.find(field("master_host")).map(master -> master.monitor.shard).orElse(shard);
+        if (isPromoted || (wasReplica && node.isMaster())) {
+            promoted(id);
+        } else if (oldId.isEmpty() && hasRestarted) {
+            world.lineage.forked(shard, Position.NONE, id, durability.loss());
         } else if (node.isMaster() && !id.equals(oldId)) {
-            world.lineage.renamed(oldId, id);
+            world.lineage.renamed(shard, oldId, id);
+        } else {
+            world.lineage.forked(shard, Position.NONE, id, node.name + " had not finished a full resync");
+        }
+        if (oldId.isEmpty() && wasMaster) {
+            world.lineage.upset(shard, world.now(), node.name + " restarted");
         }
         isPromoted = false;
+    }
+
+    private void promoted(String id) {
+        Position parent = new Position(field("master_replid2"), Long.parseLong(field("second_repl_offset")) - 1);
+        confirmations.promoted(parent);
+        world.lineage.promoted(shard, node.name, parent, id, isHandover);
+        world.lineage.upset(shard, world.now(), node.name + " was promoted");
+        if (world.isCluster()) {
+            world.clusterElections.promoted(node);
+        }
     }
 
     private String describeRole() {
         String host = field("master_host");
         return (node.isMaster() ? "master" : "replica of " + world.find(host).map(master -> master.name).orElse(host))
                 + (world.isCluster() ? ", epoch " + Client.field(node.report("CLUSTER", "INFO"), "cluster_my_epoch") : "");
-    }
-
-    /// A vote request for epoch 0 is never granted, but its reply shows the latest vote.
-    private void readVotes() {
-        if (world.script.groups().size() == 1) {
-            return;
-        }
-        for (List<Node> group : world.groups()) {
-            for (Node master : group) {
-                String[] vote = node.report("SENTINEL", "IS-MASTER-DOWN-BY-ADDR", master.ip(), "6379", "0", "monitor")
-                        .split(" ", -1);
-                if (!vote[1].equals("*")) {
-                    world.elections.voted(node.name, "the group of " + group.getFirst().name, vote[1], vote[2]);
-                }
-            }
-        }
     }
 
     /// Law SIM-7.
@@ -187,12 +220,15 @@ final class Monitor {
 
     /// Replies may have left in the unfinished round, so its promotion counts.
     void stopping(boolean losesPower, boolean isInRound) {
-        world.lineage.expectSafeHandover(false);
+        world.lineage.expectSafeHandover(shard, false);
         if (isLoaded) {
             readRole();
+            wasMaster = node.isMaster();
             durability.stopping(losesPower, isInRound);
             savedSlots = world.isCluster() && !isInRound ? Optional.of(Resharding.slots(node)) : Optional.empty();
         }
+        saved.stopping();
+        confirmations.forget();
         isLoaded = false;
         hasRestarted = true;
         info = Map.of();

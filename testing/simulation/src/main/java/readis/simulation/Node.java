@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import readis.persistence.Disk;
 import readis.persistence.LosingDisk;
 import readis.persistence.UnrecoverableException;
+import readis.protocol.Bytes;
 import readis.server.InMemoryServer;
 import readis.server.Machine;
 import readis.server.ServerInspector;
@@ -113,6 +114,11 @@ final class Node implements Machine {
         }
     }
 
+    /// What a power failure would leave of a file, at worst; empty if nothing.
+    String durableFile(String name) {
+        return disk.crash(_ -> 0).contents().getOrDefault(LosingDisk.root().resolve(name), Bytes.of("")).toLatin1();
+    }
+
     @Override
     public void starting(InMemoryServer started) {
         server = Optional.of(started);
@@ -152,8 +158,16 @@ final class Node implements Machine {
 
     /// Runs `action` right after this many more changes to the disk or writes to a socket.
     void afterIo(long operations, Runnable action) {
+        dropFault();
         ioUntilFault = operations;
         fault = action;
+    }
+
+    private void dropFault() {
+        if (ioUntilFault > 0) {
+            world.record(Run.Kind.REPLY, name, Tally.MISSED + name + " did fewer operations than the fault waited for");
+        }
+        ioUntilFault = 0;
     }
 
     void didIo() {
@@ -212,7 +226,7 @@ final class Node implements Machine {
         isDiskFull = false;
         diskLatency = 0;
         stalledUntil = 0;
-        ioUntilFault = 0;
+        dropFault();
         server().pause(false);
         start();
     }

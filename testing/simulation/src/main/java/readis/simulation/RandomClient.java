@@ -14,27 +14,12 @@ import readis.simulation.Lineage.Position;
 final class RandomClient {
 
     private static final long TIMEOUT_MS = 700;
-    private static final String DUMP = "HINCRBY @h n 1;DUMP @h";
-    private static final String PADDING = "x".repeat(3000);
-
-    /// `@` is the hash tag, `#` a random digit, `%` the last DUMP, and `;` separates the commands of a pipeline.
-    private static final List<String> COMMANDS = List.of("SET @t # PX #00", "INCRBYFLOAT @t 0.#", "GETEX @t PX #00",
-            "SADD @s # a# b#", "SPOP @s 2", "HINCRBY @h f# 1", "HPEXPIRE @h #00 FIELDS 1 f#", "HPERSIST @h FIELDS 1 f#",
-            "ZINCRBY @z 1.# m#", "BZPOPMIN @z 0.0#", "XADD @x MAXLEN 5 * f #", "XGROUP CREATE @x g 0 MKSTREAM",
-            "XREADGROUP GROUP g c# BLOCK #0 STREAMS @x >", "XAUTOCLAIM @x g c# #0 0", "PFADD @p #", "SETBIT @b #1 1",
-            "GEOADD @g # # m#", "LPUSH @q #", "BLPOP @q 0.0#", "BLMOVE @q @o LEFT RIGHT 0.0#", "COPY @h @c REPLACE",
-            "PEXPIRE @s #00", "SORT @s ALPHA STORE @o", "INCR @n;WAIT 1 #0", "INCR @n;WAITAOF 0 1 #0",
-            "WATCH @t;MULTI;INCR @n;RENAME @t @c;EXEC", "SELECT 1;INCR @n;SELECT 0", "PUBLISH news " + PADDING,
-            DUMP, "RESTORE @r #00 % REPLACE", "RESTORE @r# #0 %;PERSIST @r#", "TAG @h t#", "UNTAG @h t#",
-            "SETTAG @c # PX #00 t#", "INVALIDATE t#",
-            "EVAL \"return redis.call('SET', KEYS[1], redis.call('TIME')[2])\" 1 @e");
-
-    /// A tagged key that lives only as long as it is renewed.
-    private static final String LEASE = "SET @l 1 NX;TAG @l lease;PEXPIRE @l 500";
 
     private final World world;
     private final String name;
     private final String key;
+    private final int database;
+    private final CommandMix mix;
     private final List<Node> nodes;
     private final Map<Node, Client> connections = new HashMap<>();
     private Node master;
@@ -45,10 +30,12 @@ final class RandomClient {
     private long nextAt;
     private long lastWrite = -1;
 
-    RandomClient(World world, String name, String key, List<Node> nodes) {
+    RandomClient(World world, String name, int keyIndex, List<Node> nodes) {
         this.world = world;
         this.name = name;
-        this.key = key;
+        key = world.workload.load.keys().get(keyIndex);
+        database = world.workload.load.database(keyIndex);
+        mix = new CommandMix(world.workload.load);
         this.nodes = nodes;
         master = nodes.getFirst();
         client = connections.computeIfAbsent(master, Node::connect);
@@ -70,16 +57,16 @@ final class RandomClient {
             return;
         }
         sentAt = world.now();
-        nextAt = sentAt + world.random.nextInt(1, longestPause);
+        nextAt = sentAt + world.random.nextInt(1, longestPause + 1);
         int choice = world.random.nextInt(100);
         if (choice < 25 || asked.isPresent()) {
             operate(asked.orElse(choice < 2 ? anyNode() : master), name + sentAt);
         } else if (choice < 35) {
             operate(anyNode(), "");
         } else if (payload.isEmpty()) {
-            send(DUMP);
+            send(CommandMix.DUMP);
         } else {
-            send(choice < 50 ? LEASE : COMMANDS.get(world.random.nextInt(COMMANDS.size())));
+            send(mix.next(world.random));
         }
     }
 
@@ -88,14 +75,14 @@ final class RandomClient {
     }
 
     private void send(String template) {
+        String commands = template.replace("@", "{" + key + "}").replace("%", payload);
         client = connections.computeIfAbsent(master, Node::connect);
         client.send(replies -> {
-            if (template.equals(DUMP) && replies.getLast() instanceof Reply.Bulk(Bytes dump)) {
+            if (template.equals(CommandMix.DUMP) && replies.getLast() instanceof Reply.Bulk(Bytes dump)) {
                 payload = Client.quote(dump);
             }
             redirect(replies, false);
-        }, template.replace("@", "{" + key + "}").replace("#", Integer.toString(world.random.nextInt(1, 4)))
-                .replace("%", payload).split(";", -1));
+        }, (database == 0 ? commands : "SELECT " + database + ";" + commands).split(";", -1));
     }
 
     /// Appends `token` unless it is empty, and reads the value and the node's position in the same transaction.
@@ -104,6 +91,8 @@ final class RandomClient {
         List<String> commands = new ArrayList<>();
         if (world.isCluster()) {
             commands.add(asked.isPresent() ? "ASKING" : "READONLY");
+        } else if (database != 0) {
+            commands.add("SELECT " + database);
         }
         commands.addAll(List.of("MULTI", "INFO replication"));
         if (!token.isEmpty()) {
@@ -113,17 +102,19 @@ final class RandomClient {
         commands.addAll(List.of(isList ? "LRANGE " + key + " 0 -1" : "GET " + key, "EXEC"));
         int exec = commands.size() - 1;
         if (!token.isEmpty() && world.random.nextInt(3) == 0) {
-            commands.add("WAIT " + nodes.size() / 2 + " 10");
+            commands.add(mix.nextWait(world.random));
         }
         asked = Optional.empty();
         client = connections.computeIfAbsent(node, Node::connect);
         client.send(replies -> {
-            completed(node, token, replies.get(Math.min(exec, replies.size() - 1)));
+            completed(node, token, replies.subList(Math.min(exec, replies.size() - 1), replies.size()));
             redirect(replies, true);
         }, commands.toArray(String[]::new));
     }
 
-    private void completed(Node node, String token, Reply exec) {
+    /// @param replies to EXEC, and to WAIT or WAITAOF if one followed
+    private void completed(Node node, String token, List<Reply> replies) {
+        Reply exec = replies.getFirst();
         if (!(exec instanceof Reply.Array(List<Reply> results))) {
             if (!Client.isAborted(exec)) {
                 world.history.refused(token);
@@ -139,9 +130,14 @@ final class RandomClient {
             master = node;
             offset++; // the transaction enters the stream only after EXEC
         }
-        world.history.completed(new History.Operation(key, token, node.name, Client.field(info, "role").equals("master"),
-                new Position(Client.field(info, "master_replid"), offset), sentAt, world.now(),
-                value.isEmpty() ? List.of() : List.of(value.split(" "))));
+        History.Operation operation = new History.Operation(key, token, node.name,
+                Client.field(info, "role").equals("master"), new Position(Client.field(info, "master_replid"), offset),
+                sentAt, world.now(), value.isEmpty() ? List.of() : List.of(value.split(" ")));
+        world.history.completed(operation);
+        if (!token.isEmpty()) {
+            node.monitor.acknowledged(operation);
+            replies.stream().skip(1).forEach(wait -> node.monitor.confirmations.waited(operation, wait));
+        }
     }
 
     /// ASK is valid only for the key that caused it, and only for one request.

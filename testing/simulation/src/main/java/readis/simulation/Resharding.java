@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import readis.protocol.Reply;
 
@@ -21,7 +22,7 @@ final class Resharding {
     private final World world;
 
     /// The slots whose move has not ended cleanly.
-    private final Map<String, List<History.Migration>> open = new TreeMap<>();
+    private final Map<String, Migration> open = new TreeMap<>();
 
     Resharding(World world) {
         this.world = world;
@@ -29,9 +30,13 @@ final class Resharding {
 
     /// The ID of the owner of each range of slots, as `node` sees it.
     static Map<String, String> slots(Node node) {
+        return slots(node.report("CLUSTER", "NODES").lines().map(line -> List.of(line.split(" "))));
+    }
+
+    /// The same for the words of each line of CLUSTER NODES or `nodes.conf`.
+    static Map<String, String> slots(Stream<List<String>> lines) {
         Map<String, String> owners = new HashMap<>();
-        node.report("CLUSTER", "NODES").lines().map(line -> List.of(line.split(" "))).forEach(words -> words.stream()
-                .skip(FIRST_SLOT_COLUMN).filter(range -> !range.startsWith("["))
+        lines.forEach(words -> words.stream().skip(FIRST_SLOT_COLUMN).filter(range -> !range.startsWith("["))
                 .forEach(range -> owners.put(range, words.getFirst())));
         return owners;
     }
@@ -67,18 +72,34 @@ final class Resharding {
         if (source.equals(target) || open.containsKey(slot)) {
             return "(error) slot " + slot + (open.containsKey(slot) ? " is still open" : " has no other running owner");
         }
-        markOpen(slot, target);
+        markOpen(slot, target, world.now()).involve(source.monitor.position());
         String reply = move(slot, source, target);
         if (reply.equals("OK") && world.runUntil(this::allAgree, AGREEMENT_MS, 50) && claims(target, slot)) {
-            open.remove(slot).forEach(migration -> migration.end = world.now());
+            open.remove(slot).finish(world.now(), target.monitor.position());
         }
         return reply;
     }
 
-    private void markOpen(String slot, Node node) {
-        open.computeIfAbsent(slot, _ -> Workload.KEYS.stream()
-                .filter(key -> node.report("CLUSTER", "KEYSLOT", key).equals(slot))
-                .map(key -> world.history.migrating(key, world.now())).toList());
+    private Migration markOpen(String slot, Node master, long start) {
+        if (!open.containsKey(slot)) {
+            open.put(slot, new Migration(world.lineage, start));
+            moves(slot, master).forEach(moves -> moves.add(open.get(slot)));
+        }
+        open.get(slot).involve(master.monitor.position());
+        return open.get(slot);
+    }
+
+    /// The migrations of each of the workload's keys in the slot.
+    private Stream<List<Migration>> moves(String slot, Node node) {
+        return world.workload.load.keys().stream().filter(key -> node.report("CLUSTER", "KEYSLOT", key).equals(slot))
+                .map(world.history::migrations);
+    }
+
+    /// Stray keys are left over from an earlier move, which the restart of their master has undone in part.
+    private void reopen(String slot, Node master) {
+        long start = moves(slot, master).flatMap(List::stream).mapToLong(Migration::start).min().orElse(world.now());
+        Migration move = markOpen(slot, master, start);
+        owner(slot).ifPresent(owner -> move.involve(owner.monitor.position()));
     }
 
     private String move(String slot, Node source, Node target) {
@@ -98,13 +119,15 @@ final class Resharding {
 
     private String moveKeys(String slot, Node source, Node target) {
         while (true) {
-            Reply reply = world.send(source, "CLUSTER GETKEYSINSLOT " + slot + " 1");
+            Reply reply = world.send(source, "CLUSTER GETKEYSINSLOT " + slot + " " + world.workload.load.batch());
             if (reply instanceof Reply.Array(List<Reply> keys)) {
                 if (keys.isEmpty()) {
                     return "OK";
                 }
-                reply = world.send(source, "MIGRATE %s 6379 %s 0 1000 REPLACE"
-                        .formatted(target.host(), Client.quote(((Reply.Bulk) keys.getFirst()).value())));
+                String names = keys.stream().map(key -> Client.quote(((Reply.Bulk) key).value()))
+                        .collect(Collectors.joining(" "));
+                reply = world.send(source, "MIGRATE " + target.host() + " 6379 "
+                        + (keys.size() == 1 ? names + " 0 1000 REPLACE" : "\"\" 0 1000 REPLACE KEYS " + names));
             }
             if (reply instanceof Reply.Error) {
                 return Client.text(reply);
@@ -120,7 +143,7 @@ final class Resharding {
     /// Tries to close the open slots, and returns whether it could. A restart also opens the slots of stray keys.
     boolean repair() {
         List<Node> masters = world.masters();
-        masters.forEach(master -> importedBy(master).forEach(slot -> markOpen(slot, master)));
+        masters.forEach(master -> importedBy(master).forEach(slot -> reopen(slot, master)));
         open.keySet().forEach(slot -> announceOwner(slot, masters));
         if (!open.isEmpty() && open.keySet().stream().allMatch(slot -> close(slot, masters))
                 && world.runUntil(this::allAgree, AGREEMENT_MS, 50)) {

@@ -23,8 +23,8 @@ public enum Scenario {
             case STANDALONE -> List.of("a");
             case REPLICATION -> List.of("a b c", "a b", "a b c d");
             case SENTINEL -> List.of("a b c | s1 s2 s3", "a b | s1 s2 s3", "a b c | s1 s2 s3 s4 s5", "a b c, d e | s1 s2 s3",
-                    "a b, c d, e f | s1 s2 s3");
-            case CLUSTER -> List.of("a b c | d e f", "a b c | d e f g", "a b c | d e f g h");
+                    "a b, c d, e f | s1 s2 s3", "a b c | s1 s2 s3 s4");
+            case CLUSTER -> List.of("a b c | d e f", "a b c | d e f g", "a b c | d e f g h", "a b c d | e f");
         };
     }
 

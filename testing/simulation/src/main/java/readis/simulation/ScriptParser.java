@@ -16,7 +16,8 @@ final class ScriptParser {
             "jitter NODE TIME", "throttle NODE COUNT", "reset NODE COUNT", "unresolve NODE", "crash NODE[ after COUNT]",
             "kill NODE[ after COUNT]", "pause NODE", "resume NODE", "skew NODE [-]TIME", "slow NODE TIME", "fill NODE");
     private static final List<String> STEPS = Stream.concat(Stream.of("NODE> TEXT", "expect TEXT", "wait TIME", "until TEXT",
-            "load", "heal", "restart NODE", "migrate KEY NODE", "in TIME FAULT"), FAULTS.stream()).toList();
+            "load[ keys COUNT][ databases COUNT][ pause TIME][ values COUNT][ mix COUNT][ batch COUNT]",
+            "heal", "restart NODE", "migrate KEY NODE", "in TIME FAULT"), FAULTS.stream()).toList();
 
     /// These reach beyond the simulated machine, hide it from its clients, or silence the log that the checks read.
     private static final Pattern UNSUPPORTED = Pattern.compile("(?i)(config|\\w+> +(sentinel +)?config +set) +"
@@ -91,7 +92,7 @@ final class ScriptParser {
     private void check(String line, List<String> forms) {
         String[] words = line.split(" ", 3);
         String verb = words[0];
-        String form = forms.stream().filter(step -> (step + " ").startsWith(verb.endsWith(">") ? "NODE>" : verb + " "))
+        String form = forms.stream().filter(step -> step.split("[ \\[]", 2)[0].equals(verb.endsWith(">") ? "NODE>" : verb))
                 .findFirst().orElseThrow(() -> new IllegalArgumentException("unknown step '" + verb + "'; use " + forms));
         String pattern = form.replace("|", "\\|").replace("[", "(").replace("]", ")?").replace("NODES", "NODE( NODE){0,31}")
                 .replace("TEXT", ".+").replace("FAULT", ".+").replace("TIME", "(\\d{1,6}ms|\\d{1,3}s)")
@@ -102,6 +103,8 @@ final class ScriptParser {
         require(!verb.equals("unresolve") || usesHostnames, "unresolve needs an earlier line: hostnames");
         if (verb.equals("in")) {
             check(words[2], FAULTS);
+        } else if (verb.equals("load")) {
+            Load.parse(List.of(line.split(" ")), scenario == Scenario.CLUSTER);
         }
     }
 

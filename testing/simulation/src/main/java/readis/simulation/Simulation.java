@@ -21,7 +21,6 @@ public final class Simulation {
     private String subject;
     private String lastReply = "";
     private int disturbances;
-    private boolean isFlushPending;
 
     private Simulation(Script script, boolean isTracing) {
         world = new World(script, isTracing);
@@ -102,8 +101,9 @@ public final class Simulation {
         world.record(Run.Kind.STEP, node.name, node.name + "> " + command);
         String upper = command.toUpperCase(Locale.ROOT);
         if (upper.matches("(CLUSTER +)?FAILOVER.*")) {
-            world.lineage.expectSafeHandover(!upper.matches(".*(FORCE|TAKEOVER|ABORT).*"));
-        } else if (upper.matches("SENTINEL +FAILOVER .*")) {
+            world.lineage.expectSafeHandover(node.monitor.shard(), !upper.matches(".*(FORCE|TAKEOVER|ABORT).*"));
+        }
+        if (upper.matches("SENTINEL +FAILOVER .*|CLUSTER +(FAILOVER +TAKEOVER|RESET.*)")) {
             world.elections.force(node.name);
         }
         reply(node.name, Client.text(
@@ -115,10 +115,13 @@ public final class Simulation {
 
     /// A flush that got no reply may still run at any time.
     private Reply flush(Node node, String command) {
-        world.history.flushedUntil(Long.MAX_VALUE);
+        History.Flush flush = world.history.flushing(node.monitor.shard());
         Reply reply = world.send(node, command);
-        isFlushPending |= node.isUp() && Client.isAborted(reply);
-        world.history.flushedUntil(isFlushPending ? Long.MAX_VALUE : world.now());
+        if (reply instanceof Reply.Error && !Client.isAborted(reply)) {
+            world.history.refused(flush);
+        } else if (!node.isUp() || !Client.isAborted(reply)) {
+            flush.end = world.now();
+        }
         return reply;
     }
 

@@ -4,10 +4,18 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Counts in how many runs each interesting event occurred. Runs that never reach one say nothing about it.
 final class Tally {
+
+    /// Begins the event of a fault that never struck.
+    static final String MISSED = "missed: ";
+
+    /// The steps that wait for a state, and how they report that it never came.
+    private static final Pattern AIMED = Pattern.compile("until .*|(in \\S+ )?(crash|kill) \\S+ after \\d+");
+    private static final Pattern MISS = Pattern.compile("not seen within|" + MISSED);
 
     private record Occurrence(String name, Run.Kind kind, String text) {
     }
@@ -26,6 +34,8 @@ final class Tally {
 
     private final Map<Occurrence, Integer> counts = new HashMap<>();
     private int runs;
+    private long aimed;
+    private long missed;
     private long millis;
 
     /// Ignores the events of the deployment's start.
@@ -33,6 +43,9 @@ final class Tally {
         runs++;
         millis += run.millis();
         List<Run.Event> events = run.events().stream().dropWhile(event -> event.kind() != Run.Kind.STEP).toList();
+        aimed += run.script().steps().stream().filter(AIMED.asMatchPredicate()).count();
+        missed += events.stream().filter(event -> event.kind() == Run.Kind.REPLY && MISS.matcher(event.text()).lookingAt())
+                .count();
         for (Occurrence wanted : OCCURRENCES) {
             if (events.stream().anyMatch(event -> event.kind() == wanted.kind() && event.text().contains(wanted.text()))) {
                 counts.merge(wanted, 1, Integer::sum);
@@ -47,6 +60,7 @@ final class Tally {
 
     String table() {
         return OCCURRENCES.stream().filter(counts::containsKey)
-                .map(found -> "%7d with %s%n".formatted(counts.get(found), found.name())).collect(Collectors.joining());
+                .map(found -> "%7d with %s%n".formatted(counts.get(found), found.name())).collect(Collectors.joining())
+                + (aimed == 0 ? "" : "%7d of %d aimed faults missed their moment%n".formatted(missed, aimed));
     }
 }

@@ -6,26 +6,26 @@ import java.util.List;
 /// The clients that the step `load` starts: a [RandomClient] or two per key, and a subscriber that never reads.
 final class Workload {
 
-    static final List<String> KEYS = List.of("list0", "string0", "string1");
-
-    private static final int BUSY_PAUSE_MS = 100;
     private static final int QUIET_PAUSE_MS = 1000;
 
+    final Load load;
     private final World world;
     private final List<RandomClient> clients = new ArrayList<>();
-    private int longestPause = BUSY_PAUSE_MS;
+    private int longestPause;
     private boolean isRunning;
 
-    Workload(World world) {
+    Workload(World world, Load load) {
         this.world = world;
+        this.load = load;
+        longestPause = load.pause();
     }
 
     void start() {
         isRunning = true;
         List<List<Node>> groups = world.groups();
-        for (int i = 0; i <= KEYS.size(); i++) {
-            int key = i % KEYS.size();
-            clients.add(new RandomClient(world, clients.size() + "-", KEYS.get(key), groups.get(key % groups.size())));
+        for (int i = 0; i <= load.keys().size(); i++) {
+            int key = i % load.keys().size();
+            clients.add(new RandomClient(world, clients.size() + "-", key, groups.get(key % groups.size())));
         }
         Client subscriber = world.nodes.getFirst().connect();
         subscriber.send(_ -> { }, "SUBSCRIBE news");

@@ -30,7 +30,10 @@ final class World {
     final History history = new History(lineage, this::violate, this::record);
     final Datasets datasets = new Datasets(this::violate);
     final Elections elections;
-    final Workload workload = new Workload(this);
+    final ClusterElections clusterElections = new ClusterElections(this);
+    final SentinelElections sentinelElections = new SentinelElections(this);
+    final Wire wire = new Wire(this);
+    final Workload workload;
     private final Map<InetAddress, Node> byAddress = new HashMap<>();
     private final NavigableMap<Long, List<Runnable>> timers = new TreeMap<>();
     private Optional<String> violation = Optional.empty();
@@ -41,7 +44,8 @@ final class World {
     World(Script script, boolean isTracing) {
         this.script = script;
         this.isTracing = isTracing;
-        elections = new Elections(script.groups().size(), script.second().size(), this::violate);
+        elections = new Elections(script.groups().size(), this::violate);
+        workload = new Workload(this, Load.of(script));
         random = new SplittableRandom(script.seed()).split();
         servers = new InMemoryServers(random.nextLong());
         servers.network().tap(this::delivered);
@@ -116,7 +120,11 @@ final class World {
     private void sent(Segment segment) {
         Node from = byAddress.get(segment.from().getAddress());
         if (from != null) {
-            from.monitor.sent(segment::text, !byAddress.containsKey(segment.to().getAddress()));
+            Node to = byAddress.get(segment.to().getAddress());
+            from.monitor.sent(segment::text, to == null);
+            if (to != null) {
+                wire.sent(from, to, segment);
+            }
             from.didIo();
         }
     }
@@ -124,6 +132,9 @@ final class World {
     private void delivered(Segment segment) {
         Node from = byAddress.get(segment.from().getAddress());
         Node to = byAddress.get(segment.to().getAddress());
+        if (from != null && to != null) {
+            wire.delivered(to, segment);
+        }
         if (isTracing && from != null && to != null && to.isUp()) {
             events.add(Messages.describe(now(), from.name, to.name, segment.text()));
         }

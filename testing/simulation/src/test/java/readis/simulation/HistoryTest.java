@@ -19,7 +19,9 @@ class HistoryTest {
         List.of("x", "y", "z").forEach(token -> history.sent(token, 0));
         history.completed(new History.Operation("k", "x", "a", true, new Position("A", 10), 1, 2, List.of("x")));
         history.completed(new History.Operation("k", "y", "a", true, new Position("A", 20), 3, 5, List.of("x", "y")));
-        lineage.renamed("", "A");
+        lineage.renamed("a", "", "A");
+        lineage.renamed("t", "", "T");
+        lineage.renamed("u", "", "U");
         lineage.reached(new Position("A", 20));
     }
 
@@ -32,7 +34,7 @@ class HistoryTest {
     @Test
     void aMasterMustShowEveryAcknowledgedAppend() {
         assertThat(read(true, "A", 20, "x", "y")).isEmpty();
-        assertThat(read(true, "A", 20, "x")).startsWith("history: k on b lacks y");
+        assertThat(read(true, "A", 20, "x")).startsWith("history: b returned k without the append that a acknowledged");
     }
 
     @Test
@@ -50,7 +52,7 @@ class HistoryTest {
 
     @Test
     void appendsAreNeitherRepeatedNorReordered() {
-        assertThat(read(false, "A", 0, "x", "y", "y")).startsWith("history: k on b has y after y");
+        assertThat(read(false, "A", 0, "x", "y", "y")).startsWith("history: b returned k with the append y after y");
         assertThat(read(false, "A", 0, "y", "x")).startsWith("history: ");
     }
 
@@ -62,23 +64,61 @@ class HistoryTest {
 
     @Test
     void aFailoverMayLoseOnlyWhatTheReplicaHadNotReceived() {
-        lineage.promoted("b", new Position("A", 10), "B", false);
+        lineage.promoted("a", "b", new Position("A", 10), "B", false);
         assertThat(read(true, "B", 10, "x")).startsWith("LOST").contains("b was promoted without it");
-        assertThat(read(true, "B", 10)).startsWith("history: k on b lacks x");
+        assertThat(read(true, "B", 10)).startsWith("history: ").contains("at 0.002 s");
     }
 
     @Test
     void aHandoverMayLoseNothing() {
-        lineage.expectSafeHandover(true);
-        lineage.promoted("b", new Position("A", 10), "B", true);
+        lineage.expectSafeHandover("a", true);
+        lineage.expectSafeHandover("t", false);
+        lineage.promoted("a", "b", new Position("A", 10), "B", true);
         assertThat(read(true, "B", 10, "x")).startsWith("history: ");
     }
 
     @Test
-    void aMigrationMayLoseWritesOnlyAfterAFailover() {
-        history.migrating("k", 5);
+    void aFailoverInAnotherShardExcusesNothing() {
+        lineage.promoted("u", "v", new Position("U", 0), "V", false);
         assertThat(read(true, "T", 0)).contains("no failover or restart explains");
-        lineage.promoted("b", new Position("A", 20), "B", false);
-        assertThat(read(true, "B", 20)).startsWith("LOST").doesNotContain("history: ");
+        assertThat(read(true, "V", 0)).contains("no failover or restart explains");
+    }
+
+    /// The key moves to the shard of t from time 3 to 5, and has arrived at offset 50.
+    private void migrate() {
+        Migration move = new Migration(lineage, 3);
+        move.involve(new Position("A", 20));
+        move.involve(new Position("T", 0));
+        move.finish(5, new Position("T", 50));
+        history.migrations("k").add(move);
+    }
+
+    @Test
+    void aMigrationMayLoseAKeyOnlyIfOneOfItsShardsFailsOverMeanwhile() {
+        migrate();
+        lineage.upset("u", 4, "v was promoted");
+        lineage.upset("a", 2, "a restarted");
+        lineage.upset("t", 6, "w was promoted");
+        assertThat(read(true, "T", 50)).startsWith("history: ").contains("nothing disturbed the key's migration");
+        lineage.upset("a", 4, "d was promoted");
+        assertThat(read(true, "T", 50)).startsWith("LOST").contains("d was promoted while").doesNotContain("history: ");
+    }
+
+    @Test
+    void aLaterFailoverOfTheTargetMayLoseAKeyOnlyIfTheReplicaLackedIt() {
+        migrate();
+        lineage.promoted("t", "w", new Position("T", 49), "W", false);
+        assertThat(read(true, "W", 49)).startsWith("LOST").doesNotContain("history: ");
+        lineage.promoted("t", "x", new Position("T", 50), "X", false);
+        assertThat(read(true, "X", 50)).startsWith("history: ");
+    }
+
+    @Test
+    void onlyAnAcceptedFlushOfItsOwnShardMayDeleteAKey() {
+        history.flushing("t");
+        history.refused(history.flushing("a"));
+        assertThat(read(true, "A", 30)).startsWith("history: ");
+        history.flushing("a");
+        assertThat(read(true, "A", 30)).isEmpty();
     }
 }

@@ -3,14 +3,14 @@ package readis.simulation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// About two minutes of random runs, on the seeds after those of [RandomRunsTest].
+/// Random runs, on the seeds after those of [RandomRunsTest].
 @Tag("ci")
 class MoreRandomRunsTest {
 
     @Test
     void noScenarioHasAViolation() {
         for (Scenario scenario : Scenario.values()) {
-            Seeds.check(scenario, RandomRunsTest.SEEDS, 50);
+            Seeds.check(scenario, RandomRunsTest.SEEDS, 30);
         }
     }
 }

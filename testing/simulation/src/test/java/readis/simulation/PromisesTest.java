@@ -1,0 +1,66 @@
+package readis.simulation;
+
+import static readis.simulation.SimulationLawsTest.passing;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import readis.laws.Law;
+
+/// Scripts that bring a node to the edge of a promise, for [BrokenPromisesTest] to push it over.
+@Tag("ci")
+class PromisesTest {
+
+    @Test
+    @Law("SIM-3")
+    void aClusterCandidateReachesOneVoter() {
+        passing("cluster a b c | d; crash a; until Start of election; partition c | d; wait 1500ms; crash b");
+    }
+
+    @Test
+    @Law("SIM-3")
+    void oneMasterSuspectsAnother() {
+        passing("cluster a b c | d; partition a d | c; wait 3s");
+    }
+
+    @Test
+    @Law("SIM-3")
+    void aSentinelWithAQuorumOfOneIsAlone() {
+        passing("sentinel a b | s1 s2 s3; s1> SENTINEL SET m quorum 1; partition s1 | a s2 s3; wait 4s");
+    }
+
+    @Test
+    @Law("SIM-5")
+    void aKeyMigratesAfterAFailoverInAnotherShard() {
+        passing("cluster a b c | d e f; load keys 1; crash c; wait 3s; heal; wait 2s; migrate list0 b; expect OK; wait 1s");
+    }
+
+    @Test
+    @Law("SIM-9")
+    void aLinkBreaksDuringAFullSync() {
+        passing("replication a b; crash b; restart b; reset a 150; wait 2s");
+    }
+
+    @Test
+    @Law("SIM-10")
+    void clientsWaitForSlowDisksAndLinks() {
+        passing("replication a b; config appendonly yes; load; wait 2s; cut a b; wait 1s; b> REPLICAOF NO ONE");
+    }
+
+    @Test
+    @Law("SIM-11")
+    void aMasterLosesItsReplica() {
+        passing("replication a b; config min-replicas-to-write 1; config min-replicas-max-lag 1; load; cut b a; wait 4s");
+    }
+
+    @Test
+    @Law("SIM-11")
+    void aClusterMasterIsCutOff() {
+        passing("cluster a b c | d; config cluster-require-full-coverage no; load keys 1; partition a | b c d; wait 4s");
+    }
+
+    @Test
+    @Law("SIM-11")
+    void sentinelsChooseBetweenUnequalReplicas() {
+        passing("sentinel a b c | s1 s2 s3; cut a b; a> SET k 1; wait 100ms; crash a; wait 5s");
+    }
+}
