@@ -53,6 +53,13 @@ public final class LosingDisk implements Disk {
         return after;
     }
 
+    /// Like [#crash], on a file system that has already committed all directory changes, as a journal may at any time.
+    public LosingDisk crashWithCurrentNames(IntUnaryOperator lucky) {
+        LosingDisk after = kill();
+        files.forEach((name, content) -> after.put(name, survivors(content, lucky)));
+        return after;
+    }
+
     private static byte[] survivors(Content content, IntUnaryOperator lucky) {
         int unsynced = content.bytes.length - content.safe.length;
         boolean grew = unsynced > 0
