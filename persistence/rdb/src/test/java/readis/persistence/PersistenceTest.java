@@ -25,9 +25,13 @@ class PersistenceTest {
         Value value = client.keyspace().databases().getFirst().contents().value(Bytes.of("k")).orElseThrow();
         Bytes payload = persistence.payload(value);
         long before = THREADS.getCurrentThreadAllocatedBytes();
+        int length = 0;
         for (int key = 0; key < KEYS; key++) {
-            assertThat(persistence.payload(value).length()).isEqualTo(payload.length());
+            length += persistence.payload(value).length();
         }
-        assertThat(THREADS.getCurrentThreadAllocatedBytes() - before).isLessThan(KEYS * FOR_EACH_KEY);
+        long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
+
+        assertThat(length).isEqualTo(KEYS * payload.length());
+        assertThat(allocated).isLessThan(KEYS * FOR_EACH_KEY);
     }
 }

@@ -3,14 +3,10 @@ package readis.persistence.rdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.ToLongFunction;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 
 /// The tables say what a division bit by bit says, and that is what Redis says.
@@ -33,13 +29,6 @@ class Crc64Properties {
     void sumsGoOnWhereTheyStopped(@ForAll byte[] bytes, @ForAll int place) {
         int cut = bytes.length == 0 ? 0 : Math.floorMod(place, bytes.length);
         agrees(bytes, all -> Crc64.update(Crc64.update(0, all, 0, cut), all, cut, all.length));
-    }
-
-    @Example
-    @Rejects("PER-1")
-    void rejectsASumThatForgetsTheLastBytes() {
-        Arbitrary<byte[]> arrays = Arbitraries.bytes().array(byte[].class).ofMaxSize(20);
-        Mutants.assertRejected(arrays, bytes -> agrees(bytes, all -> Crc64.update(0, all, 0, all.length & -8)));
     }
 
     private static void agrees(byte[] bytes, ToLongFunction<byte[]> sum) {

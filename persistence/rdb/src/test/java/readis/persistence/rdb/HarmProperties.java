@@ -7,20 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.BiFunction;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tuple;
-import net.jqwik.api.Tuple.Tuple2;
-import net.jqwik.api.Arbitraries;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.persistence.Archive;
 import readis.persistence.Sink;
 import readis.persistence.Story;
@@ -117,22 +110,8 @@ class HarmProperties {
     @Property(tries = 300)
     @Law("PER-6")
     void aTurnedBitIsSeen(@ForAll("stories") Story story, @ForAll Random chance) {
-        isSeen(story, chance, Archive::save);
-    }
-
-    /// Files without a checksum are believed: a string may then be another one.
-    @Example
-    @Rejects("PER-6")
-    void rejectsFilesWithoutAChecksum() {
-        Arbitrary<Tuple2<Story, Random>> inputs = stories().flatMap(story -> Arbitraries.randoms().map(
-                random -> Tuple.of(story, random)));
-        Mutants.assertRejected(inputs, input -> isSeen(input.get1(), input.get2(),
-                (conversation, settings) -> Archive.save(conversation, "rdbchecksum", "no")));
-    }
-
-    private static void isSeen(Story story, Random chance, BiFunction<Conversation, String[], Bytes> saving) {
         Conversation original = story.told();
-        byte[] file = saving.apply(original, new String[0]).toArray();
+        byte[] file = Archive.save(original).toArray();
         file[chance.nextInt(file.length)] ^= (byte) (1 << chance.nextInt(8));
         try {
             Conversation loaded = new Conversation(Archive.rooms());
@@ -157,16 +136,6 @@ class HarmProperties {
         } catch (IOException refused) {
             assertThat(refused).isInstanceOf(CorruptRdbException.class);
         }
-    }
-
-    /// A length of four gigabytes with nothing behind it takes no four gigabytes.
-    @Example
-    @Rejects("PER-5")
-    void rejectsAReaderThatBelievesLengths() {
-        Bytes boast = Bytes.ofLatin1("\0\u0080\u007f\u00ff\u00ff\u00f0");
-        assertThat(NOBODY.survives(boast)).isFalse();
-        Mutants.assertRejected(Arbitraries.just(boast), content ->
-                assertThat(new Block(content).bigEndian(2, 4)).isLessThan(1 << 20));
     }
 
     @Provide

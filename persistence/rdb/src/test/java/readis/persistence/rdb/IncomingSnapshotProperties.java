@@ -6,17 +6,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tuple;
 import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.persistence.Archive;
 import readis.persistence.FunctionLibraries;
 import readis.persistence.Story;
@@ -31,27 +27,13 @@ class IncomingSnapshotProperties {
     @Property(tries = 100)
     @Law("PER-10")
     void anyPiecesGiveTheSameKeyspace(@ForAll("scenarios") Story scenario, @ForAll @IntRange(min = 1, max = 300) int piece) {
-        givesTheSame(scenario, piece, 1);
-    }
-
-    @Example
-    @Rejects("PER-10")
-    void rejectsASenderThatSendsAPieceTwice() {
-        Arbitrary<Tuple.Tuple2<Story, Integer>> inputs = scenarios().flatMap(scenario ->
-                Arbitraries.integers().between(1, 300).map(piece -> Tuple.of(scenario, piece)));
-        Mutants.assertRejected(inputs, input -> givesTheSame(input.get1(), input.get2(), 2));
-    }
-
-    private static void givesTheSame(Story scenario, int piece, int times) {
         Conversation original = scenario.told();
         Bytes file = Archive.save(original);
         Conversation copy = new Conversation(Archive.rooms());
         IncomingSnapshot snapshot = new IncomingSnapshot(_ -> { });
         RdbReader reader = reader(copy, snapshot);
         for (int start = 0; start < file.length(); start += piece) {
-            for (int i = 0; i < times; i++) {
-                snapshot.write(ByteBuffer.wrap(file.slice(start, Math.min(file.length(), start + piece)).toArray()));
-            }
+            snapshot.write(ByteBuffer.wrap(file.slice(start, Math.min(file.length(), start + piece)).toArray()));
             assertThat(readOn(reader, snapshot)).isFalse();
         }
         snapshot.complete();

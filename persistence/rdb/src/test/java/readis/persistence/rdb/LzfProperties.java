@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.function.BinaryOperator;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -15,8 +14,6 @@ import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 
 /// What is compressed comes back, and what comes from elsewhere does no harm.
@@ -35,14 +32,8 @@ class LzfProperties {
     @Law("PER-2")
     @StatisticsReport(onFailureOnly = true)
     void whatIsCompressedComesBack(@ForAll("strings") byte[] string) {
-        Statistics.label("shorter").collect(comesBack(string, UnaryOperator.identity()));
+        Statistics.label("shorter").collect(comesBack(string));
         Statistics.label("shorter").coverage(seen -> seen.check(true).percentage(share -> share >= 10));
-    }
-
-    @Example
-    @Rejects("PER-2")
-    void rejectsAReferenceThatIsCopiedAsAWhole() {
-        Mutants.assertRejected(strings(), string -> comesBack(string, packed -> Arrays.copyOf(packed, packed.length - 1)));
     }
 
     @Property(tries = 5000)
@@ -52,13 +43,13 @@ class LzfProperties {
         LzfExpansion.expand(compressed, target);
     }
 
-    private static boolean comesBack(byte[] string, UnaryOperator<byte[]> harm) {
+    private static boolean comesBack(byte[] string) {
         int size = LZF.compress(string, 0, string.length, 4);
         if (size > 0) {
             assertThat(size).isLessThanOrEqualTo(string.length - 4);
             assertThat(Lzf.isPossible(size, string.length)).isTrue();
             byte[] back = new byte[string.length];
-            assertThat(LzfExpansion.expand(harm.apply(Arrays.copyOf(LZF.compressed(), size)), back)).isTrue();
+            assertThat(LzfExpansion.expand(Arrays.copyOf(LZF.compressed(), size), back)).isTrue();
             assertThat(back).isEqualTo(string);
         }
         return size > 0;

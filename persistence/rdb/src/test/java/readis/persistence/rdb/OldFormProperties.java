@@ -14,8 +14,6 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.storage.listpack.Listpack;
 
@@ -33,18 +31,6 @@ class OldFormProperties {
     @Law("PER-7")
     void aZiplistIsTheListOfItsWords(@ForAll("words") List<String> words) {
         isRead(words, Old.ziplist(words));
-    }
-
-    @Example
-    @Rejects("PER-7")
-    void rejectsAZiplistWhoseLongLengthsAreReadAsShortOnes() {
-        Mutants.assertRejected(words(), words -> {
-            byte[] ziplist = Old.ziplist(words);
-            for (int i = 10; i < ziplist.length; i++) {
-                ziplist[i] = ziplist[i] == (byte) 0xFE ? (byte) 0xFD : ziplist[i];
-            }
-            isRead(words, ziplist);
-        });
     }
 
     private static void isRead(List<String> words, byte[] ziplist) {

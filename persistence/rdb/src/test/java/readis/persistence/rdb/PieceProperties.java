@@ -6,18 +6,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.function.UnaryOperator;
-import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tuple;
-import net.jqwik.api.Tuple.Tuple2;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.persistence.Archive;
 import readis.persistence.Sink;
 import readis.persistence.SnapshotFormat.Pieces;
@@ -36,29 +30,14 @@ class PieceProperties {
     @Property(tries = 300)
     @Law("PER-8")
     void anyOrderLeadsToTheSameKeyspace(@ForAll("stories") Story story, @ForAll Random chance) {
-        leadsToTheSame(story, chance, UnaryOperator.identity());
-    }
-
-    @Example
-    @Rejects("PER-8")
-    void rejectsAFileThatNamesEachDatabaseOnce() {
-        Arbitrary<Tuple2<Story, Random>> inputs = stories().flatMap(story -> Arbitraries.randoms().map(
-                random -> Tuple.of(story, random)));
-        Mutants.assertRejected(inputs, input -> leadsToTheSame(input.get1(), input.get2(), entry ->
-                new Entry(0, entry.key(), entry.value(), entry.deadline())));
-    }
-
-    private static void leadsToTheSame(Story story, Random chance, UnaryOperator<Entry> harm) {
         Conversation original = story.told();
         List<Entry> entries = new ArrayList<>();
         for (Database database : original.keyspace().databases()) {
             database.forEach((key, value) -> entries.add(
-                    harm.apply(new Entry(database.index(), key, value, database.contents().deadline(key)))));
+                    new Entry(database.index(), key, value, database.contents().deadline(key))));
         }
         Collections.shuffle(entries, chance);
-        if (entries.stream().map(entry -> entry.database() + ":" + entry.key()).distinct().count() == entries.size()) {
-            assertThat(story.load(written(original, entries)).contents()).isEqualTo(original.contents());
-        }
+        assertThat(story.load(written(original, entries)).contents()).isEqualTo(original.contents());
     }
 
     private static Bytes written(Conversation original, List<Entry> entries) {

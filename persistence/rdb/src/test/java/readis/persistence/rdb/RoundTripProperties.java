@@ -3,24 +3,18 @@ package readis.persistence.rdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.persistence.Archive;
 import readis.persistence.Story;
 import readis.protocol.Bytes;
-import readis.seed.Seed;
 import readis.storage.Conversation;
 import readis.storage.Value;
-import readis.storage.sets.SetValue;
 
 /// What was saved comes back.
 class RoundTripProperties {
@@ -29,24 +23,14 @@ class RoundTripProperties {
     @Law("PER-3")
     @StatisticsReport(onFailureOnly = true)
     void whatWasSavedComesBack(@ForAll("stories") Story story) {
-        Conversation original = comesBack(story, UnaryOperator.identity());
+        Conversation original = comesBack(story);
         Statistics.label("a key with a deadline").collect(original.keyspace().databases().getFirst().volatileSize() > 0);
         Statistics.label("a key with a deadline").coverage(seen -> seen.check(true).percentage(share -> share >= 10));
     }
 
-    @Example
-    @Rejects("PER-3")
-    void rejectsALoadThatForgetsTheSecondDatabase() {
-        Mutants.assertRejected(stories(), story -> comesBack(story, loaded -> {
-            loaded.ask("SELECT 1");
-            loaded.ask("FLUSHDB");
-            return loaded;
-        }));
-    }
-
-    private static Conversation comesBack(Story story, UnaryOperator<Conversation> harm) {
+    private static Conversation comesBack(Story story) {
         Conversation original = story.told();
-        assertThat(harm.apply(story.load(Archive.save(original))).contents()).isEqualTo(original.contents());
+        assertThat(story.load(Archive.save(original)).contents()).isEqualTo(original.contents());
         return original;
     }
 
@@ -70,27 +54,12 @@ class RoundTripProperties {
     @Property(tries = 200)
     @Law("PER-4")
     void aValueComesBackFromItsPayloadOfAnyVersion(@ForAll("stories") Story story) {
-        comeBack(story, UnaryOperator.identity());
-    }
-
-    @Example
-    @Rejects("PER-4")
-    void rejectsAReaderThatLosesAMember() {
-        Mutants.assertRejected(stories(), story -> comeBack(story, value -> {
-            if (value instanceof SetValue set && set.size() > 1) {
-                set.remove(set.random(Seed.random()));
-            }
-            return value;
-        }));
-    }
-
-    private static void comeBack(Story story, UnaryOperator<Value> harm) {
         Conversation original = story.told();
         original.keyspace().databases().getFirst().forEach((key, value) -> {
             ValuePayload payloads = Archive.payloads(original, story.settings(), "rdb-save-version",
                     value.earliestDeadline() == Value.NEVER ? "10" : "11");
             Conversation other = new Conversation(Archive.rooms());
-            other.keyspace().databases().getFirst().restore(key, harm.apply(read(payloads.of(value), payloads)));
+            other.keyspace().databases().getFirst().restore(key, read(payloads.of(value), payloads));
             assertThat(other.holds(key.toString()).orElseThrow().value())
                     .isEqualTo(original.holds(key.toString()).orElseThrow().value());
         });

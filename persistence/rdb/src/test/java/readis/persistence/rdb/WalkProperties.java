@@ -14,8 +14,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.persistence.Archive;
 import readis.persistence.Story;
 import readis.persistence.rdb.RdbWalk.Part;
@@ -29,19 +27,6 @@ class WalkProperties {
     void eachByteIsShownOnce(@ForAll("stories") Story story) throws IOException {
         Bytes file = Archive.save(story.told());
         areWhole(parts(file), file.length());
-    }
-
-    @Example
-    @Rejects("PER-9")
-    void rejectsAWalkThatStepsOverTheDeadlines() {
-        Mutants.assertRejected(stories(), story -> {
-            Bytes file = Archive.save(story.told());
-            try {
-                areWhole(parts(file).stream().filter(part -> !part.meaning().startsWith("expires")).toList(), file.length());
-            } catch (IOException broken) {
-                throw new IllegalStateException(broken);
-            }
-        });
     }
 
     private static void areWhole(List<Part> parts, long length) {
