@@ -40,8 +40,9 @@ final class SnapshotFile implements SnapshotTarget {
                 failure -> failure.ifPresent(failed));
     }
 
-    private Disk.Output output() {
-        return replacement.orElseThrow().output();
+    /// Chunks may be queued before the command thread learns that the file could not be created.
+    private Disk.Output output() throws IOException {
+        return replacement.orElseThrow(() -> new IOException("the file could not be created")).output();
     }
 
     @Override

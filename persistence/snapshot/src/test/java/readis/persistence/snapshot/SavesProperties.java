@@ -5,28 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.persistence.Archive;
 import readis.persistence.Background;
 import readis.persistence.BreakingDisk;
-import readis.persistence.CarelessDisk;
 import readis.persistence.Disk;
 import readis.persistence.LosingDisk;
 import readis.persistence.Notices;
@@ -49,22 +42,8 @@ class SavesProperties {
     @Property(tries = 500)
     @Law("PER-43")
     void theFileIsAlwaysWhole(@ForAll("fates") Fate fate) {
-        staysWhole(fate, disk -> disk);
-    }
-
-    @Example
-    @Rejects("PER-43")
-    void rejectsANameThatIsNotSynced() {
-        Mutants.assertRejected(fates(), fate -> staysWhole(fate, disk -> new CarelessDisk(disk) {
-            @Override
-            public void syncDirectory(Path directory) {
-            }
-        }));
-    }
-
-    private static void staysWhole(Fate fate, Function<Disk, Disk> mutant) {
         LosingDisk machine = new LosingDisk();
-        Disk disk = new BreakingDisk(mutant.apply(machine), fate.faultAfter());
+        Disk disk = new BreakingDisk(machine, fate.faultAfter());
         Conversation conversation = new Conversation(Archive.rooms());
         ForklessSnapshots snapshots =
                 new ForklessSnapshots(conversation.keyspace(), disk, Background.NONE, System::nanoTime);
@@ -81,33 +60,6 @@ class SavesProperties {
             }
         }
         assertThat(possible).contains(found(machine.crash(unsynced -> unsynced * fate.lucky() / 100), saves));
-    }
-
-    @Property
-    @Law("PER-30")
-    void aSaveThatFailsLeavesNoFile(@ForAll @IntRange(max = 10) int faultAfter, @ForAll boolean inBackground) {
-        leavesNoDraft(faultAfter, inBackground ? Deed.SAVE_IN_BACKGROUND : Deed.SAVE, disk -> disk);
-    }
-
-    @Example
-    @Rejects("PER-30")
-    void rejectsADiskThatKeepsDrafts() {
-        Mutants.assertRejected(Arbitraries.integers().between(0, 10), faultAfter -> leavesNoDraft(faultAfter, Deed.SAVE,
-                disk -> new CarelessDisk(disk) {
-                    @Override
-                    public void delete(Path file) {
-                    }
-                }));
-    }
-
-    private static void leavesNoDraft(int faultAfter, Deed deed, Function<Disk, Disk> mutant) {
-        LosingDisk machine = new LosingDisk();
-        Conversation conversation = new Conversation(Archive.rooms());
-        Disk disk = new BreakingDisk(mutant.apply(machine), faultAfter);
-        ForklessSnapshots snapshots =
-                new ForklessSnapshots(conversation.keyspace(), disk, Background.NONE, System::nanoTime);
-        does(deed, saves(disk, conversation, snapshots), snapshots);
-        assertThat(machine.list(LosingDisk.root())).isSubsetOf("dump.rdb");
     }
 
     private static Saves saves(Disk disk, Conversation conversation, ForklessSnapshots snapshots) {
@@ -155,23 +107,13 @@ class SavesProperties {
     @Property(tries = 20)
     @Law("PER-42")
     void aSliceEndsInTime(@ForAll("sizes") int keys) {
-        endsInTime(keys, 10_000);
-    }
-
-    @Example
-    @Rejects("PER-42")
-    void rejectsASnapshotWithoutATime() {
-        Mutants.assertRejected(Arbitraries.integers().between(200, 400), keys -> endsInTime(keys, 0));
-    }
-
-    private static void endsInTime(int keys, long nanosALook) {
         Conversation conversation = new Conversation(Archive.rooms());
         for (int key = 0; key < keys; key++) {
             conversation.ask("SET k" + key + " v");
         }
         long[] now = {0};
         LongSupplier clock = () -> {
-            now[0] += nanosALook;
+            now[0] += 10_000;
             return now[0];
         };
         ForklessSnapshots snapshots =

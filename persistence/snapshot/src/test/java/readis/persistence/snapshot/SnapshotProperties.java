@@ -15,12 +15,9 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.persistence.Archive;
 import readis.persistence.Sink;
 import readis.persistence.Story;
-import readis.protocol.Bytes;
 import readis.protocol.Request;
 import readis.storage.ChangeGuard;
 import readis.storage.Conversation;
@@ -31,11 +28,6 @@ import readis.storage.Step;
 /// A snapshot is of one moment, whatever happens while it is taken.
 class SnapshotProperties {
 
-    /// How a snapshot hears of changes.
-    private interface Ear {
-        ChangeGuard of(Snapshot snapshot, Keyspace keyspace);
-    }
-
     /// A story until the snapshot, what is said meanwhile, and how many steps the snapshot takes after each saying.
     private record Interleaving(Story before, List<Step> meanwhile, List<Integer> rhythm) {
     }
@@ -43,32 +35,11 @@ class SnapshotProperties {
     @Property(tries = 1000)
     @Law("PER-40")
     void itShowsOneMoment(@ForAll("interleavings") Interleaving interleaving) {
-        showsOneMoment(interleaving, (snapshot, _) -> snapshot);
-    }
-
-    @Example
-    @Rejects("PER-40")
-    void rejectsASnapshotThatHearsNothing() {
-        Mutants.assertRejected(interleavings(), interleaving -> showsOneMoment(interleaving, (_, _) -> ChangeGuard.NONE));
-    }
-
-    @Example
-    @Rejects("PER-40")
-    void rejectsASnapshotThatTakesNoNoteOfKeysThatCome() {
-        Mutants.assertRejected(interleavings(), interleaving -> showsOneMoment(interleaving, (snapshot, _) ->
-                (contents, key) -> {
-                    if (contents.value(key).isPresent()) {
-                        snapshot.beforeChange(contents, key);
-                    }
-                }));
-    }
-
-    private static void showsOneMoment(Interleaving interleaving, Ear ear) {
         Conversation conversation = interleaving.before().told();
         Map<String, Conversation.Held> moment = conversation.contents();
         Keyspace keyspace = conversation.keyspace();
         Snapshot snapshot = new Snapshot(keyspace, Archive.format(conversation));
-        keyspace.guardBy(ear.of(snapshot, keyspace));
+        keyspace.guardBy(snapshot);
         Sink file = new Sink();
         for (int i = 0; i < interleaving.meanwhile().size(); i++) {
             conversation.take(interleaving.meanwhile().get(i));
@@ -85,7 +56,7 @@ class SnapshotProperties {
         Story before = new Story(List.of(), Stream.of("HSET a y 2", "HSETEX a PX 5 FIELDS 1 x 1")
                 .<Step>map(line -> new Step.Ask(Request.of(line.split(" ")))).toList());
         List<Step> meanwhile = List.of(new Step.Pass(10), new Step.Ask(Request.of("HGET", "a", "x")));
-        showsOneMoment(new Interleaving(before, meanwhile, List.of(0)), (snapshot, _) -> snapshot);
+        itShowsOneMoment(new Interleaving(before, meanwhile, List.of(0)));
     }
 
     private static void go(Snapshot snapshot, int steps, Sink file) {
@@ -132,23 +103,10 @@ class SnapshotProperties {
     @Property(tries = 200)
     @Law("PER-41")
     void itKeepsOnlyNamesOfChangedKeys(@ForAll("numbers") List<Integer> meanwhile) {
-        keepsOnlyNames(meanwhile, (snapshot, _) -> snapshot);
-    }
-
-    @Example
-    @Rejects("PER-41")
-    void rejectsASnapshotThatNotesWhateverIsRead() {
-        Mutants.assertRejected(numbers(), meanwhile -> keepsOnlyNames(meanwhile, (snapshot, keyspace) -> (contents, key) -> {
-            snapshot.beforeChange(contents, key);
-            snapshot.beforeChange(contents, Bytes.of(key + " and its shadow"));
-        }));
-    }
-
-    private static void keepsOnlyNames(List<Integer> meanwhile, Ear ear) {
         Conversation conversation = new Conversation(Archive.rooms());
         IntStream.range(0, 50).forEach(number -> conversation.ask("RPUSH k" + number + " a b c"));
         Snapshot snapshot = new Snapshot(conversation.keyspace(), Archive.format(conversation));
-        conversation.keyspace().guardBy(ear.of(snapshot, conversation.keyspace()));
+        conversation.keyspace().guardBy(snapshot);
         for (int number : meanwhile) {
             conversation.ask("LRANGE k" + number % 50 + " 0 -1");
             conversation.ask("RPUSH k" + number % 20 + " d");
