@@ -286,6 +286,7 @@ public final class AppendOnlyLog implements Effects.Listener {
         try {
             SnapshotFormat format = format();
             files.directory().createIfMissing();
+            files.restoreManifest();
             encoder.beginFile();
             writer.flush(true);
             beginIncrement();

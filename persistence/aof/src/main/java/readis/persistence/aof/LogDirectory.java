@@ -84,6 +84,12 @@ final class LogDirectory {
         FileReplacement.write(disk, manifestFile(), manifest.text());
     }
 
+    /// Durably deletes the manifest, which leaves no AOF.
+    void deleteManifest() throws IOException {
+        disk.delete(manifestFile());
+        disk.syncDirectory(path());
+    }
+
     /// Deletes what processes that were killed have left, here and where the server keeps its files.
     void deleteAbandonedDrafts() throws IOException {
         disk.deleteAbandonedDrafts(parent.get());

@@ -24,6 +24,8 @@ final class LogFiles {
     private final Notices notices;
     private Manifest manifest = Manifest.EMPTY;
     private Optional<Path> unnamed = Optional.empty();
+    /// Whether the disk may have a manifest other than `manifest`, after a replacement that could not be undone.
+    private boolean isInDoubt;
 
     LogFiles(LogDirectory directory, AofSettings settings, Notices notices) {
         this.directory = directory;
@@ -129,6 +131,7 @@ final class LogFiles {
         try {
             directory.replace(wanted);
             manifest = wanted;
+            isInDoubt = false;
         } catch (IOException failed) {
             if (!(failed instanceof FileReplacement.UnsyncedException) || putBack()) {
                 added.forEach(this::delete);
@@ -138,16 +141,25 @@ final class LogFiles {
     }
 
     private boolean putBack() {
-        if (manifest.isEmpty()) {
-            return false;
-        }
+        isInDoubt = true;
         try {
-            directory.replace(manifest);
+            restoreManifest();
             return true;
         } catch (IOException failed) {
             notices.warning("Can't put the AOF manifest back: " + failed.getMessage());
             return false;
         }
+    }
+
+    /// Undoes a failed replacement of the manifest, if that is still to be done. A rewrite must not begin before, because it
+    /// would overwrite or delete files that the abandoned manifest names.
+    void restoreManifest() throws IOException {
+        if (isInDoubt && manifest.isEmpty()) {
+            directory.deleteManifest();
+        } else if (isInDoubt) {
+            directory.replace(manifest);
+        }
+        isInDoubt = false;
     }
 
     /// Begins an increment that no manifest names until there is a base for it.
@@ -241,7 +253,7 @@ final class LogFiles {
         return directory.size(manifest);
     }
 
-    private long size(LogFile file) throws IOException {
+    long size(LogFile file) throws IOException {
         return directory.disk().size(directory.file(file.name()));
     }
 

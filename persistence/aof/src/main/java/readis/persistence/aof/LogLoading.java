@@ -67,8 +67,7 @@ public final class LogLoading {
             return true;
         }
         if (current.isEmpty()) {
-            current = Optional.of(new FileLoading(rest.getFirst(), files.directory(), settings, house,
-                    rest.size() == 1));
+            current = Optional.of(new FileLoading(rest.getFirst(), files.directory(), settings, house, isLastWithData()));
             fileStart = clock.millis();
         }
         FileLoading file = current.get();
@@ -79,6 +78,21 @@ public final class LogLoading {
             finish(file);
         }
         return false;
+    }
+
+    /// A rewrite that could not begin may leave an empty increment in the manifest, while writing continues in the one
+    /// before. A crash may tear that one. A base is never torn by a crash once an increment follows it.
+    private boolean isLastWithData() {
+        try {
+            for (LogFile later : rest.stream().skip(1).toList()) {
+                if (rest.getFirst().kind() == LogFile.Kind.BASE || files.size(later) > 0) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
     private void tellProgress(long done) {

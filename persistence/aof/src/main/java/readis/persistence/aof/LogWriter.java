@@ -154,9 +154,9 @@ final class LogWriter {
         int begun = epoch;
         unsafe++;
         return failure -> {
-            if (failure.isEmpty() && begun == epoch) {
+            if (begun == epoch) {
                 unsafe--;
-                safePlace = Math.max(safePlace, reached);
+                safePlace = failure.isEmpty() ? Math.max(safePlace, reached) : safePlace;
             }
         };
     }
@@ -212,7 +212,7 @@ final class LogWriter {
 
     /// What happens need not concern the file: a PING to replicas, for instance.
     private void noteNothingUnsafe() {
-        if (synced == written && unsafe == 0) {
+        if (synced == written && unsafe == 0 && syncFailure.isEmpty()) {
             safePlace = place.getAsLong();
         }
     }

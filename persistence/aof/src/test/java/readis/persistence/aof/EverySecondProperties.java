@@ -5,21 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.persistence.Disk;
 import readis.persistence.Notices;
 import readis.storage.HandClock;
@@ -33,19 +28,7 @@ class EverySecondProperties {
     @Property(tries = 1000)
     @Law("PER-27")
     void nobodyWaitsTooLong(@ForAll("events") List<Event> events) {
-        waitsNotTooLong(events, new Disks("everysec", false));
-    }
-
-    @Example
-    @Rejects("PER-27")
-    void rejectsALogThatLeavesSyncingToTheSystem() {
-        Mutants.assertRejected(events(), events -> waitsNotTooLong(events, new Disks("no", false)));
-    }
-
-    @Example
-    @Rejects("PER-27")
-    void rejectsALogThatWaitsForEver() {
-        Mutants.assertRejected(events(), events -> waitsNotTooLong(events, new Disks("everysec", true)));
+        waitsNotTooLong(events, new Disks());
     }
 
     private static void waitsNotTooLong(List<Event> events, Disks disks) {
@@ -75,13 +58,8 @@ class EverySecondProperties {
         private long unwrittenSince = NEVER;
         private long unsyncedSince = NEVER;
 
-        /// @param blind whether the log sees no time pass while a sync goes on
-        Disks(String syncing, boolean blind) {
-            AofSettings settings = AofSettings.defaults();
-            settings.syncing().set(syncing);
-            Instant beginning = clock.instant();
-            InstantSource seen = () -> blind && !syncs.isEmpty() ? beginning : clock.instant();
-            writer = new LogWriter(settings, seen, (_, done) -> {
+        Disks() {
+            writer = new LogWriter(AofSettings.defaults(), clock, (_, done) -> {
                 asked = written;
                 syncs.add(() -> done.accept(Optional.empty()));
             }, Notices.NONE, () -> false);

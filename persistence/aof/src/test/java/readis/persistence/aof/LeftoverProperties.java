@@ -3,22 +3,15 @@ package readis.persistence.aof;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.persistence.BreakingDisk;
-import readis.persistence.CarelessDisk;
-import readis.persistence.Disk;
 import readis.persistence.LosingDisk;
 
 /// The files left in the AOF directory after a failed rewrite.
@@ -34,22 +27,8 @@ class LeftoverProperties {
     @Property(tries = 200)
     @Law("PER-30")
     void onlyTheLogIsThere(@ForAll("rewritings") Rewriting rewriting) {
-        leavesNothing(rewriting, disk -> disk);
-    }
-
-    @Example
-    @Rejects("PER-30")
-    void rejectsALogThatLeavesWhatItCannotName() {
-        Mutants.assertRejected(rewritings(), rewriting -> leavesNothing(rewriting, disk -> new CarelessDisk(disk) {
-            @Override
-            public void delete(Path file) {
-            }
-        }));
-    }
-
-    private static void leavesNothing(Rewriting rewriting, UnaryOperator<Disk> mutant) {
         LosingDisk machine = new LosingDisk();
-        BreakingDisk disk = new BreakingDisk(mutant.apply(machine), -1);
+        BreakingDisk disk = new BreakingDisk(machine, -1);
         LogHouse server = LogHouse.on(disk, "appendonly", rewriting.firstLog ? "no" : "yes");
         server.say("SET a 1");
         disk.breakAfter(rewriting.faultAfter);

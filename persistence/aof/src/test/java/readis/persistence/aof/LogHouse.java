@@ -35,11 +35,10 @@ final class LogHouse {
     /// Where the log stands.
     static final Path DIRECTORY = LosingDisk.root().resolve("appendonlydir");
 
-    /// Who does what blocks, whether snapshots go on until they are [ended][#endSnapshot()], and whether the dead are spared
-    /// while files are read.
-    record Surroundings(Background background, boolean slow, boolean spares) {
-        static final Surroundings SIMPLE = new Surroundings(Background.NONE, false, true);
-        static final Surroundings SLOW = new Surroundings(Background.NONE, true, true);
+    /// Who does what blocks, whether snapshots go on until they are [ended][#endSnapshot()].
+    record Surroundings(Background background, boolean slow) {
+        static final Surroundings SIMPLE = new Surroundings(Background.NONE, false);
+        static final Surroundings SLOW = new Surroundings(Background.NONE, true);
     }
 
     private final Conversation conversation;
@@ -68,7 +67,7 @@ final class LogHouse {
         conversation = new Conversation(ROOMS, clock -> {
             loading[0] = new Loading(clock);
             DeadlinePolicy policy = deadline -> clock.millis() > deadline;
-            return surroundings.spares() ? loading[0].sparing(policy) : policy;
+            return loading[0].sparing(policy);
         });
         Persistence persistence = Archive.room(conversation.keyspace(), conversation.clock(), List.of());
         snapshots = new ForklessSnapshots(conversation.keyspace(), disk, Background.NONE, () -> 0);

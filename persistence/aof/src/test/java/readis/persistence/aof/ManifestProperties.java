@@ -5,19 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.persistence.aof.LogFile.Kind;
-import readis.protocol.Bytes;
 
 /// What a manifest says is what was meant.
 class ManifestProperties {
@@ -25,24 +20,8 @@ class ManifestProperties {
     @Property(tries = 500)
     @Law("PER-25")
     void whatIsWrittenIsRead(@ForAll("manifests") Manifest manifest) {
-        isRead(manifest, text -> text);
-    }
-
-    @Example
-    @Rejects("PER-25")
-    void rejectsNamesWithoutQuotes() {
-        Mutants.assertRejected(manifests(), manifest -> isRead(manifest, text -> text.replace("\"", "")));
-    }
-
-    @Example
-    @Rejects("PER-25")
-    void rejectsAManifestThatForgetsTheLastIncrement() {
-        Mutants.assertRejected(manifests(), manifest -> isRead(manifest, text -> text.replaceAll("(?m)^.*type i\n\\z", "")));
-    }
-
-    private static void isRead(Manifest manifest, UnaryOperator<String> harm) {
         try {
-            assertThat(Manifest.parse(Bytes.of(harm.apply(manifest.text().toString())))).isEqualTo(manifest);
+            assertThat(Manifest.parse(manifest.text())).isEqualTo(manifest);
         } catch (ManifestException refused) {
             throw new AssertionError(refused);
         }

@@ -10,7 +10,7 @@ import readis.persistence.LosingDisk;
 /// `appendfsync everysec`: syncs that fail, and syncs that take long.
 class SyncTest {
 
-    private static final LogHouse.Surroundings NO_SYNC_ENDS = new LogHouse.Surroundings((_, _) -> { }, false, true);
+    private static final LogHouse.Surroundings NO_SYNC_ENDS = new LogHouse.Surroundings((_, _) -> { }, false);
 
     private final LosingDisk machine = new LosingDisk();
     private final BreakingDisk disk = new BreakingDisk(machine, -1);
