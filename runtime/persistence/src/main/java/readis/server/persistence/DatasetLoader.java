@@ -258,7 +258,7 @@ public final class DatasetLoader {
     /// Replicas that resume from this file's offset still have the key.
     private void noteExpired(Database database, Bytes key) {
         if (position().isPresent()) {
-            expired.add(new Effect(database.index(), Request.of(List.of(Bytes.of("DEL"), key))));
+            expired.add(deletion(database, key));
         }
     }
 
@@ -283,10 +283,11 @@ public final class DatasetLoader {
             keyspace.clear();
             functions.clear();
         }
+        List<Effect> deletions = new ArrayList<>();
         try {
             boolean keepsExpired = !keyspace.mayBury();
             SnapshotLoading all = snapshot(saves, keepsExpired, merges);
-            all.reader().tellExpired(this::propagateExpired);
+            all.reader().tellExpired((database, key) -> deletionIfAbsent(database, key).ifPresent(deletions::add));
             while (!all.step()) {
                 clock.refresh();
             }
@@ -295,14 +296,18 @@ public final class DatasetLoader {
             return false;
         } finally {
             end();
+            // Only now, because the AOF takes no effects during loading.
+            deletions.forEach(deletion -> keyspace.effects().also(deletion.database(), deletion.request()));
         }
     }
 
     /// Replicas and the AOF still have the key, and would apply later writes to its old value.
-    private void propagateExpired(Database database, Bytes key) {
-        if (database.contents().value(key).isEmpty()) {
-            keyspace.effects().also(database.index(), Request.of(List.of(Bytes.of("DEL"), key)));
-        }
+    private static Optional<Effect> deletionIfAbsent(Database database, Bytes key) {
+        return database.contents().value(key).isEmpty() ? Optional.of(deletion(database, key)) : Optional.empty();
+    }
+
+    private static Effect deletion(Database database, Bytes key) {
+        return new Effect(database.index(), Request.of(List.of(Bytes.of("DEL"), key)));
     }
 
     /// Reports the key counts of the last load.

@@ -1,0 +1,61 @@
+package readis.server.persistence;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import readis.laws.PlantedBug;
+import readis.laws.Rejects;
+
+/// Bugs in the real source, each caught by the property of its law.
+@Tag("ci")
+class PersistenceAdapterPlantedBugsTest {
+
+    @Test
+    @Rejects("SRV-50")
+    void execWritesDespiteAFailedDisk() {
+        PlantedBug.in(WriteErrorGate.class)
+                .replace("transactions.has(session, command, request, WRITE)", "command.has(WRITE)")
+                .assertCaughtBy(WriteErrorProperties.class, "noWriteRunsWhileTheDiskFails");
+    }
+
+    @Test
+    @Rejects("SRV-51")
+    void twoEffectsAreNotWrapped() {
+        PlantedBug.in("EffectEncoder").replace("count(group) > 1", "count(group) > 2")
+                .assertCaughtBy(RestartProperties.class, "theAofHasEachBatchAsOneUnitInItsDatabase");
+    }
+
+    @Test
+    @Rejects("SRV-51")
+    void aReloadDoesNotLogExpiredKeys() {
+        PlantedBug.in(DatasetLoader.class).replace("deletions::add", "deletions::remove")
+                .assertCaughtBy(RestartProperties.class, "aKeyThatExpiresInAReloadIsDeletedFromTheAof");
+    }
+
+    @Test
+    @Rejects("SRV-52")
+    void aReplicaSkipsExpiredKeys() {
+        PlantedBug.in(DatasetLoader.class).replace("snapshot(saves, isReplica, false)", "snapshot(saves, false, false)")
+                .assertCaughtBy(RestartProperties.class, "aStartLoadsTheAofIfItIsOnAndOtherwiseTheRdb");
+    }
+
+    @Test
+    @Rejects("SRV-53")
+    void errorsInATransactionAreMissed() {
+        PlantedBug.in(PropagationErrors.class).replace("transaction.add(new Replayed(command, request));", "")
+                .assertCaughtBy(RestartProperties.class, "aReplayedCommandThatFailsIsReported");
+    }
+
+    @Test
+    @Rejects("SRV-54")
+    void aCorruptSnapshotStaysPartlyLoaded() {
+        PlantedBug.in(DatasetLoader.class).replace("undo.run();", "")
+                .assertCaughtBy(FullSyncProperties.class, "theDataIsReplacedAsAWhole");
+    }
+
+    @Test
+    @Rejects("SRV-55")
+    void aFailedSaveDoesNotPreventTheExit() {
+        PlantedBug.in("Shutdown").replace("return persistence.save();", "return persistence.save() || true;")
+                .assertCaughtBy("ShutdownProperties#theServerExitsOnlyAfterASaveOrByForce");
+    }
+}
