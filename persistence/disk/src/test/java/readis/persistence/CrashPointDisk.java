@@ -58,6 +58,7 @@ public final class CrashPointDisk extends CarelessDisk {
     private final List<String> failedCalls = new ArrayList<>();
     private final List<Crash> crashes = new ArrayList<>();
     private Fault fault = Fault.NONE;
+    private int healedAt = Integer.MAX_VALUE;
     private int openFiles;
     private List<Crash> possibleNow = List.of();
 
@@ -69,7 +70,8 @@ public final class CrashPointDisk extends CarelessDisk {
     /// Runs `scenario` without a fault, and then with each of its calls failing: alone, with the next one, and with all
     /// later ones. The scenario must [inject][#inject] the fault, and return its disk.
     public static void forEveryFault(Function<Fault, CrashPointDisk> scenario) {
-        int calls = scenario.apply(Fault.NONE).calls.size();
+        CrashPointDisk undisturbed = scenario.apply(Fault.NONE);
+        int calls = Math.min(undisturbed.calls.size(), undisturbed.healedAt);
         assertThat(calls).as("disk calls of the scenario").isPositive();
         for (int first = 0; first < calls; first++) {
             for (int count : List.of(1, 2, Integer.MAX_VALUE)) {
@@ -92,6 +94,7 @@ public final class CrashPointDisk extends CarelessDisk {
 
     /// Ends the fault.
     public void heal() {
+        healedAt = calls.size();
         fault = Fault.NONE;
     }
 
