@@ -60,6 +60,7 @@ final class PendingCommands {
 
     private Reply acknowledge(Session session, Request request) {
         Database database = keyspace.of(session);
+        database.beforeChange(request.word(1));
         Optional<ConsumerGroup> group = database.read(request.word(1), StreamValue.class)
                 .flatMap(stream -> stream.group(request.word(2)));
         if (group.isEmpty()) {

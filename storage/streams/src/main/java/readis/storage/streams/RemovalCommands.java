@@ -63,7 +63,8 @@ final class RemovalCommands {
     private Reply acknowledgeAndDelete(Session session, Request request) {
         Database database = keyspace.of(session);
         Bytes group = request.word(2);
-        Optional<StreamValue> stream = database.find(request.word(1), StreamValue.class)
+        database.beforeChange(request.word(1));
+        Optional<StreamValue> stream = database.read(request.word(1), StreamValue.class)
                 .filter(found -> found.group(group).isPresent());
         return remove(database, request.word(1), stream, options(request, 3),
                 (removal, id) -> removal.acknowledgeAndDelete(group, id));
