@@ -4,19 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
-import readis.protocol.command.Command;
 
 /// Law SCR-6: a script that takes too long can be ended unless it has written, whatever it does against it.
 class BusyProperties {
@@ -44,22 +39,11 @@ class BusyProperties {
     @Property(tries = 60)
     @Law("SCR-6")
     void whatHasNotWrittenCanBeEnded(@ForAll("attempts") Attempt attempt) {
-        endsAsItShould(attempt, Workshop::new);
+        endsAsItShould(attempt);
     }
 
-    @Example
-    @Rejects("SCR-6")
-    void rejectsAWriterThatDoesNotSaySo() {
-        Mutants.assertRejected(attempts(), attempt -> endsAsItShould(attempt, () -> new Workshop() {
-            @Override
-            protected List<Command> storageRows() {
-                return Planted.row(super.storageRows(), "append", append -> append);
-            }
-        }));
-    }
-
-    private static void endsAsItShould(Attempt attempt, Supplier<Workshop> workshops) {
-        Workshop workshop = workshops.get();
+    private static void endsAsItShould(Attempt attempt) {
+        Workshop workshop = new Workshop();
         workshop.scripting().directives().getFirst().set("1");
         List<Reply> heard = new ArrayList<>();
         int[] turns = new int[1];

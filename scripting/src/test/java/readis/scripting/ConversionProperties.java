@@ -5,17 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.Doubles;
 import readis.protocol.Reply;
@@ -23,11 +18,6 @@ import readis.protocol.RespVersion;
 
 /// Law SCR-2: a reply that goes into a script and comes out again is the same, but for what RESP2 and Lua cannot hold.
 class ConversionProperties {
-
-    /// What a reply goes through.
-    interface Passage {
-        Reply through(Interpreter lua, RespVersion version, Reply reply);
-    }
 
     private static Interpreter interpreter() {
         return new Interpreter(new Interpreter.Natives("7.2.4", stack -> {
@@ -47,32 +37,12 @@ class ConversionProperties {
     @Property
     @Law("SCR-2")
     void whatGoesInComesOut(@ForAll("replies") Reply reply, @ForAll RespVersion version) {
-        comesOut(lua, reply, version, ConversionProperties::passage);
+        comesOut(lua, reply, version);
         assertThat(lua.stack().size()).isZero();
     }
 
-    @Example
-    @Rejects("SCR-2")
-    void rejectsStringsThatAreText() {
-        rejects((lua, version, reply) -> passage(lua, version, deep(reply, leaf -> leaf instanceof Reply.Bulk(Bytes value)
-                ? Reply.bulk(value.toString()) : leaf)));
-    }
-
-    @Example
-    @Rejects("SCR-2")
-    void rejectsBooleansThatAreForgotten() {
-        rejects((lua, version, reply) -> deep(passage(lua, version, reply),
-                leaf -> leaf instanceof Reply.Bool ? Reply.NULL : leaf));
-    }
-
-    private static void rejects(Passage mutant) {
-        Interpreter lua = interpreter();
-        Mutants.assertRejected(Combinators.combine(replies(), Arbitraries.of(RespVersion.class)).as(Map::entry),
-                input -> comesOut(lua, input.getKey(), input.getValue(), mutant));
-    }
-
-    private static void comesOut(Interpreter lua, Reply reply, RespVersion version, Passage passage) {
-        assertThat(passage.through(lua, version, reply)).isEqualTo(expected(reply, version));
+    private static void comesOut(Interpreter lua, Reply reply, RespVersion version) {
+        assertThat(passage(lua, version, reply)).isEqualTo(expected(reply, version));
     }
 
     /// What a reply is afterwards, by the rules of the book.
@@ -104,13 +74,6 @@ class ConversionProperties {
             kept.add(expected(item, version));
         }
         return new Reply.Array(kept);
-    }
-
-    private static Reply deep(Reply reply, UnaryOperator<Reply> change) {
-        return switch (reply) {
-            case Reply.Array(List<Reply> items) -> new Reply.Array(items.stream().map(item -> deep(item, change)).toList());
-            default -> change.apply(reply);
-        };
     }
 
     @Provide

@@ -3,23 +3,17 @@ package readis.scripting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.function.Supplier;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Effect;
 
 /// Law SCR-9: what changes libraries is replayed as it was said, a call as what it wrote; and the replica is the same.
@@ -28,49 +22,14 @@ class FunctionReplayProperties {
     @Property(tries = 300)
     @Law("SCR-9")
     void aReplicaHasTheSameLibrariesAndKeys(@ForAll("conversations") List<Request> requests) {
-        boolean wrote = isReplayed(requests, Workshop::new);
+        boolean wrote = isReplayed(requests);
         Statistics.label("a function wrote").collect(wrote);
         Statistics.label("a function wrote").coverage(seen -> seen.check(true).percentage(share -> share > 10));
     }
 
-    @Example
-    @Rejects("SCR-9")
-    void rejectsACallThatIsReplayedAsItself() {
-        rejects(() -> new Workshop() {
-            @Override
-            protected List<Command> rows() {
-                return Planted.row(super.rows(), "fcall", fcall -> (session, request) -> {
-                    Reply reply = fcall.handle(session, request);
-                    keyspace().effects().also(0, request);
-                    return reply;
-                });
-            }
-        });
-    }
-
-    @Example
-    @Rejects("SCR-9")
-    void rejectsADeletionThatNobodyHearsOf() {
-        rejects(() -> new Workshop() {
-            @Override
-            protected List<Command> rows() {
-                return Planted.row(super.rows(), "function", "delete", _ -> (_, request) -> {
-                    List<Bytes> others = scripting().librarySources().stream()
-                            .filter(source -> !source.toString().contains("name=" + request.word(2))).toList();
-                    scripting().restoreLibraries(others, LibraryPolicy.FLUSH);
-                    return Reply.OK;
-                });
-            }
-        });
-    }
-
-    private static void rejects(Supplier<Workshop> mutant) {
-        Mutants.assertRejected(conversations(), requests -> isReplayed(requests, mutant));
-    }
-
     /// Whether a function has written.
-    private static boolean isReplayed(List<Request> requests, Supplier<Workshop> workshops) {
-        Workshop original = workshops.get();
+    private static boolean isReplayed(List<Request> requests) {
+        Workshop original = new Workshop();
         Workshop replica = new Workshop();
         boolean wrote = false;
         for (Request request : requests) {

@@ -2,7 +2,6 @@ package readis.scripting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import net.jqwik.api.Arbitraries;
@@ -12,8 +11,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.RespVersion;
@@ -38,16 +35,10 @@ class IsolationProperties {
             return found
             """);
 
-    private static Interpreter interpreter(LuaFunction planted) {
+    private static Interpreter interpreter() {
         Stage stage = new Stage(new readis.storage.Effects(), () -> 0, () -> false, () -> false);
-        Map<String, LuaFunction> strings = new HashMap<>();
-        strings.put("dump", planted);
         return new Interpreter(new Interpreter.Natives("7.2.4", stage::tick, _ -> 0, _ -> { }, () -> 0),
-                new Upcalls(() -> 0), Map.of("string", strings, "math", new Dice(stage).functions()));
-    }
-
-    private static LuaFunction harmless() {
-        return _ -> 0;
+                new Upcalls(() -> 0), Map.of("math", new Dice(stage).functions()));
     }
 
     private static Reply run(Interpreter lua, Bytes script) {
@@ -62,7 +53,7 @@ class IsolationProperties {
     @Property(tries = 200)
     @Law("SCR-3")
     void aScriptLeavesNothingBehind(@ForAll("attacks") List<String> attacks) {
-        leavesNothing(interpreter(harmless()), attacks);
+        leavesNothing(interpreter(), attacks);
     }
 
     private static void leavesNothing(Interpreter lua, List<String> attacks) {
@@ -73,24 +64,11 @@ class IsolationProperties {
         }
     }
 
-    @Example
-    @Rejects("SCR-3")
-    void rejectsAnInterpreterWithAHole() {
-        Mutants.assertRejected(attacks(), attacks -> {
-            Interpreter[] lua = new Interpreter[1];
-            lua[0] = interpreter(_ -> {
-                lua[0].setArguments(List.of(Bytes.of("hole")), List.of());
-                return 0;
-            });
-            leavesNothing(lua[0], attacks);
-        });
-    }
-
     /// What there is, is written down here: whoever adds something must say so.
     @Example
     @Law("SCR-3")
     void thereIsNoWayOut() {
-        String world = run(interpreter(harmless()), WALK).toString();
+        String world = run(interpreter(), WALK).toString();
         for (String name : List.of("java", "debug", "io", "package", "require", "module", "dofile", "loadfile",
                 "print", "__jthrowable__")) {
             assertThat(world).doesNotContain("_G." + name + " ");

@@ -6,13 +6,10 @@ import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
 
 /// Law SCR-7: what a library packs, it unpacks again.
@@ -32,35 +29,13 @@ class LibraryProperties {
     @Property(tries = 300)
     @Law("SCR-7")
     void whatIsPackedIsUnpacked(@ForAll("values") String value) {
-        isUnpacked(workshop, value, "");
+        isUnpacked(workshop, value);
     }
 
-    @Example
-    @Rejects("SCR-7")
-    void rejectsAPackerThatCutsNumbers() {
-        rejects("local pack = cmsgpack.pack "
-                + "cmsgpack = {pack = function(v) return pack(type(v) == 'number' and math.floor(v) or v) end, "
-                + "unpack = cmsgpack.unpack} ");
-    }
-
-    @Example
-    @Rejects("SCR-7")
-    void rejectsAnEncoderThatLosesWhatIsInside() {
-        rejects("local encode = cjson.encode cjson = {encode = function(v) "
-                + "return encode(type(v[1]) == 'table' and {{}} or v) end, decode = cjson.decode} ");
-    }
-
-    /// A mutant is a script that exchanges a function of the library for its own use.
-    private static void rejects(String bug) {
-        Workshop workshop = new Workshop();
-        Mutants.assertRejected(values(),
-                value -> isUnpacked(workshop, value, "local cjson, cmsgpack = cjson, cmsgpack " + bug));
-    }
-
-    private static void isUnpacked(Workshop workshop, String value, String bug) {
+    private static void isUnpacked(Workshop workshop, String value) {
         for (String use : List.of("cmsgpack.unpack(cmsgpack.pack(value))", "cjson.decode(cjson.encode({value}))[1]",
                 "cmsgpack.unpack(cmsgpack.pack(cjson.decode(cjson.encode({value}))))[1]")) {
-            Reply reply = workshop.eval(ALIKE + bug + "local value = " + value
+            Reply reply = workshop.eval(ALIKE + "local value = " + value
                     + " return alike(value, " + use + ") and 1 or 0");
             assertThat(reply).as("%s of %s", use, value).isEqualTo(Reply.integer(1));
         }

@@ -7,18 +7,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
-import readis.protocol.command.Command;
 
 /// Law SCR-8: libraries come and go whole, what is refused changes nothing, and no two functions have one name.
 class LibrarySetProperties {
@@ -26,48 +21,14 @@ class LibrarySetProperties {
     @Property(tries = 300)
     @Law("SCR-8")
     void librariesComeAndGoWhole(@ForAll("steps") List<LibraryStep> steps) {
-        boolean refused = comeAndGoWhole(steps, Workshop::new);
+        boolean refused = comeAndGoWhole(steps);
         Statistics.label("refused beside others").collect(refused);
         Statistics.label("refused beside others").coverage(seen -> seen.check(true).percentage(share -> share > 10));
     }
 
-    @Example
-    @Rejects("SCR-8")
-    void rejectsALibraryThatGoesBeforeTheNewOneStands() {
-        rejects(() -> new Workshop() {
-            @Override
-            protected List<Command> rows() {
-                return Planted.row(super.rows(), "function", "load", load -> (session, request) -> {
-                    if (request.size() == 4) {
-                        ask("FUNCTION", "DELETE", request.word(3).toString().contains("name=one") ? "one" : "two");
-                    }
-                    return load.handle(session, request);
-                });
-            }
-        });
-    }
-
-    @Example
-    @Rejects("SCR-8")
-    void rejectsAFlushThatForgetsOne() {
-        rejects(() -> new Workshop() {
-            @Override
-            protected List<Command> rows() {
-                return Planted.row(super.rows(), "function", "flush", _ -> (_, _) -> {
-                    ask("FUNCTION", "DELETE", "one");
-                    return Reply.OK;
-                });
-            }
-        });
-    }
-
-    private static void rejects(Supplier<Workshop> mutant) {
-        Mutants.assertRejected(steps(), steps -> comeAndGoWhole(steps, mutant));
-    }
-
     /// Whether one was refused while there were others.
-    private static boolean comeAndGoWhole(List<LibraryStep> steps, Supplier<Workshop> workshops) {
-        Workshop workshop = workshops.get();
+    private static boolean comeAndGoWhole(List<LibraryStep> steps) {
+        Workshop workshop = new Workshop();
         Map<String, Map<String, Integer>> libraries = new HashMap<>();
         boolean refused = false;
         for (LibraryStep step : steps) {

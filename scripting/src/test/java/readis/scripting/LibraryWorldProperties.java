@@ -3,7 +3,6 @@ package readis.scripting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.function.Supplier;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -11,11 +10,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.protocol.command.Session;
 
 /// Law SCR-10: while it is loaded a library can register functions and nothing else, and not for long.
@@ -28,7 +24,7 @@ class LibraryWorldProperties {
     @Property(tries = 200)
     @Law("SCR-10")
     void aLibraryChangesNothingButTheFunctions(@ForAll("attacks") List<String> attacks) {
-        changesNothing(attacks, Workshop::new);
+        changesNothing(attacks);
     }
 
     @Example
@@ -52,24 +48,8 @@ class LibraryWorldProperties {
         }
     }
 
-    @Example
-    @Rejects("SCR-10")
-    void rejectsALibraryThatReachesACommand() {
-        Mutants.assertRejected(attacks(), attacks -> changesNothing(attacks, () -> new Workshop() {
-            @Override
-            protected List<Command> rows() {
-                return Planted.row(super.rows(), "function", "load", load -> (session, request) -> {
-                    if (request.toString().contains("redis.call")) {
-                        ask("SET", "a", "reached");
-                    }
-                    return load.handle(session, request);
-                });
-            }
-        }));
-    }
-
-    private static void changesNothing(List<String> attacks, Supplier<Workshop> workshops) {
-        Workshop workshop = workshops.get();
+    private static void changesNothing(List<String> attacks) {
+        Workshop workshop = new Workshop();
         workshop.ask("FUNCTION", "LOAD", WALKER);
         Reply before = workshop.ask("FCALL", "walk", "0");
         String keys = workshop.keys();

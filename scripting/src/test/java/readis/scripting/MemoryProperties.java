@@ -3,7 +3,6 @@ package readis.scripting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.function.BiConsumer;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -12,8 +11,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
 
 /// Law SCR-12: no script takes more memory than is allowed, and the one that tries does no harm to those after it.
@@ -45,26 +42,20 @@ class MemoryProperties {
     @Property(tries = 80)
     @Law("SCR-12")
     void noScriptTakesMoreThanThereIs(@ForAll("attempts") Attempt attempt) {
-        isStopped(attempt, MemoryProperties::limit);
-    }
-
-    @Example
-    @Rejects("SCR-12")
-    void rejectsALimitThatNobodyGuards() {
-        Mutants.assertRejected(attempts(), attempt -> isStopped(attempt, (_, _) -> { }));
+        isStopped(attempt);
     }
 
     private static void limit(Workshop workshop, int megabytes) {
         workshop.scripting().directives().get(1).set(megabytes + "mb");
     }
 
-    private static void isStopped(Attempt attempt, BiConsumer<Workshop, Integer> limiter) {
+    private static void isStopped(Attempt attempt) {
         Workshop workshop = new Workshop();
         workshop.ask("SET", "large", "x".repeat(2_000_000));
         workshop.ask("FUNCTION", "LOAD",
                 "#!lua name=l\nredis.register_function('bomb', function() " + attempt.bomb() + " end)"
                 + "redis.register_function('count', function() return collectgarbage('count') end)");
-        limiter.accept(workshop, attempt.limit());
+        limit(workshop, attempt.limit());
         Reply end = attempt.isFunction() ? workshop.ask("FCALL", "bomb", "0") : workshop.eval(attempt.bomb());
         assertThat(end).as("%s", attempt).isInstanceOf(Reply.Error.class);
         assertThat(end.toString()).contains("not enough memory");

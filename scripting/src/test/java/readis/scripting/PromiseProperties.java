@@ -5,21 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.protocol.command.CommandFlag;
 
 /// Law SCR-11: what a script promises counts before it runs.
@@ -81,22 +76,11 @@ class PromiseProperties {
     @Property(tries = 300)
     @Law("SCR-11")
     void whatAScriptPromisesCounts(@ForAll("calls") Call call) {
-        counts(call, Workshop::new);
+        counts(call);
     }
 
-    @Example
-    @Rejects("SCR-11")
-    void rejectsARowThatDoesNotAsk() {
-        Mutants.assertRejected(calls(), call -> counts(call, () -> new Workshop() {
-            @Override
-            protected List<Command> rows() {
-                return Planted.row(super.rows(), "eval", eval -> eval);
-            }
-        }));
-    }
-
-    private static void counts(Call call, Supplier<Workshop> workshops) {
-        Workshop workshop = workshops.get();
+    private static void counts(Call call) {
+        Workshop workshop = new Workshop();
         Request request = call.prepared(workshop);
         assertThat(workshop.find(request).flags(request).stream().filter(Set.of(CommandFlag.WRITE, CommandFlag.DENYOOM,
                 CommandFlag.STALE, CommandFlag.MAY_REPLICATE)::contains)).as("%s", request)

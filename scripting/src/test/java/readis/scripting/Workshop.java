@@ -21,24 +21,24 @@ import readis.storage.Rooms;
 import readis.storage.SipHash;
 
 /// A keyspace and scripts that run on it; no server, a clock for keys that is turned by hand, and another one for scripts,
-/// which moves on by a millisecond whenever it is looked at. Its protected methods are where a bug can be planted.
+/// which moves on by a millisecond whenever it is looked at.
 class Workshop {
 
     private final HandClock clock = new HandClock();
     private final Keyspace keyspace = new Keyspace(new SipHash(1, 2), deadline -> clock.millis() > deadline);
     private final Scripting scripting = new Scripting("7.2.4", keyspace, this::table, this::inside, this::nanos,
-            this::pump, () -> false, new Diary(),
-            new Lines());
+            this::pump, this::isOutOfMemory, new Diary(), new Lines());
     private final Session session = new Session(1, true);
     private final CommandTable table;
     private final List<List<Effect>> effects = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
     private BooleanSupplier whileBusy = () -> false;
+    private boolean isOutOfMemory;
     private long nanos;
 
     Workshop() {
-        List<Command> rows = new ArrayList<>(storageRows());
-        rows.addAll(rows());
+        List<Command> rows = new ArrayList<>(Rooms.STORAGE.commands(keyspace, clock));
+        rows.addAll(scripting.commands());
         table = new CommandTable(rows);
         keyspace.effects().listen(effects::add);
     }
@@ -50,6 +50,14 @@ class Workshop {
     private long nanos() {
         nanos += 1_000_000;
         return nanos;
+    }
+
+    private boolean isOutOfMemory() {
+        return isOutOfMemory;
+    }
+
+    final void setOutOfMemory(boolean isOut) {
+        isOutOfMemory = isOut;
     }
 
     private boolean pump() {
@@ -84,16 +92,6 @@ class Workshop {
         public void bug(Throwable thrown) {
             log.add(thrown.toString());
         }
-    }
-
-    /// The rows of storage.
-    protected List<Command> storageRows() {
-        return Rooms.STORAGE.commands(keyspace, clock);
-    }
-
-    /// The rows of the room itself.
-    protected List<Command> rows() {
-        return scripting.commands();
     }
 
     /// The door by which scripts run commands.

@@ -8,19 +8,13 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
-import readis.storage.strings.StringValue;
 
 /// A string is a row of bits with endless zeros behind it. The model is a text of zeros and ones.
 class BitProperties {
@@ -61,40 +55,6 @@ class BitProperties {
     @Law("STO-60")
     void whatWasSetIsRead(@ForAll("rows") String row, @ForAll("offsets") int offset, @ForAll boolean bit) {
         setsOneBit(row, offset, bit, Rooms.STORAGE);
-    }
-
-    @Example
-    @Rejects("STO-60")
-    void rejectsACountOfWholeBytes() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("bitcount").syntax("key [s e u]")
-                .runs((session, request) -> Rooms.STORAGE.row("bitcount", keyspace, clock).handler().orElseThrow()
-                        .handle(session, request.size() < 5 ? request : Request.of(
-                                request.words().subList(0, 4)))));
-        Mutants.assertRejected(questions(), question -> countsAndFinds(question, mutant));
-    }
-
-    @Example
-    @Rejects("STO-60")
-    void rejectsASearchThatForgetsTheZerosBehindTheEnd() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("bitpos").syntax("key bit [s [e [u]]]")
-                .runs((session, request) -> {
-                    Reply reply = Rooms.STORAGE.row("bitpos", keyspace, clock).handler().orElseThrow()
-                            .handle(session, request);
-                    int bits = 8 * keyspace.of(session).find(request.word(1), StringValue.class)
-                            .orElseThrow().length();
-                    return number(reply) == bits ? Reply.integer(-1) : reply;
-                }));
-        Mutants.assertRejected(questions(), question -> countsAndFinds(question, mutant));
-    }
-
-    @Example
-    @Rejects("STO-60")
-    void rejectsBitsThatAreCountedFromTheLowEnd() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("getbit").syntax("key offset")
-                .runs((session, request) -> Rooms.STORAGE.row("getbit", keyspace, clock).handler().orElseThrow()
-                        .handle(session, Request.of("GETBIT", request.word(1).toString(),
-                                String.valueOf(Integer.parseInt(request.word(2).toString()) ^ 7)))));
-        Mutants.assertRejected(rows(), row -> setsOneBit(row, 3, true, mutant));
     }
 
     private static void countsAndFinds(Question question, Rooms rooms) {

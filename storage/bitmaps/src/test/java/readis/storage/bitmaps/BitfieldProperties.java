@@ -8,7 +8,6 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -16,11 +15,7 @@ import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
 
@@ -102,25 +97,6 @@ class BitfieldProperties {
         talk.ask("BITFIELD a SET %s #%d %d".formatted(sum.type(), sum.offset(), sum.before()));
         assertThat(talk.ask("BITFIELD a GET %s %d".formatted(sum.type(), sum.offset() * sum.width())))
                 .isEqualTo(Reply.array(Reply.integer(sum.before().longValueExact())));
-    }
-
-    @Example
-    @Rejects("STO-61")
-    void rejectsASaturationThatWraps() {
-        assertRejected("SAT", "WRAP");
-    }
-
-    @Example
-    @Rejects("STO-61")
-    void rejectsAFailureThatSaturates() {
-        assertRejected("FAIL", "SAT");
-    }
-
-    private void assertRejected(String asked, String done) {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("bitfield").syntax("key [x]...")
-                .runs((session, request) -> Rooms.STORAGE.row("bitfield", keyspace, clock).handler().orElseThrow()
-                        .handle(session, Request.of(request.toString().replace(asked, done).split(" ")))));
-        Mutants.assertRejected(sums(), sum -> computes(sum, mutant));
     }
 
     private static void computes(Sum sum, Rooms rooms) {

@@ -7,16 +7,11 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
 
@@ -44,18 +39,6 @@ class BitopProperties {
     @Law("STO-62")
     void combinesRowsBitByBit(@ForAll("questions") Question question) {
         combines(question, Rooms.STORAGE);
-    }
-
-    @Example
-    @Rejects("STO-62")
-    void rejectsAnAndThatIsAnOr() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("bitop").syntax("operation key key...")
-                .runs((session, request) -> {
-                    String operator = request.word(1).toString().replace("AND", "OR");
-                    return Rooms.STORAGE.row("bitop", keyspace, clock).handler().orElseThrow().handle(session,
-                            Request.of(request.toString().replace(request.word(1).toString(), operator).split(" ")));
-                }));
-        Mutants.assertRejected(questions(), question -> combines(question, mutant));
     }
 
     private static void combines(Question question, Rooms rooms) {

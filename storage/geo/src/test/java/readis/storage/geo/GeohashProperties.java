@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.Locale;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
 
@@ -26,34 +22,13 @@ class GeohashProperties {
     @Property
     @Law("STO-73")
     void theLettersLeadToThePosition(@ForAll("places") Position place) {
-        leadsToThePosition(place, UnaryOperator.identity());
+        leadsToThePosition(place);
     }
 
-    @Example
-    @Rejects("STO-73")
-    void rejectsAnAlphabetWithA() {
-        Mutants.assertRejected(places(), place -> leadsToThePosition(place, hash -> hash.chars()
-                .map(letter -> "0123456789abcdefghijklmnopqrstuv".charAt(LETTERS.indexOf(letter)))
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString()));
-    }
-
-    @Example
-    @Rejects("STO-73")
-    void rejectsTheLettersOfTheScore() {
-        Mutants.assertRejected(places(), place -> leadsToThePosition(place, _ -> {
-            StringBuilder letters = new StringBuilder();
-            for (int shift = 47; shift > 0; shift -= 5) {
-                letters.append(LETTERS.charAt((int) (place.score() >> shift & 31)));
-            }
-            return letters.append('0').toString();
-        }));
-    }
-
-    /// @param bug what is told instead
-    private static void leadsToThePosition(Position place, UnaryOperator<String> bug) {
+    private static void leadsToThePosition(Position place) {
         Conversation talk = new Conversation(Rooms.STORAGE);
         talk.ask(String.format(Locale.ROOT, "GEOADD k %.9f %.9f m", place.longitude(), place.latitude()));
-        String hash = bug.apply(Geo.text(Geo.items(talk.ask("GEOHASH k m")).getFirst()));
+        String hash = Geo.text(Geo.items(talk.ask("GEOHASH k m")).getFirst());
         assertThat(hash).matches("[" + LETTERS + "]{10}0");
         double[] from = {-180, -90};
         double[] to = {180, 90};

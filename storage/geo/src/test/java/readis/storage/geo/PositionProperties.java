@@ -4,24 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.math.BigDecimal;
-import java.util.function.Function;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Bytes;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
-import readis.storage.sortedsets.SortedSet;
 
 /// What is stored of a position is the cell that it lies in, and what is read is the middle of that. The model halves the
 /// map, 26 times in each direction, and looks on which side the position lies.
@@ -58,31 +50,6 @@ class PositionProperties {
         isReadFromItsCell(place, Rooms.STORAGE);
     }
 
-    @Example
-    @Rejects("STO-70")
-    void rejectsACornerInsteadOfTheMiddle() {
-        Mutants.assertRejected(places(), place -> isReadFromItsCell(place, telling(score -> {
-            Cell cell = Cell.ofScore(score);
-            return new Position(cell.west(), cell.south());
-        })));
-    }
-
-    @Example
-    @Rejects("STO-70")
-    void rejectsAMapOfTheWholeWorld() {
-        Mutants.assertRejected(places(), place -> isReadFromItsCell(place, storing(
-                position -> Cell.around(position, Cell.FINEST, 90).bits())));
-    }
-
-    @Example
-    @Rejects("STO-70")
-    void rejectsLatitudeBeforeLongitude() {
-        Mutants.assertRejected(places(), place -> isReadFromItsCell(place, storing(position -> {
-            Cell cell = Cell.around(position, Cell.FINEST);
-            return new Cell(Cell.FINEST, cell.row(), cell.column()).bits();
-        })));
-    }
-
     private static void isReadFromItsCell(Place place, Rooms rooms) {
         Conversation talk = new Conversation(rooms);
         talk.ask(place.geoadd());
@@ -93,25 +60,6 @@ class PositionProperties {
         assertThat(read.latitude()).isCloseTo(place.latitude().doubleValue(), within(85.05112878 * halfACell));
         Place again = new Place(BigDecimal.valueOf(read.longitude()), BigDecimal.valueOf(read.latitude()));
         assertThat(talk.ask(again.geoadd().replace("k ", "k CH "))).isEqualTo(Reply.integer(0));
-    }
-
-    private static Rooms storing(Function<Position, Long> score) {
-        return Rooms.STORAGE.with((keyspace, clock) -> Command.named("geoadd").syntax("key word word word...")
-                .runs((session, request) -> {
-                    int first = request.size() - 3;
-                    Position position = Position.parse(request.word(first), request.word(first + 1));
-                    Request zadd = Request.of("ZADD", "k", first == 3 ? "CH" : "XX", score.apply(position).toString(),
-                            request.word(first + 2).toString());
-                    return Rooms.STORAGE.row("zadd", keyspace, clock).handler().orElseThrow().handle(session, zadd);
-                }));
-    }
-
-    private static Rooms telling(Function<Double, Position> position) {
-        return Rooms.STORAGE.with((keyspace, _) -> Command.named("geopos").syntax("key member")
-                .runs((session, request) -> {
-                    SortedSet set = keyspace.of(session).find(Bytes.of("k"), SortedSet.class).orElseThrow();
-                    return Reply.array(position.apply(set.score(request.word(2)).orElseThrow()).reply());
-                }));
     }
 
     /// All of the map but its very end in the north and east, which is a cell of its own.

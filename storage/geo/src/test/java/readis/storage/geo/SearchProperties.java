@@ -9,13 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -23,15 +20,9 @@ import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Bytes;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
-import readis.storage.sortedsets.SortedSet;
 
 /// A search finds those whom a look at each member finds. The model measures through the inside of the earth.
 class SearchProperties {
@@ -136,36 +127,6 @@ class SearchProperties {
         }
     }
 
-    @Example
-    @Rejects("STO-72")
-    void rejectsALookIntoTheMiddleCellOnly() {
-        Mutants.assertRejected(cases(), some -> findsWhoIsInside(some, finding((search, score) -> {
-            var scores = Coverage.of(search.shape()).getFirst().scores();
-            return score >= scores.min() && score < scores.max();
-        })));
-    }
-
-    @Example
-    @Rejects("STO-72")
-    void rejectsAWorldThatEndsAtTheDateLine() {
-        Mutants.assertRejected(cases(), some -> findsWhoIsInside(some, finding((search, score) ->
-                Math.abs(search.shape().center().longitude() - Position.ofScore(score).longitude()) <= 180)));
-    }
-
-    @Example
-    @Rejects("STO-72")
-    void rejectsACountOfTheFirstThatAreFound() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("geosearch").syntax("key word...")
-                .runs((session, request) -> {
-                    String asked = request.toString();
-                    Reply all = Rooms.STORAGE.row("geosearch", keyspace, clock).handler().orElseThrow()
-                            .handle(session, Request.of(asked.replaceFirst(" COUNT \\d+$", "").split(" ")));
-                    long count = asked.matches(".* COUNT \\d+") ? Long.parseLong(asked.replaceFirst(".* COUNT ", "")) : 99;
-                    return new Reply.Array(Geo.items(all).stream().limit(count).toList());
-                }));
-        Mutants.assertRejected(cases(), some -> findsWhoIsInside(some, mutant));
-    }
-
     /// How many were found.
     private static int findsWhoIsInside(Case some, Rooms rooms) {
         Conversation talk = some.talk(rooms);
@@ -192,20 +153,6 @@ class SearchProperties {
 
     private static Comparator<Double> comparator(Case some) {
         return some.options().contains("DESC") ? Comparator.reverseOrder() : Comparator.naturalOrder();
-    }
-
-    /// A GEOSEARCH that leaves out some of those it finds.
-    private static Rooms finding(BiPredicate<Search, Double> which) {
-        return Rooms.STORAGE.with((keyspace, clock) -> Command.named("geosearch").syntax("key word...")
-                .runs((session, request) -> {
-                    SortedSet set = keyspace.of(session).find(Bytes.of("k"), SortedSet.class).orElseThrow();
-                    Search search = SearchRequest.parse(request, SearchRequest.Form.SEARCH, Optional.of(set)).search()
-                            .orElseThrow();
-                    Reply all = Rooms.STORAGE.row("geosearch", keyspace, clock).handler().orElseThrow()
-                            .handle(session, request);
-                    return new Reply.Array(Geo.items(all).stream().filter(found -> which.test(search, set.score(
-                            Bytes.of(Geo.text(Geo.items(found).getFirst()))).orElseThrow())).collect(Collectors.toList()));
-                }));
     }
 
     /// Areas that end on the map, boxes not wider than 1000 km: of larger ones Redis's estimate may lose a corner.

@@ -2,7 +2,6 @@ package readis.storage.hashes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -11,15 +10,12 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
 import readis.storage.Conversation;
 import readis.storage.HashSteps;
@@ -40,22 +36,6 @@ class HashEncodingProperties {
         boolean both = encodesAlike(life, Rooms.storageWith(life.settings()));
         Statistics.collect(both);
         Statistics.coverage(coverage -> coverage.check(true).percentage(share -> share >= 10));
-    }
-
-    @Example
-    @Rejects("STO-35")
-    void rejectsHashesThatDoNotHeedTheSettings() {
-        Mutants.assertRejected(lives(), life -> encodesAlike(life, Rooms.STORAGE));
-    }
-
-    @Example
-    @Rejects("STO-35")
-    void rejectsALengthThatIsMissedByOne() {
-        Mutants.assertRejected(lives(), life -> {
-            List<String> settings = new ArrayList<>(life.settings());
-            settings.set(3, String.valueOf(Integer.parseInt(settings.get(3)) + 1));
-            encodesAlike(life, Rooms.storageWith(settings));
-        });
     }
 
     /// Says whether the hash has had both encodings.

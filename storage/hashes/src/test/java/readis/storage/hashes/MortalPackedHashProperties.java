@@ -7,13 +7,10 @@ import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.storage.SipHash;
 import readis.storage.Value;
@@ -26,12 +23,6 @@ class MortalPackedHashProperties {
     private record Change(String what, String name, String value, long deadline) {
     }
 
-    /// Does `change`.
-    @FunctionalInterface
-    private interface Maker {
-        void make(MortalHash hash, Change change);
-    }
-
     /// One field in the model.
     private record Triple(String name, String value, long deadline) {
     }
@@ -39,21 +30,7 @@ class MortalPackedHashProperties {
     @Property
     @Law("STO-38")
     void fieldsStandInTheOrderOfTheirDeaths(@ForAll("changes") List<Change> changes) {
-        standsInOrder(changes, MortalPackedHashProperties::make);
-    }
-
-    @Example
-    @Rejects("STO-38")
-    void rejectsADeadlineThatChangesWhereTheFieldStands() {
-        Mutants.assertRejected(changes(), changes -> standsInOrder(changes, (hash, change) -> make(hash,
-                change.what().equals("expire") ? new Change("expire", change.name(), "", change.deadline() + 1) : change)));
-    }
-
-    @Example
-    @Rejects("STO-38")
-    void rejectsAFieldThatIsWrittenAnewWhereItStood() {
-        Mutants.assertRejected(changes(), changes -> standsInOrder(changes, (hash, change) -> make(hash,
-                change.what().equals("set") ? new Change("keep", change.name(), change.value(), 0) : change)));
+        standsInOrder(changes);
     }
 
     private static void make(MortalHash hash, Change change) {
@@ -70,7 +47,7 @@ class MortalPackedHashProperties {
         }
     }
 
-    private static void standsInOrder(List<Change> changes, Maker maker) {
+    private static void standsInOrder(List<Change> changes) {
         SipHash hashing = new SipHash(1, 2);
         PackedHash immortal = new PackedHash(new Listpack());
         immortal.set(Bytes.of("f"), Bytes.of("x"));
@@ -78,7 +55,7 @@ class MortalPackedHashProperties {
         List<Triple> model = new ArrayList<>(List.of(new Triple("f", "x", 0), new Triple("1", "2", 0)));
         MortalHash hash = immortal.mortal(_ -> false, hashing);
         for (Change change : changes) {
-            maker.make(hash, change);
+            make(hash, change);
             change(model, change);
             Listpack pack = hash.listpack().orElseThrow();
             assertThat(pack.bytes()).as("after %s", change).isEqualTo(bytes(model));

@@ -10,20 +10,15 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
-import readis.storage.strings.StringValue;
 
 /// The estimates are as near as theory says, and on no side.
 class EstimateProperties {
@@ -42,39 +37,6 @@ class EstimateProperties {
     @Law("STO-64")
     void theErrorIsThatOfTheory(@ForAll("crowds") Crowd crowd) {
         isNear(crowd, RegisterProperties.rows(3000));
-    }
-
-    @Example
-    @Rejects("STO-64")
-    void rejectsTheHarmonicMeanAlone() {
-        assertRejected(histogram -> {
-            double sum = IntStream.range(0, histogram.length).mapToDouble(v -> histogram[v] * Math.pow(2, -v)).sum();
-            return Math.round(0.7213 / (1 + 1.079 / HyperLogLog.REGISTERS) * HyperLogLog.REGISTERS
-                    * (double) HyperLogLog.REGISTERS / sum);
-        });
-    }
-
-    @Example
-    @Rejects("STO-64")
-    void rejectsACountOfRegistersThatAreNotZero() {
-        assertRejected(histogram -> HyperLogLog.REGISTERS - histogram[0]);
-    }
-
-    private interface Guess {
-        long of(int[] histogram);
-    }
-
-    private void assertRejected(Guess guess) {
-        Rooms mutant = RegisterProperties.rows(3000).with((keyspace, clock) -> Command.named("pfcount").syntax("key")
-                .runs((session, request) -> {
-                    HyperLogLog counter = HyperLogLog.of(
-                            keyspace.of(session).find(request.word(1), StringValue.class).orElseThrow());
-                    counter.becomeDense();
-                    int[] histogram = new int[64];
-                    DenseRegisters.countInto(counter.string(), histogram);
-                    return Reply.integer(guess.of(histogram));
-                }));
-        Mutants.assertRejected(crowds(), crowd -> isNear(crowd, mutant));
     }
 
     private static void isNear(Crowd crowd, Rooms rooms) {

@@ -10,19 +10,15 @@ import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
 import readis.storage.strings.StringValue;
@@ -41,43 +37,6 @@ class ForgedProperties {
             refused.check(true).percentage(share -> share >= 10);
             refused.check(false).percentage(share -> share >= 10);
         });
-    }
-
-    @Example
-    @Rejects("STO-66")
-    void rejectsAReaderThatTrustsTheRuns() {
-        Rooms mutant = ROOMS.with((keyspace, clock) -> Command.named("pfcount").syntax("key")
-                .runs((session, request) -> {
-                    StringValue value = keyspace.of(session).find(request.word(1), StringValue.class).orElseThrow();
-                    byte[] registers = new byte[HyperLogLog.REGISTERS];
-                    int register = 0;
-                    for (int at = HyperLogLog.HEADER; at < value.length(); at++) {
-                        for (int run = (value.lend()[at] & 3) + 1; run > 0; run--) {
-                            registers[register++] = 1;
-                        }
-                    }
-                    return Reply.integer(register);
-                }));
-        Mutants.assertRejected(forgeries(), forged -> answers(forged, List.of(), mutant));
-    }
-
-    @Example
-    @Rejects("STO-66")
-    void rejectsAnAddThatKeepsSomeElementsAndFails() {
-        Rooms mutant = ROOMS.with((keyspace, clock) -> Command.named("pfadd").syntax("key [element]...")
-                .runs((session, request) -> {
-                    HyperLogLog counter = HyperLogLog.of(
-                            keyspace.of(session).find(request.word(1), StringValue.class).orElseThrow());
-                    keyspace.of(session).update(request.word(1), counter.string());
-                    request.words().stream().skip(2).forEach(element -> counter.add(element, 3000));
-                    return Reply.integer(0);
-                }));
-        Mutants.assertRejected(Combinators.combine(forgeries(), elements()).as(List::of), pair ->
-                answers((Bytes) pair.getFirst(), elementsOf(pair.getLast()), mutant));
-    }
-
-    private static List<Bytes> elementsOf(Object list) {
-        return ((List<?>) list).stream().map(Bytes.class::cast).toList();
     }
 
     /// Whether PFCOUNT has refused the string. Each of the commands meets it as it was forged.

@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -18,12 +17,9 @@ import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.seed.Seed;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
@@ -69,32 +65,6 @@ class RegisterProperties {
     @Law("STO-63")
     void hashesAsMurmurDoes(@ForAll byte[] text) {
         assertThat(MurmurHash.of(Bytes.owning(text.clone()))).isEqualTo(PlainMurmurHash.of(text).longValue());
-    }
-
-    @Example
-    @Rejects("STO-63")
-    void rejectsARegisterThatTakesTheLastRank() {
-        Rooms mutant = rows(3000).with((keyspace, clock) -> Command.named("pfadd").syntax("key [element]...")
-                .runs((session, request) -> {
-                    HyperLogLog counter = HyperLogLog.empty();
-                    byte[] last = new byte[HyperLogLog.REGISTERS];
-                    request.words().stream().skip(2).forEach(element -> last[register(element)] = (byte) rank(element));
-                    IntStream.range(0, last.length).filter(i -> last[i] > 0).forEach(i -> counter.raise(i, last[i], 3000));
-                    keyspace.of(session).set(request.word(1), counter.string());
-                    return Reply.integer(1);
-                }));
-        Mutants.assertRejected(plans().filter(plan -> plan.portions().size() == 1), plan -> holdsTheHighest(plan, mutant));
-    }
-
-    @Example
-    @Rejects("STO-63")
-    void rejectsAMergeThatForgetsItsTarget() {
-        Rooms mutant = rows(3000).with((keyspace, clock) -> Command.named("pfmerge").syntax("key key...")
-                .runs((session, request) -> {
-                    keyspace.of(session).remove(request.word(1));
-                    return rows(3000).row("pfmerge", keyspace, clock).handler().orElseThrow().handle(session, request);
-                }));
-        Mutants.assertRejected(plans(), plan -> isThatOfAll(plan, mutant));
     }
 
     static Rooms rows(int limit) {

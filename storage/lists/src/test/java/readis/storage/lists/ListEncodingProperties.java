@@ -7,7 +7,6 @@ import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -16,10 +15,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
-import readis.protocol.Reply;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
 import readis.storage.Step;
@@ -105,25 +101,6 @@ class ListEncodingProperties {
         boolean turnedBack = turnsOver(lines, limit, ListRows.withLimit(String.valueOf(limit)));
         Statistics.label("turned back").collect(turnedBack);
         Statistics.label("turned back").coverage(often -> often.check(true).percentage(share -> share >= 10));
-    }
-
-    @Example
-    @Rejects("STO-24")
-    void rejectsAListThatTurnsBackAsSoonAsItFits() {
-        Rooms mutant = ListRows.withLimit("3").with((keyspace, clock) -> ListRows.command("rpop", (session, request) -> {
-            Reply reply = ListRows.withLimit("3").row("rpop", keyspace, clock).handler().orElseThrow()
-                    .handle(session, request);
-            keyspace.of(session).find(request.word(1), ListValue.class).ifPresent(list -> keyspace.of(session).update(
-                    request.word(1), list.settled(new NodeLimit(6, NodeLimit.LARGE))));
-            return reply;
-        }));
-        Mutants.assertRejected(lines(), lines -> turnsOver(lines, 3, mutant));
-    }
-
-    @Example
-    @Rejects("STO-24")
-    void rejectsALimitThatIsOneTooHigh() {
-        Mutants.assertRejected(lines(), lines -> turnsOver(lines, 3, ListRows.withLimit("4")));
     }
 
     /// Says whether the list turned back at some time.

@@ -1,10 +1,8 @@
 package readis.storage.lists;
 
-import readis.protocol.command.Command;
-import readis.protocol.command.CommandHandler;
 import readis.storage.Rooms;
 
-/// The commands on lists with a small limit, so that tiny lists have all encodings, and rows to be exchanged for theirs.
+/// The commands on lists with a small limit, so that tiny lists have all encodings.
 final class ListRows {
 
     /// The commands on lists; a list of more than two elements is a quicklist.
@@ -20,10 +18,5 @@ final class ListRows {
             room.directives().getFirst().set(limit);
             return room.rows();
         };
-    }
-
-    /// A row of that name that takes any words.
-    static Command command(String name, CommandHandler handler) {
-        return Command.named(name).syntax("[word]...").runs(handler);
     }
 }

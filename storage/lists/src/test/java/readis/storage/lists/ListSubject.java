@@ -8,11 +8,11 @@ import readis.protocol.Bytes;
 import readis.storage.listpack.Listpack;
 import readis.storage.listpack.ListpackStep;
 
-/// A list to which the steps are done as the commands do them, changes of its encoding included. Mutants do it otherwise.
-class ListSubject {
+/// A list to which the steps are done as the commands do them, changes of its encoding included.
+final class ListSubject {
 
-    protected final NodeLimit limit;
-    protected ListValue list = new PackedList();
+    private final NodeLimit limit;
+    ListValue list = new PackedList();
 
     ListSubject(NodeLimit limit) {
         this.limit = limit;

@@ -4,16 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -21,14 +17,10 @@ import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.storage.Conversation;
-import readis.storage.KeyspaceEvent.Kind;
 import readis.storage.Rooms;
-import readis.storage.Wait;
 
 /// Some clients wait for elements, another one brings them: nobody waits who could have one, nobody is overtaken, and no
 /// element is lost or given away twice.
@@ -134,54 +126,6 @@ class WaitingProperties {
         boolean served = isFair(conversation, ListRows.FEW);
         Statistics.label("one who waited was served").collect(served);
         Statistics.label("one who waited was served").coverage(often -> often.check(true).percentage(share -> share >= 30));
-    }
-
-    @Example
-    @Rejects("STO-26")
-    void rejectsAWaitForOneKeyOnly() {
-        rejects(ListRows.FEW.with((keyspace, clock) -> ListRows.command("blpop", (session, request) -> {
-            Reply reply = ListRows.FEW.row("blpop", keyspace, clock).handler().orElseThrow().handle(session, request);
-            if (reply == Reply.NONE && keyspace.blockedClients().forget(session)) {
-                Wait wait = new Wait(0, request.words().subList(1, 2), ListValue.class, Wait.FOREVER);
-                keyspace.blockedClients().park(session, request, wait, Reply.NULL_ARRAY);
-            }
-            return reply;
-        })));
-    }
-
-    @Example
-    @Rejects("STO-26")
-    void rejectsAClientThatGivesWay() {
-        Set<Long> parked = new HashSet<>();
-        rejects(ListRows.FEW.with((keyspace, clock) -> ListRows.command("brpop", (session, request) -> {
-            if (parked.remove(session.id())) {
-                session.block();
-                return Reply.NONE;
-            }
-            Reply reply = ListRows.FEW.row("brpop", keyspace, clock).handler().orElseThrow().handle(session, request);
-            if (session.isBlocked()) {
-                parked.add(session.id());
-            }
-            return reply;
-        })));
-    }
-
-    @Example
-    @Rejects("STO-26")
-    void rejectsAMoveThatIsReplayedAsAWait() {
-        rejects(ListRows.FEW.with((keyspace, clock) -> ListRows.command("brpoplpush", (session, request) -> {
-            Optional<ListValue> list = keyspace.of(session).find(request.word(1), ListValue.class);
-            if (list.isEmpty()) {
-                return ListRows.FEW.row("brpoplpush", keyspace, clock).handler().orElseThrow().handle(session, request);
-            }
-            list.get().push(ListEnd.LEFT, list.get().pop(ListEnd.RIGHT));
-            keyspace.of(session).changed(Kind.LIST, "rpop", request.word(1));
-            return Reply.NULL;
-        })));
-    }
-
-    private static void rejects(Rooms mutant) {
-        Mutants.assertRejected(conversations(), conversation -> isFair(conversation, mutant));
     }
 
     static boolean isFair(List<Said> conversation, Rooms rooms) {

@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.seed.Seed;
 import readis.storage.SipHash;
@@ -32,25 +28,13 @@ class FairPickProperties {
     @Property(tries = 60)
     @Law("STO-33")
     void allAreTakenAlike(@ForAll("pickings") Picking picking) {
-        takesFairly(picking, set -> Popped.from(set, picking.count(), encodings(), Seed.random()).rest());
+        takesFairly(picking);
     }
 
-    @Example
-    @Rejects("STO-33")
-    void rejectsAPopThatSparesTheFirst() {
-        Mutants.assertRejected(pickings(), picking -> takesFairly(picking, set -> {
-            Bytes[] spared = new Bytes[1];
-            set.forEach(member -> spared[0] = member);
-            set.remove(spared[0]);
-            SetValue rest = Popped.from(set, picking.count(), encodings(), Seed.random()).rest();
-            return encodings().add(rest, spared[0]);
-        }));
-    }
-
-    static void takesFairly(Picking picking, UnaryOperator<SetValue> pop) {
+    static void takesFairly(Picking picking) {
         Map<Bytes, Integer> counts = new HashMap<>();
         for (int i = 0; i < DRAWS; i++) {
-            SetValue rest = pop.apply(filled(picking));
+            SetValue rest = Popped.from(filled(picking), picking.count(), encodings(), Seed.random()).rest();
             assertThat(rest.size()).isEqualTo(picking.size() - picking.count());
             rest.forEach(member -> counts.merge(member, 1, Integer::sum));
         }

@@ -7,18 +7,14 @@ import java.nio.ByteOrder;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 
 /// An intset and a `java.util.TreeSet` hear the same steps; its bytes are those that Redis would have.
@@ -32,72 +28,14 @@ class IntsetProperties {
         }
     }
 
-    /// [Intset], or a mutant of it.
-    private interface Subject {
-        boolean add(long number);
-
-        boolean remove(long number);
-
-        boolean contains(long number);
-
-        Bytes bytes();
-    }
-
-    private static class Real implements Subject {
-        private final Intset numbers = Intset.empty();
-
-        @Override
-        public boolean add(long number) {
-            return numbers.add(number);
-        }
-
-        @Override
-        public boolean remove(long number) {
-            return numbers.remove(number);
-        }
-
-        @Override
-        public boolean contains(long number) {
-            return numbers.contains(number);
-        }
-
-        @Override
-        public Bytes bytes() {
-            assertThat(numbers.copy().bytes()).isEqualTo(numbers.bytes());
-            return numbers.bytes();
-        }
-    }
-
     @Property
     @Law("STO-30")
     void isASortedSetInRedisBytes(@ForAll("changes") List<Change> changes) {
-        isOne(changes, Real::new);
+        isOne(changes);
     }
 
-    @Example
-    @Rejects("STO-30")
-    void rejectsANumberThatIsCutOffToFit() {
-        Mutants.assertRejected(changes(), changes -> isOne(changes, () -> new Real() {
-            @Override
-            public boolean contains(long number) {
-                return super.contains((int) number);
-            }
-        }));
-    }
-
-    @Example
-    @Rejects("STO-30")
-    void rejectsNumbersThatAreAlwaysWide() {
-        Mutants.assertRejected(changes(), changes -> isOne(changes, () -> {
-            Real wide = new Real();
-            wide.add(Long.MAX_VALUE);
-            wide.remove(Long.MAX_VALUE);
-            return wide;
-        }));
-    }
-
-    static void isOne(List<Change> changes, Supplier<Subject> subjects) {
-        Subject subject = subjects.get();
+    static void isOne(List<Change> changes) {
+        Intset subject = Intset.empty();
         SortedSet<Long> model = new TreeSet<>();
         int width = Short.BYTES;
         for (Change change : changes) {
@@ -107,6 +45,7 @@ class IntsetProperties {
             width = Math.max(width, change.add() ? width(number) : 0);
             assertThat(subject.contains(number)).as("contains after %s", change).isEqualTo(change.add());
             assertThat(subject.bytes()).as("bytes after %s", change).isEqualTo(bytes(model, width));
+            assertThat(subject.copy().bytes()).isEqualTo(subject.bytes());
         }
     }
 

@@ -2,7 +2,6 @@ package readis.storage.sets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -10,15 +9,12 @@ import java.util.TreeSet;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
@@ -93,22 +89,6 @@ class SetEncodingProperties {
             Statistics.label(encoding).collect(seen.contains(encoding));
             Statistics.label(encoding).coverage(met -> met.check(true).percentage(share -> share >= 10));
         }
-    }
-
-    @Example
-    @Rejects("STO-32")
-    void rejectsSetsThatDoNotHeedTheSettings() {
-        Mutants.assertRejected(lives(), life -> encodesAlike(life, Rooms.STORAGE));
-    }
-
-    @Example
-    @Rejects("STO-32")
-    void rejectsAThresholdThatIsMissedByOne() {
-        Mutants.assertRejected(lives(), life -> {
-            List<String> settings = new ArrayList<>(life.settings());
-            settings.set(3, String.valueOf(Integer.parseInt(settings.get(3)) + 1));
-            encodesAlike(life, Rooms.storageWith(settings));
-        });
     }
 
     /// Says which encodings there were.

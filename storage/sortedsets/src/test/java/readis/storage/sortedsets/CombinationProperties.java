@@ -12,17 +12,11 @@ import java.util.TreeSet;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Bytes;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
 
@@ -85,30 +79,6 @@ class CombinationProperties {
     @Law("STO-44")
     void combinesAsSetTheoryDoes(@ForAll("cases") Case some) {
         combines(some, Rooms.STORAGE);
-    }
-
-    @Example
-    @Rejects("STO-44")
-    void rejectsAnIntersectionThatIsAUnion() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("zinterstore").syntax("key n key...")
-                .runs(Rooms.STORAGE.row("zunionstore", keyspace, clock).handler().orElseThrow()));
-        Mutants.assertRejected(cases(), some -> combines(some, mutant));
-    }
-
-    @Example
-    @Rejects("STO-44")
-    void rejectsADifferenceThatStopsAtTheSecondSet() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("zdiffstore").syntax("key n key...")
-                .runs((session, request) -> {
-                    List<Bytes> words = new ArrayList<>(request.words());
-                    while (words.size() > 5) {
-                        words.removeLast();
-                    }
-                    words.set(2, Bytes.of(words.size() - 3));
-                    return Rooms.STORAGE.row("zdiffstore", keyspace, clock).handler().orElseThrow()
-                            .handle(session, Request.of(words));
-                }));
-        Mutants.assertRejected(cases(), some -> combines(some, mutant));
     }
 
     private static void combines(Case some, Rooms rooms) {

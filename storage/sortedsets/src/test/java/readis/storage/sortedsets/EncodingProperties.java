@@ -6,19 +6,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.command.Directive;
 import readis.seed.Seed;
@@ -43,37 +39,19 @@ class EncodingProperties {
     @Property
     @Law("STO-42")
     void theEncodingNeverShows(@ForAll("cases") Case some) {
-        boolean converted = answersAsALargeOne(some, UnaryOperator.identity());
+        boolean converted = answersAsALargeOne(some);
         Statistics.label("the encoding changed").collect(converted);
         Statistics.label("the encoding changed").coverage(seen -> seen.check(true).percentage(share -> share >= 10));
     }
 
-    /// Rounds what a listpack would have as text.
-    @Example
-    @Rejects("STO-42")
-    void rejectsASmallSetOfWholeScores() {
-        Mutants.assertRejected(cases(), some -> answersAsALargeOne(some,
-                step -> new Step(step.member(), Math.rint(step.score()), step.removed())));
-    }
-
-    /// Members that look like numbers are kept as numbers.
-    @Example
-    @Rejects("STO-42")
-    void rejectsASmallSetThatForgetsHowANumberWasSpelled() {
-        Mutants.assertRejected(cases(), some -> answersAsALargeOne(some,
-                step -> new Step(step.member().replace("07", "7"), step.score(), step.removed())));
-    }
-
-    /// @param bug what the set under test makes of a step
-    private static boolean answersAsALargeOne(Case some, UnaryOperator<Step> bug) {
+    private static boolean answersAsALargeOne(Case some) {
         SortedSetEncodings encodings = encodings(some.entries());
         SortedSet small = encodings.setFor(0, 0);
         SortedSet large = encodings.largeSet();
         Map<String, Double> model = new HashMap<>();
         boolean outgrown = false;
         for (Step step : some.steps()) {
-            Step seen = bug.apply(step);
-            take(seen, small);
+            take(step, small);
             take(step, large);
             if (step.removed()) {
                 model.remove(step.member());

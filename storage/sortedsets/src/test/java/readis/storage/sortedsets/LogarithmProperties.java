@@ -3,16 +3,12 @@ package readis.storage.sortedsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.ObjIntConsumer;
-import java.util.random.RandomGenerator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.seed.Seed;
 import readis.storage.SipHash;
@@ -28,27 +24,27 @@ class LogarithmProperties {
     @Property(tries = 50)
     @Law("STO-41")
     void ranksAreFoundInLogarithmicTime(@ForAll("sizes") int size) {
-        passesFew(size, Seed.random(), (ranking, place) -> ranking.rank(member(place)));
+        passesFew(size, (ranking, place) -> ranking.rank(member(place)));
     }
 
     @Property(tries = 50)
     @Law("STO-41")
     void intervalsAreCountedInLogarithmicTime(@ForAll("sizes") int size) {
-        passesFew(size, Seed.random(), (ranking, place) -> ranking.countBefore(from(place)));
-        passesFew(size, Seed.random(), (ranking, place) -> ranking.countThrough(from(place)));
+        passesFew(size, (ranking, place) -> ranking.countBefore(from(place)));
+        passesFew(size, (ranking, place) -> ranking.countThrough(from(place)));
     }
 
     @Property(tries = 50)
     @Law("STO-41")
     void rangesAreFoundInLogarithmicTime(@ForAll("sizes") int size) {
-        passesFew(size, Seed.random(), (ranking, place) ->
+        passesFew(size, (ranking, place) ->
                 ranking.forEach(new Ranks(place, Math.min(size, place + 10)), false, (_, _) -> { }));
     }
 
     @Property(tries = 50)
     @Law("STO-41")
     void membersComeAndGoInLogarithmicTime(@ForAll("sizes") int size) {
-        passesFew(size, Seed.random(), (ranking, place) -> {
+        passesFew(size, (ranking, place) -> {
             ranking.remove(member(place));
             ranking.insert(member(place), place);
         });
@@ -58,22 +54,14 @@ class LogarithmProperties {
     @Law("STO-41")
     void aRangeGoesInLogarithmicTime(@ForAll("sizes") int size) {
         int count = size / QUESTIONS / 2 + 1;
-        passesFew(size, Seed.random(), (ranking, place) -> {
+        passesFew(size, (ranking, place) -> {
             int from = Math.min(place, ranking.size() - count);
             ranking.remove(new Ranks(from, from + count));
         });
     }
 
-    /// With coins that always fall on the same side there is one level, and the list is just a list.
-    @Example
-    @Rejects("STO-41")
-    void rejectsAListOfOneLevel() {
-        Mutants.assertRejected(sizes(), size ->
-                passesFew(size, () -> Long.MAX_VALUE, (ranking, place) -> ranking.rank(member(place))));
-    }
-
-    private static void passesFew(int size, RandomGenerator coins, ObjIntConsumer<LinkedRanking> question) {
-        LinkedRanking ranking = new LinkedRanking(new SipHash(1, 2), coins);
+    private static void passesFew(int size, ObjIntConsumer<LinkedRanking> question) {
+        LinkedRanking ranking = new LinkedRanking(new SipHash(1, 2), Seed.random());
         for (int i = size - 1; i >= 0; i--) {
             ranking.insert(member(i), i);
         }

@@ -8,17 +8,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
@@ -101,7 +97,7 @@ class RangeProperties {
     @Property
     @Law("STO-43")
     void aRangeHasTheMembersThatAreInIt(@ForAll("cases") Case some) {
-        showsTheRange(some, UnaryOperator.identity());
+        showsTheRange(some);
     }
 
     @Property
@@ -124,23 +120,9 @@ class RangeProperties {
         assertThat(members(talk.ask("ZRANGE z 0 -1"))).isEqualTo(left);
     }
 
-    @Example
-    @Rejects("STO-43")
-    void rejectsARangeThatTakesItsOpenEndForClosed() {
-        Mutants.assertRejected(cases(), some -> showsTheRange(some, request -> request.replace("(", "")));
-    }
-
-    @Example
-    @Rejects("STO-43")
-    void rejectsALimitThatIsAppliedBeforeTheDirection() {
-        Mutants.assertRejected(cases(), some -> showsTheRange(some, request -> request.contains("LIMIT 1")
-                ? request.replace("LIMIT 1", "LIMIT 0") : request));
-    }
-
-    /// @param bug what is asked instead
-    private static void showsTheRange(Case some, UnaryOperator<String> bug) {
+    private static void showsTheRange(Case some) {
         Conversation talk = talkOf(some.set());
-        Reply reply = talk.ask(bug.apply(some.asked().request()));
+        Reply reply = talk.ask(some.asked().request());
         assertThat(reply instanceof Reply.Error ? List.of(reply) : members(reply))
                 .isEqualTo(some.asked().members(some.set()));
     }

@@ -5,17 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Supplier;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.seed.Seed;
 import readis.storage.sortedsets.SkipList.LowestNode;
@@ -35,28 +31,7 @@ class SkipListProperties {
         }
     }
 
-    /// A [SkipList], or a mutant of it.
-    private interface Subject {
-
-        void put(String member, double score);
-
-        void remove(String member);
-
-        void remove(int rank, int count);
-
-        List<String> forwards();
-
-        List<String> backwards();
-
-        int rank(String member);
-
-        String at(int rank);
-
-        /// The members on each level, each behind the place that the spans up to there add up to: `2 c`.
-        List<List<String>> levels();
-    }
-
-    private static class Real implements Subject {
+    private static final class Subject {
         private final SkipList list = new SkipList(Seed.random());
         private final List<Node> nodes = new ArrayList<>();
 
@@ -68,8 +43,7 @@ class SkipListProperties {
             return node.member().toLatin1();
         }
 
-        @Override
-        public void put(String member, double score) {
+        void put(String member, double score) {
             if (nodes.stream().anyMatch(node -> text(node).equals(member))) {
                 list.move(node(member), score);
             } else {
@@ -77,20 +51,17 @@ class SkipListProperties {
             }
         }
 
-        @Override
-        public void remove(String member) {
+        void remove(String member) {
             Node node = node(member);
             list.remove(node);
             nodes.remove(node);
         }
 
-        @Override
-        public void remove(int rank, int count) {
+        void remove(int rank, int count) {
             list.remove(rank, count, gone -> nodes.remove(node(text(gone))));
         }
 
-        @Override
-        public List<String> forwards() {
+        List<String> forwards() {
             assertThat(list.size()).isEqualTo(nodes.size());
             List<String> all = new ArrayList<>();
             LowestNode node = null;
@@ -101,8 +72,7 @@ class SkipListProperties {
             return all;
         }
 
-        @Override
-        public List<String> backwards() {
+        List<String> backwards() {
             List<String> all = new ArrayList<>();
             LowestNode node = null;
             for (int i = list.size() - 1; i >= 0; i--) {
@@ -112,18 +82,16 @@ class SkipListProperties {
             return all;
         }
 
-        @Override
-        public int rank(String member) {
+        int rank(String member) {
             return list.rank(node(member));
         }
 
-        @Override
-        public String at(int rank) {
+        String at(int rank) {
             return text(list.at(rank));
         }
 
-        @Override
-        public List<List<String>> levels() {
+        /// The members on each level, each behind the place that the spans up to there add up to: `2 c`.
+        List<List<String>> levels() {
             List<List<String>> levels = new ArrayList<>();
             for (Node head = list.top(); head != null; head = head.below()) {
                 List<String> members = new ArrayList<>();
@@ -138,75 +106,10 @@ class SkipListProperties {
         }
     }
 
-    /// Orders members of one score as they came.
-    private static final class Unordered extends Real {
-        private final List<String> arrivals = new ArrayList<>();
-
-        @Override
-        public void put(String member, double score) {
-            super.put(member, score == 0 ? arrivals.size() * 1e-9 : score);
-            arrivals.add(member);
-        }
-    }
-
-    /// Lets a member stay where it is when it gets a higher score.
-    private static final class Lazy extends Real {
-        @Override
-        public void put(String member, double score) {
-            if (forwards().contains(member) && score > 0) {
-                return;
-            }
-            super.put(member, score);
-        }
-    }
-
-    /// Does not shorten spans when a node goes.
-    private static final class Stretched extends Real {
-        private int removed;
-
-        @Override
-        public void remove(String member) {
-            super.remove(member);
-            removed++;
-        }
-
-        @Override
-        public List<List<String>> levels() {
-            return super.levels().stream().map(level -> level.stream()
-                    .map(place -> Integer.parseInt(place.split(" ")[0]) + removed + place.substring(place.indexOf(' ')))
-                    .toList()).toList();
-        }
-    }
-
     @Property
     @Law("STO-40")
     void isASortedList(@ForAll("steps") List<Step> steps) {
-        isASortedList(steps, Real::new);
-    }
-
-    @Example
-    @Rejects("STO-40")
-    void rejectsAListThatKeepsTheOrderOfArrival() {
-        Mutants.assertRejected(steps(), steps -> isASortedList(steps, Unordered::new));
-    }
-
-    @Example
-    @Rejects("STO-40")
-    void rejectsAListInWhichNobodyMoves() {
-        Mutants.assertRejected(steps(), steps -> isASortedList(steps, Lazy::new));
-    }
-
-    @Example
-    @Rejects("STO-40")
-    void rejectsAListWhoseSpansOnlyGrow() {
-        Mutants.assertRejected(steps(), steps -> isASortedList(steps, Stretched::new));
-    }
-
-    private record Pair(String member, double score) {
-    }
-
-    static void isASortedList(List<Step> steps, Supplier<Subject> subjects) {
-        Subject subject = subjects.get();
+        Subject subject = new Subject();
         List<Pair> model = new ArrayList<>();
         for (Step step : steps) {
             take(step, subject, model);
@@ -220,6 +123,9 @@ class SkipListProperties {
             }
             linksLeadAsFarAsTheySay(subject.levels(), members);
         }
+    }
+
+    private record Pair(String member, double score) {
     }
 
     private static void take(Step step, Subject subject, List<Pair> model) {

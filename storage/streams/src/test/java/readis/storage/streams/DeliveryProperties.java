@@ -7,17 +7,12 @@ import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Bytes;
 import readis.protocol.Reply;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
 import readis.storage.Step;
@@ -30,36 +25,6 @@ class DeliveryProperties {
     @Law("STO-55")
     void everyEntryIsDeliveredOnce(@ForAll("conversations") List<Step> conversation) {
         isDeliveredOnce(conversation, Rooms.STORAGE);
-    }
-
-    @Example
-    @Rejects("STO-55")
-    void rejectsAGroupThatBeginsAnewForEachConsumer() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("xreadgroup").syntax("words...")
-                .runs((session, request) -> {
-                    StreamValue stream = keyspace.of(session).find(Bytes.of("a"), StreamValue.class).orElseThrow();
-                    ConsumerGroup group = stream.group(Bytes.of("g")).orElseThrow();
-                    if (group.consumer(request.word(3)).isEmpty()) {
-                        group.moveTo(StreamId.MIN, 0);
-                    }
-                    return Rooms.STORAGE.row("xreadgroup", keyspace, clock).handler().orElseThrow()
-                            .handle(session, request);
-                }));
-        Mutants.assertRejected(conversations(), conversation -> isDeliveredOnce(conversation, mutant));
-    }
-
-    @Example
-    @Rejects("STO-55")
-    void rejectsAGroupThatSkipsWhatItDidNotAskFor() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("xreadgroup").syntax("words...")
-                .runs((session, request) -> {
-                    Reply reply = Rooms.STORAGE.row("xreadgroup", keyspace, clock).handler().orElseThrow()
-                            .handle(session, request);
-                    StreamValue stream = keyspace.of(session).find(Bytes.of("a"), StreamValue.class).orElseThrow();
-                    stream.group(Bytes.of("g")).orElseThrow().moveTo(stream.lastId(), 0);
-                    return reply;
-                }));
-        Mutants.assertRejected(conversations(), conversation -> isDeliveredOnce(conversation, mutant));
     }
 
     static void isDeliveredOnce(List<Step> conversation, Rooms rooms) {

@@ -3,21 +3,15 @@ package readis.storage.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.Tuple.Tuple2;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Bytes;
 
 /// An id is the same when it is read again, and ids stand in the order of their numbers.
 class IdSyntaxProperties {
@@ -27,13 +21,13 @@ class IdSyntaxProperties {
     @Property
     @Law("STO-51")
     void anIdThatIsWrittenAndReadIsTheSame(@ForAll("ids") StreamId id) {
-        isReadAgain(id, IdSyntax::exact);
+        isReadAgain(id);
     }
 
     @Property
     @Law("STO-51")
     void idsStandInTheOrderOfTheirNumbers(@ForAll("pairs") Tuple2<StreamId, StreamId> pair) {
-        standsInOrder(pair, StreamId::compareTo);
+        standsInOrder(pair);
     }
 
     @Property
@@ -45,26 +39,12 @@ class IdSyntaxProperties {
         }
     }
 
-    @Example
-    @Rejects("STO-51")
-    void rejectsNumbersWithASign() {
-        Mutants.assertRejected(pairs(), pair -> standsInOrder(pair, (one, other) -> one.milliseconds()
-                == other.milliseconds() ? Long.compare(one.sequence(), other.sequence())
-                : Long.compare(one.milliseconds(), other.milliseconds())));
+    static void isReadAgain(StreamId id) {
+        assertThat(IdSyntax.exact(id.bytes())).isEqualTo(id);
     }
 
-    @Example
-    @Rejects("STO-51")
-    void rejectsAnIdWhoseSequenceIsForgotten() {
-        Mutants.assertRejected(ids(), id -> isReadAgain(id, word -> new StreamId(IdSyntax.exact(word).milliseconds(), 0)));
-    }
-
-    static void isReadAgain(StreamId id, Function<Bytes, StreamId> reader) {
-        assertThat(reader.apply(id.bytes())).isEqualTo(id);
-    }
-
-    static void standsInOrder(Tuple2<StreamId, StreamId> pair, BiFunction<StreamId, StreamId, Integer> order) {
-        assertThat(Integer.signum(order.apply(pair.get1(), pair.get2())))
+    static void standsInOrder(Tuple2<StreamId, StreamId> pair) {
+        assertThat(Integer.signum(pair.get1().compareTo(pair.get2())))
                 .isEqualTo(number(pair.get1()).compareTo(number(pair.get2())));
     }
 

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.BiFunction;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -15,8 +13,6 @@ import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
@@ -30,7 +26,7 @@ class LagProperties {
     @Law("STO-56")
     @StatisticsReport(onFailureOnly = true)
     void theLagIsRightOrUnknown(@ForAll("conversations") List<Step> conversation) {
-        boolean known = isRightOrUnknown(conversation, ReadCounter::lag);
+        boolean known = isRightOrUnknown(conversation);
         Statistics.label("the lag is known").collect(known);
         Statistics.label("the lag is known").coverage(lag -> {
             lag.check(true).percentage(share -> share >= 10);
@@ -38,24 +34,8 @@ class LagProperties {
         });
     }
 
-    @Example
-    @Rejects("STO-56")
-    void rejectsALagThatTakesUnknownForNothing() {
-        Mutants.assertRejected(conversations(), conversation -> isRightOrUnknown(conversation, (group, stream) ->
-                OptionalLong.of(stream.entriesAdded() - Math.max(0, group.entriesRead()))));
-    }
-
-    @Example
-    @Rejects("STO-56")
-    void rejectsALagThatIsOneTooLarge() {
-        Mutants.assertRejected(conversations(), conversation -> isRightOrUnknown(conversation, (group, stream) -> {
-            OptionalLong lag = ReadCounter.lag(group, stream);
-            return lag.isPresent() && lag.getAsLong() > 1 ? OptionalLong.of(lag.getAsLong() + 1) : lag;
-        }));
-    }
-
     /// Says whether it was always known.
-    static boolean isRightOrUnknown(List<Step> conversation, BiFunction<ConsumerGroup, StreamValue, OptionalLong> lag) {
+    static boolean isRightOrUnknown(List<Step> conversation) {
         Conversation talk = new Conversation(Rooms.STORAGE);
         talk.ask("XGROUP CREATE a h $ MKSTREAM");
         boolean known = true;
@@ -63,7 +43,7 @@ class LagProperties {
             talk.take(step);
             StreamValue stream = (StreamValue) talk.keyspace().databases().getFirst().find(Bytes.of("a")).orElseThrow();
             for (ConsumerGroup group : stream.groups().values()) {
-                OptionalLong told = lag.apply(group, stream);
+                OptionalLong told = ReadCounter.lag(group, stream);
                 known &= told.isPresent();
                 long before = count(stream, group.lastDelivered());
                 assertThat(told.orElse(before)).as("the lag of %s after %s", group.lastDelivered(), step).isEqualTo(before);

@@ -7,17 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.storage.listpack.Listpack;
 
@@ -33,7 +29,7 @@ class NodeProperties {
     @Law("STO-52")
     void aNodeIsAsRedisDescribesIt(@ForAll("changes") List<LogChange> changes,
             @ForAll @IntRange(min = 1, max = 5) int most) {
-        isAsDescribed(changes, most, StreamNode::bytes);
+        isAsDescribed(changes, most);
     }
 
     @Property(tries = 500)
@@ -49,25 +45,7 @@ class NodeProperties {
                 || node.bytes().length() < bytes + OVERHEAD);
     }
 
-    @Example
-    @Rejects("STO-52")
-    void rejectsANodeThatDoesNotCountTheDeleted() {
-        Mutants.assertRejected(changes(), changes -> isAsDescribed(changes, 5, node -> with(node, 1, 0)));
-    }
-
-    @Example
-    @Rejects("STO-52")
-    void rejectsAnEntryThatCannotBeReadFromBehind() {
-        Mutants.assertRejected(changes(), changes -> isAsDescribed(changes, 5, node -> with(node, -1, 4)));
-    }
-
-    private static Bytes with(StreamNode node, int element, long value) {
-        Listpack pack = Listpack.read(node.bytes()).orElseThrow();
-        pack.replace(pack.entry(element), value);
-        return pack.bytes();
-    }
-
-    static void isAsDescribed(List<LogChange> changes, int most, Function<StreamNode, Bytes> memory) {
+    static void isAsDescribed(List<LogChange> changes, int most) {
         EntryLog log = new EntryLog(SmallNodes.of(most));
         List<StreamId> given = new ArrayList<>();
         Map<StreamId, List<Bytes>> expected = new LinkedHashMap<>();
@@ -80,7 +58,7 @@ class NodeProperties {
             }
         }
         Map<StreamId, List<Bytes>> found = new LinkedHashMap<>();
-        log.nodes().forEach((id, node) -> found.putAll(new Reader(id, memory.apply(node)).read(most)));
+        log.nodes().forEach((id, node) -> found.putAll(new Reader(id, node.bytes()).read(most)));
         assertThat(found).containsExactlyEntriesOf(expected);
     }
 

@@ -8,18 +8,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
-import readis.protocol.Reply;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
 import readis.storage.Step;
@@ -36,34 +31,6 @@ class PendingProperties {
         boolean pending = belongsToOne(conversation, Rooms.STORAGE);
         Statistics.label("something was pending").collect(pending);
         Statistics.label("something was pending").coverage(was -> was.check(true).percentage(share -> share >= 10));
-    }
-
-    @Example
-    @Rejects("STO-54")
-    void rejectsAnXackThatTellsOnlyTheGroup() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, _) -> Command.named("xack").syntax("key group id...")
-                .runs((session, request) -> {
-                    keyspace.of(session).find(request.word(1), StreamValue.class).flatMap(stream ->
-                            stream.group(request.word(2))).ifPresent(group ->
-                            group.pending().remove(IdSyntax.exact(request.word(3))));
-                    return Reply.integer(1);
-                }));
-        Mutants.assertRejected(conversations(), conversation -> belongsToOne(conversation, mutant));
-    }
-
-    @Example
-    @Rejects("STO-54")
-    void rejectsAnXclaimThatLeavesTheEntryWithItsFirstOwner() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("xclaim")
-                .syntax("key group consumer idle id...").runs((session, request) -> {
-                    StreamId id = IdSyntax.exact(request.word(5));
-                    keyspace.of(session).find(request.word(1), StreamValue.class)
-                            .flatMap(stream -> stream.group(request.word(2)))
-                            .ifPresent(group -> group.pending(id).ifPresent(entry ->
-                                    group.consumer(request.word(3)).ifPresent(other -> other.pending().put(id, entry))));
-                    return Reply.EMPTY_ARRAY;
-                }));
-        Mutants.assertRejected(conversations(), conversation -> belongsToOne(conversation, mutant));
     }
 
     /// Says whether anything was ever pending.

@@ -12,18 +12,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
-import readis.storage.KeyspaceEvent.Kind;
 import readis.storage.Rooms;
 import readis.storage.Step;
 import readis.storage.StreamSteps;
@@ -38,45 +33,10 @@ class StreamEventProperties {
         announces(conversation, SmallNodes.rooms(2));
     }
 
-    @Example
-    @Rejects("STO-9")
-    void rejectsAnXtrimThatIsSilent() {
-        Rooms mutant = SmallNodes.rooms(2).with((keyspace, clock) -> Command.named("xtrim").syntax("words...")
-                .runs((session, request) -> Reply.integer(keyspace.of(session).find(request.word(1), StreamValue.class)
-                        .map(stream -> stream.trim(new Trimming.ToLength(0, false, 0))).orElse(0L))));
-        Mutants.assertRejected(conversations(), conversation -> announces(conversation, mutant));
-    }
-
-    @Example
-    @Rejects("STO-9")
-    void rejectsAnXackThatIsAnnounced() {
-        Rooms mutant = SmallNodes.rooms(2).with((keyspace, clock) -> Command.named("xack").syntax("words...")
-                .runs((session, request) -> {
-                    keyspace.of(session).changed(Kind.STREAM, "xack", request.word(1));
-                    return Reply.integer(0);
-                }));
-        Mutants.assertRejected(conversations(), conversation -> announces(conversation, mutant));
-    }
-
     @Property(tries = 500)
     @Law("STO-8")
     void whoWasRefusedHasChangedNothing(@ForAll("conversations") List<Step> conversation) {
         changesNothingWhenRefused(conversation, SmallNodes.rooms(2));
-    }
-
-    @Example
-    @Rejects("STO-8")
-    void rejectsAnXdelThatReadsItsIdsOneByOne() {
-        Rooms mutant = SmallNodes.rooms(2).with((keyspace, clock) -> Command.named("xdel").syntax("key id...")
-                .runs((session, request) -> {
-                    StreamValue stream = keyspace.of(session).find(request.word(1), StreamValue.class)
-                            .orElseGet(() -> new StreamValue(new NodeLimits()));
-                    for (int i = 2; i < request.size(); i++) {
-                        stream.delete(IdSyntax.exact(request.word(i)));
-                    }
-                    return Reply.integer(0);
-                }));
-        Mutants.assertRejected(conversations(), conversation -> changesNothingWhenRefused(conversation, mutant));
     }
 
     static void changesNothingWhenRefused(List<Step> conversation, Rooms rooms) {

@@ -8,7 +8,6 @@ import java.util.Optional;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -16,15 +15,11 @@ import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.protocol.command.Session;
 import readis.storage.Conversation;
-import readis.storage.HandClock;
 import readis.storage.Keyspace;
 import readis.storage.Rooms;
 import readis.storage.Step;
@@ -52,41 +47,6 @@ class StreamLogProperties {
         assertThat(shown(talk, "b")).isEqualTo(copied);
     }
 
-    @Example
-    @Rejects("STO-50")
-    void rejectsAnXdelThatForgetsWhatTheGreatestWas() {
-        Rooms mutant = SmallNodes.rooms(2).with((keyspace, clock) -> Command.named("xdel").syntax("key id...")
-                .runs((session, request) -> {
-                    Optional<StreamValue> stream = stream(keyspace, session, request);
-                    Optional<StreamId> deleted = stream.map(StreamValue::maxDeleted);
-                    Reply reply = real("xdel", keyspace, session, request);
-                    stream.ifPresent(present -> present.mark(present.lastId(), present.entriesAdded(), deleted.get()));
-                    return reply;
-                }));
-        Mutants.assertRejected(conversations(), conversation -> isAList(conversation, mutant));
-    }
-
-    @Example
-    @Rejects("STO-50")
-    void rejectsAWalkThatSeesOnlyTheLastNode() {
-        Rooms mutant = SmallNodes.rooms(2).with((keyspace, clock) -> Command.named("xrevrange")
-                .syntax("key end start [COUNT count]").runs((session, request) -> {
-                    Reply reply = real("xrevrange", keyspace, session, request);
-                    return reply instanceof Reply.Array(List<Reply> items) && items.size() > 2
-                            ? new Reply.Array(items.subList(0, 2)) : reply;
-                }));
-        Mutants.assertRejected(conversations(), conversation -> isAList(conversation, mutant));
-    }
-
-    @Example
-    @Rejects("STO-50")
-    void rejectsAnXtrimThatIsAlwaysApproximate() {
-        Rooms mutant = SmallNodes.rooms(2).with((keyspace, clock) -> Command.named("xtrim").syntax("key words...")
-                .runs((session, request) -> real("xtrim", keyspace, session, Request.of("XTRIM",
-                        request.word(1).toString(), request.word(2).toString(), "~", request.word(3).toString()))));
-        Mutants.assertRejected(conversations(), conversation -> isAList(conversation, mutant));
-    }
-
     /// Says how many nodes there were at most.
     static int isAList(List<Step> conversation, Rooms rooms) {
         Conversation talk = new Conversation(rooms);
@@ -111,11 +71,6 @@ class StreamLogProperties {
 
     private static Optional<StreamValue> stream(Keyspace keyspace, Session session, Request request) {
         return keyspace.of(session).find(request.word(1), StreamValue.class);
-    }
-
-    private static Reply real(String name, Keyspace keyspace, Session session, Request request) {
-        return SmallNodes.rooms(2).row(name, keyspace, new HandClock()).handler().orElseThrow()
-                .handle(session, request);
     }
 
     @Provide

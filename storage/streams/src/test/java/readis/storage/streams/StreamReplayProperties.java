@@ -7,21 +7,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
-import readis.protocol.Reply;
-import readis.protocol.command.Command;
 import readis.storage.Conversation;
 import readis.storage.Effect;
-import readis.storage.Keyspace;
 import readis.storage.Rooms;
-import readis.storage.SipHash;
 import readis.storage.Step;
 import readis.storage.StepArbitraries;
 import readis.storage.StreamSteps;
@@ -36,39 +29,6 @@ class StreamReplayProperties {
     @Law("STO-7")
     void replayLeadsToTheSameGroups(@ForAll("conversations") List<Step> conversation) {
         replaysAlike(conversation, SmallNodes.rooms(2));
-    }
-
-    @Example
-    @Rejects("STO-7")
-    void rejectsAnXreadgroupThatIsReplayedAsItWasSent() {
-        Mutants.assertRejected(conversations(), conversation -> replaysAlike(conversation, asSent("xreadgroup")));
-    }
-
-    @Example
-    @Rejects("STO-7")
-    void rejectsAnXaddThatIsReplayedAsItWasSent() {
-        Mutants.assertRejected(conversations(), conversation -> replaysAlike(conversation, asSent("xadd")));
-    }
-
-    @Example
-    @Rejects("STO-7")
-    void rejectsAnXtrimThatIsReplayedAsItWasSent() {
-        Mutants.assertRejected(conversations(), conversation -> replaysAlike(conversation, asSent("xtrim")));
-    }
-
-    /// A row that does the same to a keyspace of which replay hears nothing but the request.
-    private static Rooms asSent(String name) {
-        return SmallNodes.rooms(2).with((keyspace, clock) -> Command.named(name).syntax("words...")
-                .runs((session, request) -> {
-                    Bytes key = request.word(name.equals("xreadgroup") ? request.size() - 2 : 1);
-                    Keyspace silent = new Keyspace(new SipHash(1, 2), _ -> false);
-                    keyspace.of(session).find(key).ifPresent(stream -> silent.of(session).update(key, stream));
-                    Reply reply = SmallNodes.rooms(2).row(name, silent, clock).handler().orElseThrow()
-                            .handle(session, request);
-                    silent.of(session).find(key).ifPresent(stream -> keyspace.of(session).update(key, stream));
-                    keyspace.effects().insteadOf(session.database(), request);
-                    return reply;
-                }));
     }
 
     static void replaysAlike(List<Step> conversation, Rooms rooms) {

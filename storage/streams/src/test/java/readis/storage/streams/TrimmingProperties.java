@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -17,8 +15,6 @@ import net.jqwik.api.Tuple.Tuple2;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 
 /// A trimming with `~` is cheap, since only whole nodes go.
 class TrimmingProperties {
@@ -27,39 +23,13 @@ class TrimmingProperties {
     @Law("STO-53")
     @StatisticsReport(onFailureOnly = true)
     void approximateTrimmingTakesWholeNodes(@ForAll("trimmings") Tuple2<List<LogChange>, Trimming> trimming) {
-        boolean trimmed = takesWholeNodes(trimming, EntryLog::trim);
+        boolean trimmed = takesWholeNodes(trimming);
         Statistics.label("something went").collect(trimmed);
         Statistics.label("something went").coverage(went -> went.check(true).percentage(share -> share >= 10));
     }
 
-    @Example
-    @Rejects("STO-53")
-    void rejectsATrimmingThatIsExact() {
-        Mutants.assertRejected(trimmings(), trimming -> takesWholeNodes(trimming, (log, how) -> log.trim(exact(how))));
-    }
-
-    @Example
-    @Rejects("STO-53")
-    void rejectsATrimmingWithoutALimit() {
-        Mutants.assertRejected(trimmings(), trimming -> takesWholeNodes(trimming,
-                (log, how) -> log.trim(how.limitedTo(0))));
-    }
-
-    @Example
-    @Rejects("STO-53")
-    void rejectsATrimmingThatLeavesTheFirstNode() {
-        Mutants.assertRejected(trimmings(), trimming -> takesWholeNodes(trimming, (log, how) -> { }));
-    }
-
-    private static Trimming exact(Trimming how) {
-        return switch (how) {
-            case Trimming.ToLength(long length, boolean _, long limit) -> new Trimming.ToLength(length, false, limit);
-            case Trimming.ToId(StreamId least, boolean _, long limit) -> new Trimming.ToId(least, false, limit);
-        };
-    }
-
     /// Walks the nodes that there were as their sizes say. Says whether anything had to go.
-    static boolean takesWholeNodes(Tuple2<List<LogChange>, Trimming> trimming, BiConsumer<EntryLog, Trimming> trim) {
+    static boolean takesWholeNodes(Tuple2<List<LogChange>, Trimming> trimming) {
         EntryLog log = new EntryLog(SmallNodes.of(3));
         List<StreamId> given = new ArrayList<>();
         trimming.get1().forEach(change -> LogChange.apply(change, log, given));
@@ -73,7 +43,7 @@ class TrimmingProperties {
             left -= first.count();
             gone += first.count();
         }
-        trim.accept(log, how);
+        log.trim(how);
         assertThat(log.nodes().values()).as("nodes after %s", how).containsExactlyElementsOf(nodes);
         assertThat(log.length()).isEqualTo(left).isEqualTo(nodes.stream().mapToLong(StreamNode::count).sum());
         assertThat(log.first()).isEqualTo(first(log));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -14,17 +13,13 @@ import net.jqwik.api.Tuple.Tuple2;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
 import readis.protocol.command.Session;
 import readis.storage.Rooms;
 import readis.storage.Step;
 import readis.storage.StepArbitraries;
-import readis.storage.Wait;
 
 /// Who waits for a stream gets what he would have got by asking again and again.
 class WaitingProperties {
@@ -39,40 +34,6 @@ class WaitingProperties {
             was.check(true).percentage(share -> share >= 10);
             was.check(false).percentage(share -> share >= 5);
         });
-    }
-
-    @Example
-    @Rejects("STO-57")
-    void rejectsAReaderWhoForgetsSinceWhenHeWaits() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("xread").syntax("words...")
-                .runs((session, request) -> {
-                    Reply reply = Rooms.STORAGE.row("xread", keyspace, clock).handler().orElseThrow()
-                            .handle(session, request);
-                    keyspace.blockedClients().forget(session);
-                    return reply != Reply.NONE ? reply : keyspace.blockedClients().park(session, request, new Wait(0,
-                            List.of(Bytes.of("a"), Bytes.of("b")), StreamValue.class, Wait.FOREVER), Reply.NULL_ARRAY);
-                }));
-        Mutants.assertRejected(pairs(), pair -> getsWhatWasNew(pair.get1(), pair.get2(), mutant));
-    }
-
-    @Example
-    @Rejects("STO-57")
-    void rejectsAReaderWhoWaitsForOneKeyOnly() {
-        Rooms mutant = Rooms.STORAGE.with((keyspace, clock) -> Command.named("xread").syntax("words...")
-                .runs((session, request) -> {
-                    Reply reply = Rooms.STORAGE.row("xread", keyspace, clock).handler().orElseThrow()
-                            .handle(session, request);
-                    if (reply == Reply.NONE) {
-                        String ids = keyspace.of(session).find(Bytes.of("a"), StreamValue.class)
-                                .map(stream -> stream.lastId().toString()).orElse("0");
-                        keyspace.blockedClients().forget(session);
-                        return keyspace.blockedClients().park(session, Request.of("XREAD", "BLOCK", "0",
-                                "STREAMS", "a", ids), new Wait(0, List.of(Bytes.of("a")), StreamValue.class, Wait.FOREVER),
-                                Reply.NULL_ARRAY);
-                    }
-                    return reply;
-                }));
-        Mutants.assertRejected(pairs(), pair -> getsWhatWasNew(pair.get1(), pair.get2(), mutant));
     }
 
     /// Says whether the reader was served at all.

@@ -1,0 +1,98 @@
+package readis.storage.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import readis.protocol.Bytes;
+import readis.storage.TestDatabase;
+import readis.storage.listpack.Listpack;
+
+/// Streams that come from an RDB file.
+class StreamBuilderTest {
+
+    private static final Bytes NAME = Bytes.of("g");
+    private static final StreamId FIRST = new StreamId(1, 1);
+    /// The master entry, then 1-1 with its fields, a deleted 1-2, and 2-1 with other fields.
+    private static final List<String> NODE = List.of("2 1 1 f 0  2 0 0 v 4  3 0 1 v 4  0 1 0 1 g w 6".split(" +"));
+
+    @Test
+    void aStreamThatIsRebuiltFromItsPartsIsTheSame() {
+        TestDatabase database = TestDatabase.withSettings("stream-node-max-entries", "2").given("XADD a 1 f v",
+                "XADD a 2 f v", "XADD a 3 g w", "XDEL a 1", "XGROUP CREATE a g 0", "XGROUP CREATE a h $",
+                "XREADGROUP GROUP g p COUNT 1 STREAMS a >").advance(5).given("XCLAIM a g q 0 3 FORCE RETRYCOUNT 7")
+                .advance(5).given("XREADGROUP GROUP g q STREAMS a 9");
+        StreamValue stream = (StreamValue) database.keyspace().databases().getFirst().peek(Bytes.of("a")).orElseThrow();
+
+        StreamBuilder builder = new StreamBuilder(new NodeLimits());
+        stream.nodeIterator().forEachRemaining(node -> builder.node(node.id(), Listpack.read(node.bytes()).orElseThrow()));
+        assertThat(builder.length()).isEqualTo(2);
+        builder.mark(stream.lastId(), stream.entriesAdded(), stream.maxDeleted());
+        assertThat(List.of("2-0", "3-0", "4-0")).map(id -> builder.entriesReadUpTo(IdSyntax.exact(Bytes.of(id))))
+                .containsExactly(2L, 3L, ConsumerGroup.UNKNOWN);
+        stream.groups().forEach((name, group) -> {
+            builder.group(name, group.lastDelivered(), group.entriesRead());
+            group.pending().forEach((id, entry) -> builder.pending(id, entry.deliveredAt(), entry.deliveries()));
+            group.consumers().values().forEach(consumer -> {
+                builder.consumer(consumer.name(), consumer.seen(), consumer.active());
+                consumer.pending().keySet().forEach(builder::owned);
+            });
+        });
+        for (StreamValue same : List.of(builder.build(), (StreamValue) stream.copy())) {
+            assertThat(new StreamReport(same).full(0)).isEqualTo(new StreamReport(stream).full(0));
+        }
+    }
+
+    @Test
+    void aNodeIsRefusedIfItIsCutOrAnyOfItsStructureIsWrong() {
+        assertThat(StreamNode.read(FIRST, listpack(NODE))).isPresent();
+        for (int i = 0; i < NODE.size(); i++) {
+            assertThat(StreamNode.read(FIRST, listpack(NODE.subList(0, i)))).as("cut to %d elements", i).isEmpty();
+            boolean isNumber = Character.isDigit(NODE.get(i).charAt(0));
+            boolean isId = List.of(6, 7, 11, 12, 16, 17).contains(i);
+            for (String wrong : !isNumber ? List.<String>of() : isId ? List.of("x") : List.of("x", "-1", "8")) {
+                assertThat(StreamNode.read(FIRST, listpack(with(i, wrong)))).as("%s at %d", wrong, i).isEmpty();
+            }
+        }
+        assertThat(StreamNode.read(FIRST, listpack(with(12, "0")))).as("an ID twice").isEmpty();
+    }
+
+    @Test
+    void nodesMustAscendUpToTheLastId() {
+        StreamBuilder builder = new StreamBuilder(new NodeLimits());
+        assertThatIllegalArgumentException().isThrownBy(() -> builder.node(FIRST, listpack(with(0, "3"))));
+        assertThatIllegalArgumentException().isThrownBy(() -> builder.node(new StreamId(1, 5), listpack(with(7, "-1"))));
+        builder.node(FIRST, listpack(NODE));
+        assertThatIllegalArgumentException().isThrownBy(() -> builder.node(new StreamId(2, 1), listpack(NODE)));
+        assertThatIllegalArgumentException().isThrownBy(() -> builder.mark(new StreamId(2, 0), 3, StreamId.MIN));
+    }
+
+    @Test
+    void namesAreUniqueAndEachPendingEntryHasOneConsumer() {
+        StreamBuilder builder = new StreamBuilder(new NodeLimits());
+        builder.group(NAME, FIRST, 0);
+        assertThatIllegalArgumentException().isThrownBy(() -> builder.group(NAME, FIRST, 0));
+        builder.pending(FIRST, 0, 1);
+        assertThatIllegalArgumentException().isThrownBy(() -> builder.pending(FIRST, 0, 1));
+        assertThatIllegalArgumentException().isThrownBy(builder::build);
+        assertThatIllegalArgumentException().isThrownBy(() -> builder.group(Bytes.of("h"), FIRST, 0));
+        builder.consumer(NAME, 0, -1);
+        assertThatIllegalArgumentException().isThrownBy(() -> builder.consumer(NAME, 0, -1));
+        builder.owned(FIRST);
+        assertThatIllegalArgumentException().isThrownBy(() -> builder.owned(FIRST));
+    }
+
+    private static List<String> with(int index, String element) {
+        List<String> changed = new ArrayList<>(NODE);
+        changed.set(index, element);
+        return changed;
+    }
+
+    private static Listpack listpack(List<String> elements) {
+        Listpack pack = new Listpack();
+        elements.forEach(element -> pack.append(Bytes.of(element)));
+        return pack;
+    }
+}
