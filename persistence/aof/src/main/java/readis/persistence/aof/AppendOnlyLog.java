@@ -237,7 +237,7 @@ public final class AppendOnlyLog implements Effects.Listener {
     }
 
     /// From now on `counter` says how far the data set has come, for [#safePlace].
-    public void countBy(LongSupplier counter) {
+    void countBy(LongSupplier counter) {
         writer.countBy(counter);
     }
 
