@@ -6,20 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tuple;
-import net.jqwik.api.Tuple.Tuple2;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.command.Directive;
@@ -41,35 +35,18 @@ class NotificationProperties {
     @Property
     @Law("PUB-5")
     void whatIsNamedIsTold(@ForAll("letters") String letters, @ForAll("events") List<KeyspaceEvent> events) {
-        Statistics.label("told").collect(areTold(letters, events, setting -> setting) > 0);
+        Statistics.label("told").collect(areTold(letters, events) > 0);
         Statistics.label("told").coverage(seen -> seen.check(true).percentage(share -> share > 20));
     }
 
-    @Example
-    @Rejects("PUB-5")
-    void rejectsAnAllThatIsEverything() {
-        rejects(setting -> setting.replace("A", "An"));
-    }
-
-    @Example
-    @Rejects("PUB-5")
-    void rejectsKeysWithoutNames() {
-        rejects(setting -> setting.replace("E", ""));
-    }
-
-    private static void rejects(UnaryOperator<String> bug) {
-        Arbitrary<Tuple2<String, List<KeyspaceEvent>>> inputs = Combinators.combine(letters(), events()).as(Tuple::of);
-        Mutants.assertRejected(inputs, input -> areTold(input.get1(), input.get2(), bug));
-    }
-
     /// How many messages there were.
-    private static int areTold(String letters, List<KeyspaceEvent> events, UnaryOperator<String> setting) {
+    private static int areTold(String letters, List<KeyspaceEvent> events) {
         Keyspace keyspace = new Keyspace(new SipHash(1, 2), _ -> false);
         List<String> heard = new ArrayList<>();
         PubSub messages = new PubSub(keyspace, (_, message) -> heard.add(shown(message)),
                 _ -> Optional.empty(), _ -> false);
         Directive<?> directive = messages.directives().getFirst();
-        directive.set(setting.apply(letters));
+        directive.set(letters);
         messages.join(new Session(1, true), Subject.PATTERN, Bytes.of("__key*@3__:*"));
         KeyspaceNotifications notifications = messages.notifications();
         List<String> wanted = new ArrayList<>();

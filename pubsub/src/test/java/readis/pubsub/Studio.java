@@ -19,12 +19,12 @@ import readis.storage.Keyspace;
 import readis.storage.Rooms;
 import readis.storage.SipHash;
 
-/// Several clients who listen and speak, without a server. Its protected methods are where a bug can be planted.
+/// Several clients who listen and speak, without a server.
 class Studio {
 
     private final HandClock clock = new HandClock();
     private final Keyspace keyspace = new Keyspace(new SipHash(1, 2), deadline -> clock.millis() > deadline);
-    private final PubSub messages = new PubSub(keyspace, this::send, this::find, _ -> false);
+    private final PubSub messages = new PubSub(keyspace, this::send, this::find, this::isInTransaction);
     private final CommandTable table;
     private final Map<Integer, Session> sessions = new HashMap<>();
     private final Map<Session, List<Reply>> heard = new HashMap<>();
@@ -33,7 +33,7 @@ class Studio {
     /// A studio in which messages and keys are known.
     Studio() {
         List<Command> rows = new ArrayList<>(keyRows());
-        rows.addAll(rows());
+        rows.addAll(messages.commands());
         rows.add(Command.named("client").holds(messages.trackingCommands().toArray(Command[]::new)));
         table = new CommandTable(rows);
     }
@@ -51,33 +51,26 @@ class Studio {
         return false;
     }
 
-    /// A command is about to run.
-    protected void runs(Session session) {
-        messages.tracking().runs(session);
-    }
-
-    /// A command has run.
-    protected void ran(Session session, Command command, Request request) {
-        messages.tracking().ran(session, command, request);
-    }
-
-    /// The rows of the room itself.
-    protected List<Command> rows() {
-        return messages.commands();
+    /// Whether a client is between MULTI and the end of its EXEC.
+    protected boolean isInTransaction(Session session) {
+        return false;
     }
 
     /// The way out.
-    protected void send(Collection<Session> listeners, Reply message) {
+    private void send(Collection<Session> listeners, Reply message) {
         listeners.forEach(listener -> heard.computeIfAbsent(listener, _ -> new ArrayList<>()).add(message));
-    }
-
-    /// A client hangs up.
-    protected void forget(Session session) {
-        messages.forget(session);
     }
 
     final PubSub messages() {
         return messages;
+    }
+
+    final Keyspace keyspace() {
+        return keyspace;
+    }
+
+    final HandClock clock() {
+        return clock;
     }
 
     final Session session(int client) {
@@ -85,7 +78,7 @@ class Studio {
     }
 
     final void leave(int client) {
-        Optional.ofNullable(sessions.remove(client)).ifPresent(this::forget);
+        Optional.ofNullable(sessions.remove(client)).ifPresent(messages::forget);
     }
 
     final void speak(int client, RespVersion version) {
@@ -98,20 +91,23 @@ class Studio {
     }
 
     final Reply ask(int client, String line) {
+        return ask(session(client), line);
+    }
+
+    final Reply ask(Session session, String line) {
         Request request = Request.of(line.split(" "));
-        Session session = session(client);
         Command command = table.find(request).orElseThrow();
         if (messages.check(session, command, request) instanceof Gate.Verdict.Answer(Reply reply)) {
             return reply;
         }
-        runs(session);
+        messages.tracking().runs(session);
         keyspace.effects().begin();
         try {
             return command.handler().orElseThrow().handle(session, request);
         } catch (CommandException refused) {
             return refused.error();
         } finally {
-            ran(session, command, request);
+            messages.tracking().ran(session, command, request);
             keyspace.effects().end(session.database(), request);
         }
     }

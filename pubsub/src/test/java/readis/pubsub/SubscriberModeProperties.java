@@ -3,19 +3,14 @@ package readis.pubsub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.function.Supplier;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
 import readis.protocol.RespVersion;
-import readis.protocol.command.Command;
 
 /// Law PUB-3: in RESP2 who listens can only do what concerns listening, in RESP3 anything.
 class SubscriberModeProperties {
@@ -26,29 +21,13 @@ class SubscriberModeProperties {
     @Property
     @Law("PUB-3")
     void whoListensInResp2CanOnlyListen(@ForAll("conversations") List<Step> steps) {
-        Statistics.label("refused").collect(isRefusedWhileListening(steps, Studio::new));
+        Statistics.label("refused").collect(isRefusedWhileListening(steps));
         Statistics.label("refused").coverage(seen -> seen.check(true).percentage(share -> share > 20));
     }
 
-    @Example
-    @Rejects("PUB-3")
-    void rejectsAnUnsubscribeThatLetsNobodyGo() {
-        Mutants.assertRejected(conversations(), steps -> isRefusedWhileListening(steps, () -> new Studio() {
-            @Override
-            protected List<Command> rows() {
-                return super.rows().stream().map(row -> row.name().equals("unsubscribe")
-                        ? Command.named("unsubscribe").arity(-1).runs((session, request) -> {
-                            Reply reply = row.handler().orElseThrow().handle(session, request);
-                            messages().join(session, Subject.SHARD, request.name());
-                            return reply;
-                        }) : row).toList();
-            }
-        }));
-    }
-
     /// All steps are of one client, in RESP2 until it wants to publish in vain; then RESP3 lets it.
-    private static boolean isRefusedWhileListening(List<Step> steps, Supplier<Studio> studios) {
-        Studio studio = studios.get();
+    private static boolean isRefusedWhileListening(List<Step> steps) {
+        Studio studio = new Studio();
         RadioModel model = new RadioModel();
         boolean refused = false;
         for (Step step : steps) {

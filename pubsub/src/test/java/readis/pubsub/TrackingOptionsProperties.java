@@ -3,9 +3,7 @@ package readis.pubsub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -13,72 +11,83 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.protocol.ReplyText;
+import readis.protocol.RespVersion;
 
-/// Every combination of the options of CLIENT TRACKING. A refused command changes nothing.
+/// Every combination of the options of CLIENT TRACKING in every state: the reply, the new state, and which changes are
+/// then reported to which client.
 class TrackingOptionsProperties {
 
-    enum Mode { BCAST, OPTIN, OPTOUT }
+    private static final int READER = 1;
+    private static final int TARGET = 2;
+    private static final int WRITER = 3;
+
+    private final Studio server = new Studio() {
+        @Override
+        protected boolean withKeys() {
+            return true;
+        }
+    };
+    private final long target = server.session(TARGET).id();
 
     @Property(generation = GenerationMode.EXHAUSTIVE)
-    void modesExcludeEachOtherAndCannotBeSwitched(@ForAll Set<Mode> first, @ForAll Set<Mode> second) {
-        Studio server = new Studio();
-        boolean isOn = first.size() <= 1;
-        boolean switches = first.contains(Mode.BCAST) != second.contains(Mode.BCAST)
-                || Stream.concat(first.stream(), second.stream()).distinct().count() > 1;
-        boolean accepted = second.size() <= 1 && !(isOn && switches);
+    @Law("PUB-6")
+    void everyCombinationInEveryState(@ForAll("histories") List<String> history) {
+        server.speak(TARGET, RespVersion.RESP3);
+        for (String subcommand : TrackingOptions.SUBCOMMANDS) {
+            server.leave(READER);
+            server.speak(READER, RespVersion.RESP3);
+            TrackingOptions model = TrackingOptions.OFF;
+            for (String line : Stream.concat(history.stream(), Stream.of(subcommand)).toList()) {
+                assertThat(ask(line.replace("TARGET", "" + target))).as("%s after %s", line, history)
+                        .isEqualTo(model.reply(line));
+                model = model.after(line);
+            }
+            assertThat(ask("TRACKINGINFO")).as("%s after %s", subcommand, history).isEqualTo(model.info(target));
 
-        assertThat(accepts(server, "TRACKING ON" + words(first))).isEqualTo(isOn);
-        String before = info(server);
-        assertThat(accepts(server, "TRACKING ON" + words(second))).isEqualTo(accepted);
-
-        assertThat(info(server)).contains(accepted ? "flags=[on" + words(second) + "]" : before);
+            server.ask(READER, "MGET ab bc");
+            assertChange(WRITER, "ab", model.reports("ab", true, false), model);
+            assertChange(READER, "bc", model.reports("bc", true, true), model);
+            assertChange(WRITER, "c", model.reports("c", false, false), model);
+        }
     }
 
-    @Property(generation = GenerationMode.EXHAUSTIVE)
-    void cachingNeedsTheMatchingMode(@ForAll Mode mode, @ForAll boolean yes) {
-        Studio server = new Studio();
-        String choice = yes ? "yes" : "no";
-        boolean matches = mode == (yes ? Mode.OPTIN : Mode.OPTOUT);
-        server.ask(1, "CLIENT TRACKING ON NOLOOP " + mode);
+    /// A key that matches two of the client's prefixes is reported twice: BCAST without PREFIX is not checked for overlaps.
+    private void assertChange(int author, String key, boolean isReported, TrackingOptions model) {
+        server.ask(author, "INCR " + key);
+        server.messages().beforeSleep();
+        Reply invalidation = new Reply.Push(List.of(Reply.bulk("invalidate"), Reply.array(Reply.bulk(key))));
+        assertThat(Set.copyOf(server.heard(model.redirects() ? TARGET : READER))).as("%s with %s", key, model)
+                .isEqualTo(isReported ? Set.of(invalidation) : Set.of());
+        assertThat(server.heard(model.redirects() ? READER : TARGET)).isEmpty();
+    }
 
-        assertThat(accepts(server, "CACHING maybe")).isFalse();
-        assertThat(accepts(server, "CACHING " + choice)).isEqualTo(matches);
-        assertThat(info(server)).contains("[on" + words(Set.of(mode)) + (matches ? " caching-" + choice : "") + " noloop]");
+    private String ask(String subcommand) {
+        return ReplyText.of(server.ask(READER, "CLIENT " + subcommand));
+    }
+
+    @Provide
+    Arbitrary<List<String>> histories() {
+        return Arbitraries.of(TrackingOptions.HISTORIES);
     }
 
     @Property(generation = GenerationMode.EXHAUSTIVE)
     void prefixesOfOneClientMustNotOverlap(@ForAll("prefixes") String old, @ForAll("prefixes") String one,
             @ForAll("prefixes") String other) {
-        Studio server = new Studio();
-        boolean disjoint = !overlap(old, one) && !overlap(old, other) && !overlap(one, other);
-        server.ask(1, "CLIENT TRACKING ON BCAST PREFIX " + old);
-
-        assertThat(accepts(server, "TRACKING ON BCAST PREFIX " + one + " PREFIX " + other)).isEqualTo(disjoint);
-
-        List<String> kept = disjoint ? Stream.of(old, one, other).sorted().toList() : List.of(old);
-        assertThat(info(server)).contains("prefixes=[" + String.join(" ", kept) + "]");
+        server.leave(READER);
+        TrackingOptions model = TrackingOptions.OFF;
+        for (String line : List.of("TRACKING on bcast" + old, "TRACKING on bcast" + one + other)) {
+            assertThat(ask(line)).isEqualTo(model.reply(line));
+            model = model.after(line);
+        }
+        assertThat(ask("TRACKINGINFO")).isEqualTo(model.info(target));
+        assertThat(server.messages().memory(server.session(READER))).isEqualTo(String.join("", model.prefixes()).length());
     }
 
     @Provide
     Arbitrary<String> prefixes() {
-        return Arbitraries.of("a", "aa", "ab", "b");
-    }
-
-    private static boolean overlap(String one, String other) {
-        return one.startsWith(other) || other.startsWith(one);
-    }
-
-    private static String words(Set<Mode> modes) {
-        return modes.stream().map(mode -> " " + mode.name().toLowerCase(Locale.ROOT)).collect(Collectors.joining());
-    }
-
-    private static boolean accepts(Studio server, String subcommand) {
-        return server.ask(1, "CLIENT " + subcommand).equals(Reply.OK);
-    }
-
-    private static String info(Studio server) {
-        return ReplyText.of(server.ask(1, "CLIENT TRACKINGINFO"));
+        return Arbitraries.of("", " prefix a", " prefix aa", " prefix ab", " prefix b");
     }
 }

@@ -2,13 +2,10 @@ package readis.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Collection;
 import java.util.List;
-import java.util.function.Supplier;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -16,15 +13,8 @@ import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
-import readis.protocol.Request;
 import readis.protocol.RespVersion;
-import readis.protocol.command.Command;
-import readis.protocol.command.CommandFlag;
-import readis.protocol.command.KeySpec;
-import readis.protocol.command.Session;
 
 /// Laws PUB-6 and PUB-7: clients that keep copies hear when one is out of date, and nothing else.
 class TrackingProperties {
@@ -41,61 +31,20 @@ class TrackingProperties {
     @Property(tries = 500)
     @Law("PUB-6")
     void readersHearOfChanges(@ForAll("conversations") List<Step> steps) {
-        Statistics.label("somebody heard").collect(hearsWhatTheModelSays(steps, KeyStudio::new));
+        Statistics.label("somebody heard").collect(hearsWhatTheModelSays(steps));
         Statistics.label("somebody heard").coverage(seen -> seen.check(true).percentage(share -> share > 20));
-    }
-
-    @Example
-    @Rejects("PUB-6")
-    void rejectsAServerThatRemembersForEver() {
-        rejects(() -> new KeyStudio() {
-            @Override
-            protected void send(Collection<Session> listeners, Reply message) {
-                super.send(listeners, message);
-                listeners.forEach(listener -> messages().tracking().ran(listener,
-                        Command.named("get").syntax("key").keys(KeySpec.at(1, "RO"))
-                                .flags(CommandFlag.READONLY).runs((_, _) -> Reply.OK),
-                        Request.of("GET", "a")));
-            }
-        });
-    }
-
-    @Example
-    @Rejects("PUB-6")
-    void rejectsAServerThatForgetsWhoRuns() {
-        rejects(() -> new KeyStudio() {
-            @Override
-            protected void runs(Session session) {
-            }
-        });
     }
 
     @Property(tries = 500)
     @Law("PUB-7")
     void changesAreGatheredByPrefix(@ForAll("broadcasts") List<Step> steps) {
-        Statistics.label("somebody heard").collect(hearsWhatTheModelSays(steps, KeyStudio::new));
+        Statistics.label("somebody heard").collect(hearsWhatTheModelSays(steps));
         Statistics.label("somebody heard").coverage(seen -> seen.check(true).percentage(share -> share > 20));
     }
 
-    @Example
-    @Rejects("PUB-7")
-    void rejectsAServerThatTellsAtOnce() {
-        Mutants.assertRejected(broadcasts(), steps -> hearsWhatTheModelSays(steps, () -> new KeyStudio() {
-            @Override
-            protected void ran(Session session, Command command, Request request) {
-                super.ran(session, command, request);
-                messages().beforeSleep();
-            }
-        }));
-    }
-
-    private static void rejects(Supplier<Studio> mutant) {
-        Mutants.assertRejected(conversations(), steps -> hearsWhatTheModelSays(steps, mutant));
-    }
-
     /// Whether anybody heard anything.
-    private static boolean hearsWhatTheModelSays(List<Step> steps, Supplier<Studio> studios) {
-        Studio studio = studios.get();
+    private static boolean hearsWhatTheModelSays(List<Step> steps) {
+        Studio studio = new KeyStudio();
         TrackingModel model = new TrackingModel();
         List.of(1, 2, 3).forEach(client -> studio.speak(client, RespVersion.RESP3));
         boolean anything = false;

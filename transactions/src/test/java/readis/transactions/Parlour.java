@@ -21,12 +21,12 @@ import readis.storage.Rooms;
 import readis.storage.SipHash;
 
 /// Several clients who talk to one keyspace, in whatever order; no server, and a clock turned by hand. It does what the
-/// server's dispatcher does around a command. Its protected methods are where a bug can be planted.
+/// server's dispatcher does around a command.
 class Parlour {
 
     private final HandClock clock = new HandClock();
     private final Keyspace keyspace = new Keyspace(new SipHash(1, 2), deadline -> clock.millis() > deadline);
-    private final Transactions transactions = new Transactions(keyspace, this::inside);
+    private final Transactions transactions = new Transactions(keyspace, this::run);
     private final CommandTable table;
     private final Map<Integer, Session> sessions = new HashMap<>();
     private final List<List<Effect>> effects = new ArrayList<>();
@@ -40,28 +40,8 @@ class Parlour {
     }
 
     /// The rows of the room itself.
-    protected List<Command> rows() {
+    final List<Command> rows() {
         return transactions.commands();
-    }
-
-    /// The last gate.
-    protected Gate.Verdict queue(Session session, Command command, Request request) {
-        return transactions.queue(session, command, request);
-    }
-
-    /// Hears of refusals.
-    protected Reply refused(Session session, Request request, Reply.Error error) {
-        return transactions.refused(session, request.name(), error);
-    }
-
-    /// The door by which EXEC runs commands.
-    protected Reply inside(Session session, Command command, Request request) {
-        return run(session, command, request);
-    }
-
-    /// A client hangs up.
-    protected void forget(Session session) {
-        transactions.forget(session);
     }
 
     final Transactions transactions() {
@@ -86,7 +66,7 @@ class Parlour {
     }
 
     final void leave(int client) {
-        Optional.ofNullable(sessions.remove(client)).ifPresent(this::forget);
+        Optional.ofNullable(sessions.remove(client)).ifPresent(transactions::forget);
     }
 
     final Reply ask(int client, String line) {
@@ -96,12 +76,12 @@ class Parlour {
     private Reply ask(Session session, Request request) {
         Optional<Command> command = table.find(request);
         if (command.isEmpty()) {
-            return refused(session, request, Errors.unknownCommand(request));
+            return transactions.refused(session, request.name(), Errors.unknownCommand(request));
         }
         if (!command.get().accepts(request.size())) {
-            return refused(session, request, Errors.wrongArity(command.get()));
+            return transactions.refused(session, request.name(), Errors.wrongArity(command.get()));
         }
-        return switch (queue(session, command.get(), request)) {
+        return switch (transactions.queue(session, command.get(), request)) {
             case Gate.Verdict.Answer(Reply reply) -> reply;
             case Gate.Verdict.Pass() -> run(session, command.get(), request);
             case Gate.Verdict.Postpone() -> throw new AssertionError("nothing is postponed here");

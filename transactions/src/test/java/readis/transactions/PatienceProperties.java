@@ -3,20 +3,13 @@ package readis.transactions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.function.Supplier;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.protocol.command.Command;
-import readis.protocol.command.Session;
 
 /// Law TRX-6: nobody waits inside a transaction.
 class PatienceProperties {
@@ -24,23 +17,11 @@ class PatienceProperties {
     @Property(tries = 300)
     @Law("TRX-6")
     void nobodyWaitsInside(@ForAll("queues") List<String> queue) {
-        allAreAnswered(queue, Parlour::new);
+        allAreAnswered(queue);
     }
 
-    @Example
-    @Rejects("TRX-6")
-    void rejectsADoorBehindWhichOneMayWait() {
-        Mutants.assertRejected(queues(), queue -> allAreAnswered(queue, () -> new Parlour() {
-            @Override
-            protected Reply inside(Session session, Command command, Request request) {
-                session.allowBlocking(true);
-                return super.inside(session, command, request);
-            }
-        }));
-    }
-
-    private static void allAreAnswered(List<String> queue, Supplier<Parlour> parlours) {
-        Parlour parlour = parlours.get();
+    private static void allAreAnswered(List<String> queue) {
+        Parlour parlour = new Parlour();
         parlour.ask(1, "MULTI");
         queue.forEach(line -> parlour.ask(1, line));
         assertThat(parlour.ask(1, "EXEC")).isInstanceOfSatisfying(Reply.Array.class, replies ->

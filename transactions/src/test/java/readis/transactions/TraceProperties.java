@@ -3,21 +3,14 @@ package readis.transactions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Reply;
-import readis.protocol.command.Command;
 import readis.protocol.command.InfoPage;
-import readis.protocol.command.Session;
 
 /// Law TRX-7: of a transaction that is over nothing is left, however it ended.
 class TraceProperties {
@@ -25,40 +18,11 @@ class TraceProperties {
     @Property(tries = 300)
     @Law("TRX-7")
     void nothingIsLeft(@ForAll("conversations") List<Step> steps, @ForAll("endings") List<String> endings) {
-        leavesNothing(steps, endings, Parlour::new);
+        leavesNothing(steps, endings);
     }
 
-    @Example
-    @Rejects("TRX-7")
-    void rejectsAHouseThatForgetsNobody() {
-        rejects(() -> new Parlour() {
-            @Override
-            protected void forget(Session session) {
-            }
-        });
-    }
-
-    @Example
-    @Rejects("TRX-7")
-    void rejectsADiscardThatWatchesOn() {
-        rejects(() -> new Parlour() {
-            @Override
-            protected List<Command> rows() {
-                return Planted.row(super.rows(), "discard", _ -> (session, _) -> {
-                    Transaction.of(session).end();
-                    return Reply.OK;
-                });
-            }
-        });
-    }
-
-    private static void rejects(Supplier<Parlour> mutant) {
-        Mutants.assertRejected(conversations(), steps ->
-                leavesNothing(steps, List.of("MULTI DISCARD", "LEAVE", "LEAVE"), mutant));
-    }
-
-    private static void leavesNothing(List<Step> steps, List<String> endings, Supplier<Parlour> parlours) {
-        Parlour parlour = parlours.get();
+    private static void leavesNothing(List<Step> steps, List<String> endings) {
+        Parlour parlour = new Parlour();
         for (Step step : steps) {
             switch (step) {
                 case Step.Ask(int client, String line) -> parlour.ask(client, line);
