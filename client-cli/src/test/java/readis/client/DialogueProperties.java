@@ -7,19 +7,15 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
@@ -36,25 +32,18 @@ class DialogueProperties {
     @Law("CLI-6")
     @StatisticsReport(onFailureOnly = true)
     void aRequestIsSentAtMostOnce(@ForAll("fates") List<Fate> fates) {
-        Statistics.label("a request was lost on its way").collect(sentAtMostOnce(Dialogue::ask, fates))
+        Statistics.label("a request was lost on its way").collect(sentAtMostOnce(fates))
                 .coverage(coverage -> coverage.check(true).percentage(share -> share > 10));
     }
 
-    @Example
-    @Rejects("CLI-6")
-    void rejectsAClientThatTriesAgain() {
-        Mutants.assertRejected(fates(), fates -> sentAtMostOnce(
-                (dialogue, request) -> dialogue.ask(request).or(() -> dialogue.ask(request)), fates));
-    }
-
     /// Asks eight requests while connections break as `fates` say; whether any of them got no reply.
-    static boolean sentAtMostOnce(BiFunction<Dialogue, Request, Optional<Reply>> ask, List<Fate> fates) {
+    static boolean sentAtMostOnce(List<Fate> fates) {
         Stage stage = new Stage(fates);
         boolean lost = false;
         try (Dialogue dialogue = new Dialogue(Target.DEFAULT, stage, new ScriptedServer.Silence())) {
             for (int i = 0; i < 8; i++) {
                 Request request = Request.of("INCR", "k" + i);
-                Optional<Reply> reply = ask.apply(dialogue, request);
+                Optional<Reply> reply = dialogue.ask(request);
                 long sent = stage.sent.stream().filter(request::equals).count();
                 assertThat(sent).as("times %s was sent", request).isLessThanOrEqualTo(1);
                 reply.ifPresent(_ -> assertThat(sent).isEqualTo(1));

@@ -5,16 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.command.Syntax;
 
 /// A hint is what is still missing, at every point of a line.
@@ -40,32 +36,15 @@ class ExpectationProperties {
     @Property
     @Law("CLI-3")
     void aHintIsWhatIsMissing(@ForAll("lines") Line line) {
-        isWhatIsMissing(Expectation::after, line);
+        isWhatIsMissing(line);
     }
 
-    @Example
-    @Rejects("CLI-3")
-    void rejectsHintsThatOfferAnOptionTwice() {
-        BiFunction<Expectation, String, Optional<Expectation>> mutant = (before, word) ->
-                before.after(word).map(after -> before.tokens().contains(word) ? joined(after, before) : after);
-        Mutants.assertRejected(lines(), line -> isWhatIsMissing(mutant, line));
-    }
-
-    @Example
-    @Rejects("CLI-3")
-    void rejectsHintsThatForgetTheValueOfAnOption() {
-        BiFunction<Expectation, String, Optional<Expectation>> mutant = (before, word) ->
-                before.after(word).map(after -> before.tokens().contains(word) && after.requiresMore()
-                        ? new Expectation(after.parts().subList(1, after.parts().size())) : after);
-        Mutants.assertRejected(lines(), line -> isWhatIsMissing(mutant, line));
-    }
-
-    static void isWhatIsMissing(BiFunction<Expectation, String, Optional<Expectation>> after, Line line) {
+    static void isWhatIsMissing(Line line) {
         Optional<Expectation> left = Optional.of(Expectation.of(Syntax.parse(line.syntax())));
         List<Piece> typed = new ArrayList<>();
         for (Piece piece : line.pieces()) {
             for (String word : piece.words()) {
-                left = left.flatMap(expected -> after.apply(expected, word));
+                left = left.flatMap(expected -> expected.after(word));
             }
             typed.add(piece);
             List<Piece> missing = line.pieces().subList(typed.size(), line.pieces().size());
@@ -75,12 +54,6 @@ class ExpectationProperties {
             List<String> usedUp = typed.stream().flatMap(one -> one.onlyOnce().stream()).toList();
             assertThat(left.get().tokens()).as("offered after %s", typed).filteredOn(usedUp::contains).isEmpty();
         }
-    }
-
-    private static Expectation joined(Expectation first, Expectation second) {
-        List<Expectation.Part> parts = new ArrayList<>(first.parts());
-        parts.addAll(second.parts());
-        return new Expectation(parts);
     }
 
     /// Required arguments, then some of the syntax's options in any order.

@@ -5,54 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
-import readis.protocol.Integers;
-import readis.protocol.Reply;
 import readis.protocol.Request;
 
 /// The prompt never lies about the database and the transaction.
 class PromptProperties {
 
-    /// How a prompt follows a conversation: the real way or a mutant's.
-    interface Follower {
-        Prompt after(Prompt prompt, Request request, Reply reply);
-    }
-
     @Property
     @Law("CLI-4")
     void thePromptTellsTheTruth(@ForAll("conversations") List<String> conversation) {
-        tellsTheTruth(Prompt::after, conversation);
+        tellsTheTruth(conversation);
     }
 
-    @Example
-    @Rejects("CLI-4")
-    void rejectsAPromptThatBelievesAQueuedSelect() {
-        Mutants.assertRejected(conversations(), lines -> tellsTheTruth((prompt, request, reply) -> {
-            Prompt next = prompt.after(request, reply);
-            return request.name().equalsIgnoreCase("select") && reply.equals(Reply.simple("QUEUED"))
-                    ? next.in((int) Integers.parse(request.word(1)).orElse(next.database())) : next;
-        }, lines));
-    }
-
-    @Example
-    @Rejects("CLI-4")
-    void rejectsAPromptThatForgetsReset() {
-        Mutants.assertRejected(conversations(), lines -> tellsTheTruth((prompt, request, reply) ->
-                request.name().equalsIgnoreCase("reset") ? prompt : prompt.after(request, reply), lines));
-    }
-
-    static void tellsTheTruth(Follower follower, List<String> conversation) {
+    static void tellsTheTruth(List<String> conversation) {
         SelectingServer server = new SelectingServer();
         Prompt prompt = Prompt.of(Target.DEFAULT.address());
         for (String line : conversation) {
             Request request = Request.of(line.split(" "));
-            prompt = follower.after(prompt, request, server.answer(request));
+            prompt = prompt.after(request, server.answer(request));
             assertThat(prompt.text()).as("after %s", conversation)
                     .isEqualTo("127.0.0.1:6379" + (server.database() == 0 ? "" : "[" + server.database() + "]")
                             + (server.isInTransaction() ? "(TX)" : "") + "> ");

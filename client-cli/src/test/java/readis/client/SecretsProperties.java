@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -13,8 +12,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 
 /// No password reaches the history.
 class SecretsProperties {
@@ -22,20 +19,7 @@ class SecretsProperties {
     @Property
     @Law("CLI-5")
     void noLineWithAPasswordIsRemembered(@ForAll("lines") String line) {
-        isNotRemembered(Secrets::mayBeIn, line);
-    }
-
-    @Example
-    @Rejects("CLI-5")
-    void rejectsAHistoryThatKnowsOnlyCapitals() {
-        Mutants.assertRejected(lines(), line -> isNotRemembered(text -> text.startsWith("AUTH"), line));
-    }
-
-    @Example
-    @Rejects("CLI-5")
-    void rejectsAHistoryThatDoesNotSeeThroughARepetition() {
-        Mutants.assertRejected(lines(), line -> isNotRemembered(
-                text -> !text.startsWith("2") && Secrets.mayBeIn(text), line));
+        isNotRemembered(line);
     }
 
     @Example
@@ -45,8 +29,8 @@ class SecretsProperties {
         assertThat(ordinary).allSatisfy(line -> assertThat(Secrets.mayBeIn(line)).isFalse());
     }
 
-    static void isNotRemembered(Predicate<String> secret, String line) {
-        assertThat(secret.test(line)).as("left out: %s", line).isTrue();
+    static void isNotRemembered(String line) {
+        assertThat(Secrets.mayBeIn(line)).as("left out: %s", line).isTrue();
     }
 
     /// The ways to type a password, in small or capital letters, quoted or not, repeated or not, complete or not.

@@ -1,0 +1,82 @@
+package readis.client;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import readis.laws.PlantedBug;
+import readis.laws.Rejects;
+
+/// Bugs in the real source, each caught by the property of its law.
+@Tag("ci")
+class CliPlantedBugsTest {
+
+    @Test
+    @Rejects("CLI-1")
+    void aBackslashIsNotEscaped() {
+        PlantedBug.in(Quoted.class).replace("case '\\\\', '\"' ->", "case '\"' ->")
+                .assertCaughtBy(QuotedProperties.class, "aShownValueCanBeTypedInAgain");
+    }
+
+    @Test
+    @Rejects("CLI-1")
+    void aControlCharacterIsShownAsItIs() {
+        PlantedBug.in(Quoted.class).replace("letter >= ' ' && letter < 127", "letter >= 0")
+                .assertCaughtBy(QuotedProperties.class, "aShownValueCanBeTypedInAgain");
+    }
+
+    @Test
+    @Rejects("CLI-2")
+    void theIndentIgnoresTheWidthOfTheNumber() {
+        PlantedBug.in(TerminalFormat.class).replace("\" \".repeat(width + 2)", "\" \".repeat(3)")
+                .assertCaughtBy(TerminalFormatProperties.class, "everyLineOfAnItemStandsUnderItsNumber");
+    }
+
+    @Test
+    @Rejects("CLI-3")
+    void aTypedOptionIsOfferedAgain() {
+        PlantedBug.in(Expectation.class).replace("parts.subList(0, index)", "parts.subList(0, index + 1)")
+                .assertCaughtBy(ExpectationProperties.class, "aHintIsWhatIsMissing");
+    }
+
+    @Test
+    @Rejects("CLI-3")
+    void aRepetitionIsRequired() {
+        PlantedBug.in(Expectation.class).replace("!argument.optional() && !again", "!argument.optional() || again")
+                .assertCaughtBy(ExpectationProperties.class, "aHintIsWhatIsMissing");
+    }
+
+    @Test
+    @Rejects("CLI-4")
+    void resetKeepsTheDatabase() {
+        PlantedBug.in(Prompt.class).replace("return of(address);", "return outsideTransaction();")
+                .assertCaughtBy(PromptProperties.class, "thePromptTellsTheTruth");
+    }
+
+    @Test
+    @Rejects("CLI-4")
+    void aSelectInsideATransactionIsMissed() {
+        PlantedBug.in(Prompt.class).replace("-> ran(queued, results);", "-> outsideTransaction();")
+                .assertCaughtBy(PromptProperties.class, "thePromptTellsTheTruth");
+    }
+
+    @Test
+    @Rejects("CLI-5")
+    void aRepeatedCommandIsSaved() {
+        PlantedBug.in(Secrets.class).replace("isRepetition(words.getFirst()) && mayBeIn(rest)", "false")
+                .assertCaughtBy(SecretsProperties.class, "noLineWithAPasswordIsRemembered");
+    }
+
+    @Test
+    @Rejects("CLI-5")
+    void aLineWithAnOpenQuoteIsSaved() {
+        PlantedBug.in(Secrets.class).replace("(auth|pass|setuser)", "(pass|setuser)")
+                .assertCaughtBy(SecretsProperties.class, "noLineWithAPasswordIsRemembered");
+    }
+
+    @Test
+    @Rejects("CLI-6")
+    void aLostRequestIsSentAgain() {
+        PlantedBug.in(Dialogue.class)
+                .replace("reply = askHere(request);", "reply = askHere(request).or(() -> askHere(request));")
+                .assertCaughtBy(DialogueProperties.class, "aRequestIsSentAtMostOnce");
+    }
+}
