@@ -165,6 +165,14 @@ class InvalidationProperties {
     }
 
     @Example
+    void trackingIsInUseUntilItsClientsAndItsKeysAreGone() {
+        assertThat(Stream.of("GET k", "CLIENT TRACKING ON", "GET k", "CLIENT TRACKING OFF", "SET k v").map(line -> {
+            server.ask(READER, line);
+            return server.messages().tracking().isInUse();
+        })).containsExactly(false, true, true, true, false);
+    }
+
+    @Example
     void aResp2SubscriberReceivesNoInvalidationsOfItsOwn() {
         Stream.of("CLIENT TRACKING ON", "GET k", "SUBSCRIBE __redis__:invalidate").forEach(line -> server.ask(OTHER, line));
         server.ask(READER, "SET k v");

@@ -59,6 +59,7 @@ class SubscriptionProperties {
         assertThat(listed(server, "CHANNELS")).containsExactlyInAnyOrderElementsOf(names(model, ". "));
         assertThat(listed(server, "SHARDCHANNELS")).containsExactlyInAnyOrderElementsOf(names(model, ". S"));
         assertThat(listed(server, "CHANNELS b?")).isEqualTo(names(model, ". ").stream().filter("bb"::equals).toList());
+        assertThat(server.messages().isInUse()).isEqualTo(!model.isEmpty());
 
         Session first = server.session(1);
         assertThat(server.messages().describe(first)).isEqualTo("sub=%d psub=%d ssub=%d",

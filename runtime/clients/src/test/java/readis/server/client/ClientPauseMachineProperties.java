@@ -10,6 +10,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.statistics.Statistics;
+import readis.laws.Law;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
 import readis.storage.HandClock;
@@ -20,6 +21,7 @@ class ClientPauseMachineProperties {
     enum Step { PAUSE_WRITES, PAUSE_ALL, UNPAUSE, FAILOVER_STARTS, FAILOVER_ENDS, TICK, READ, WRITE }
 
     @Property
+    @Law("SRV-8")
     void aRequestWaitsExactlyWhileAPauseCoversIt(@ForAll @Size(max = 30) List<Step> steps) {
         Run run = new Run();
         for (Step step : steps) {
