@@ -24,7 +24,8 @@ class ReplaysTest {
     void everyScriptPassesOnTheReference() {
         assertThat(course.exercises()).flatMap(exercise -> Sources.below(exercise.folder().resolve(Replays.SCRIPTS), ".txt"))
                 .isNotEmpty().allSatisfy(script ->
-                        assertThat(Simulation.run(Script.parse(Sources.read(script))).violation()).isEmpty());
+                        assertThat(Simulation.check(Script.parse(Sources.read(script))).violation()).as("%s", script)
+                                .isEmpty());
     }
 
     @Test
