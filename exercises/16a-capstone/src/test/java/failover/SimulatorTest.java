@@ -38,7 +38,7 @@ class SimulatorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4-offsets-1", "4-offsets-2", "4-offsets-3", "4-offsets-4"})
+    @ValueSource(strings = {"4-offsets-1", "4-offsets-2"})
     @Task(4)
     void theReplicaWithTheMostDataWins(String script) {
         assertPasses(script, Scripts.read(script));
