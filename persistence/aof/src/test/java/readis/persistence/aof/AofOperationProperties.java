@@ -199,8 +199,9 @@ class AofOperationProperties {
         disk.put(LogHouse.DIRECTORY.resolve("appendonly.aof." + damage.get(0)), Bytes.of(damage.get(1)).toArray());
         Map<Path, Bytes> before = disk.contents();
 
-        assertThatThrownBy(() -> LogHouse.on(disk)).isInstanceOf(UnrecoverableException.class)
-                .hasMessageContaining(damage.get(2));
+        LogHouse server = new LogHouse(disk, LogHouse.Surroundings.SIMPLE);
+        assertThatThrownBy(server::start).isInstanceOf(UnrecoverableException.class);
+        assertThat(server.said().getLast()).contains(damage.get(2));
         assertThat(disk.contents()).isEqualTo(before);
     }
 

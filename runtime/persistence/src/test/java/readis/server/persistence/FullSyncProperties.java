@@ -61,7 +61,10 @@ class FullSyncProperties {
         TransferSettings settings = new TransferSettings(Directive.text("load", load), Directive.yesOrNo("a", false),
                 Directive.yesOrNo("b", false), Directive.yesOrNo("c", false));
         return replica.files.replicationFiles().receive(settings, isSameHistory, _ -> { }, () -> events.add("discarding"),
-                failure -> events.add(failure.isEmpty() ? "loaded" : "failed"));
+                failure -> {
+                    failure.ifPresent(reason -> assertThat(reason).containsAnyOf(CrashPointDisk.REASON, "loading the DB"));
+                    events.add(failure.isEmpty() ? "loaded" : "failed");
+                });
     }
 
     @Property

@@ -7,6 +7,7 @@ import static readis.server.persistence.PersistentServer.RDB;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -99,12 +100,12 @@ class RestartProperties {
     void aStartLoadsTheAofIfItIsOnAndOtherwiseTheRdb(@ForAll boolean hasAof, @ForAll boolean isReplica) {
         PersistentServer server = new PersistentServer(bothFiles());
         server.set("appendonly", hasAof ? "yes" : "no");
-        server.advance(6000);
         List<Map<String, String>> whenLoaded = new ArrayList<>();
 
         server.files.start(isReplica, () -> whenLoaded.add(server.data()));
         assertThat(server.connect().ask("GET old")).startsWith("LOADING");
         assertThat(List.of(server.files.hasWork(), server.files.isIncomplete())).containsOnly(true);
+        server.time.advance(Duration.ofSeconds(6));
         server.files.loader().goOn();
 
         assertThat(whenLoaded).hasSize(1);

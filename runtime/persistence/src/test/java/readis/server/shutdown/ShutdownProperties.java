@@ -6,6 +6,7 @@ import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import net.jqwik.api.Arbitraries;
@@ -24,6 +25,7 @@ import readis.replication.Replication;
 import readis.replication.ReplicationEvent;
 import readis.server.client.TestClient;
 import readis.server.persistence.PersistentServer;
+import readis.server.process.Log;
 import readis.server.process.Signals;
 
 /// When SHUTDOWN and signals save, wait for replicas, or are refused (Redis: `prepareForShutdown`, `finishShutdown`).
@@ -160,7 +162,9 @@ class ShutdownProperties {
     void anAofWithoutItsFirstBaseNeedsForce(@ForAll boolean isForced) {
         Fixture fixture = new Fixture("save");
         fixture.server.set("appendonly", "yes");
-        fixture.server.connect().send(isForced ? "SHUTDOWN FORCE" : "SHUTDOWN");
+        List<String> log = new ArrayList<>();
+        Log.capture((text, _) -> log.add(text), () -> fixture.server.run(isForced ? "SHUTDOWN FORCE" : "SHUTDOWN"));
+        assertThat(log).contains(isForced ? "{}. Exit anyway." : "{}, can't exit.");
         assertThat(fixture.shutdown.isStopping()).isEqualTo(isForced);
     }
 
