@@ -93,7 +93,9 @@ class FieldExpiryTest {
                 encodings.hashFor(2), encodings.hashFor(3))).map(HashValue::encoding)
                 .containsExactly("hashtable", "listpackex", "listpack", "hashtable");
         encodings.directives().getFirst().set("1");
+        assertThat(encodings.newHash().listpack()).isPresent();
         HashValue table = encodings.ofMortal(elements, _ -> false);
+        assertThat(table.table()).isPresent();
         assertThat(table.encoding()).isEqualTo("hashtable");
         assertThat(List.of("f", "g")).map(field -> table.deadline(Bytes.of(field))).containsExactly(5L, Value.NEVER);
     }

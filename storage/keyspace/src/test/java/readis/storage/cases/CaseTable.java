@@ -53,7 +53,7 @@ final class CaseTable {
     /// Writes the checksum of a row into the file.
     static void record(Row row, String checksum) throws IOException {
         List<String> lines = Files.readAllLines(FILE);
-        String command = lines.get(row.number() - 1).split(ARROW)[0].strip();
+        String command = lines.get(row.number() - 1).split(ARROW, 2)[0].strip();
         lines.set(row.number() - 1, "%-108s%s%s".formatted(command, ARROW, checksum));
         Files.writeString(FILE, String.join("\n", lines) + "\n");
     }
@@ -67,7 +67,7 @@ final class CaseTable {
     }
 
     private void parse(int number, String line) {
-        String keyword = line.split(" ")[0];
+        String keyword = line.split(" ", 2)[0];
         String rest = line.substring(keyword.length()).strip();
         String[] definition = rest.split(" ?= ?", 2);
         switch (keyword) {

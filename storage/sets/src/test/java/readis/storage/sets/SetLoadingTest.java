@@ -41,6 +41,9 @@ class SetLoadingTest {
         assertThat(sets).map(SetValue::encoding).containsExactly(ofNumbers, ofListpack);
         assertThat(encodings.setFor(size).encoding()).isEqualTo(ofNumbers);
         for (SetValue set : sets) {
+            assertThat(set.intset().isPresent()).isEqualTo(set.encoding().equals("intset"));
+            assertThat(set.listpack().isPresent()).isEqualTo(set.encoding().equals("listpack"));
+            assertThat(set.table().isPresent()).isEqualTo(set.encoding().equals("hashtable"));
             SetValue copy = set.copy();
             assertThat(members).allMatch(set::remove);
             assertThat(members).hasSize(copy.size()).allMatch(copy::contains);

@@ -27,6 +27,8 @@ class SortedSetLoadingTest {
         Optional<SortedSet> loaded = encodings.of(pack);
         assertThat(loaded.map(SortedSet::encoding).orElse("refused")).isEqualTo(encoding);
         loaded.ifPresent(set -> {
+            assertThat(set.listpack()).isEqualTo(Optional.of(pack).filter(_ -> encoding.equals("listpack")));
+            assertThat(set.table().isPresent()).isEqualTo(encoding.equals("skiplist"));
             SortedSet copy = set.copy();
             set.loosen();
             assertThat(set.encoding()).isEqualTo("skiplist");
