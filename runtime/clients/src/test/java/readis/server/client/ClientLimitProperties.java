@@ -151,7 +151,7 @@ class ClientLimitProperties {
         Map<Long, Long> largestBySecond = new HashMap<>();
         long second = TestClock.START / 1000;
         for (int pause : pauses) {
-            second += pause * pause;
+            second += (long) pause * pause;
             long size = server.random.nextLong(100);
             server.clients.turn(second * 1000 + 999);
             server.clients.weigh(client, new ClientBuffers(size, size, size, 1, 1, 1, size, 1));

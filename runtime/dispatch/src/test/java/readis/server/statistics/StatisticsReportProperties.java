@@ -46,7 +46,7 @@ class StatisticsReportProperties {
         rate.sample(now, count);
         for (int step : steps) {
             now += 50L * step;
-            count += step * step;
+            count += (long) step * step;
             rate.sample(now, count);
             if (now - sampledAt >= 100) {
                 samples.add(1000.0 * (count - sampledCount) / (now - sampledAt));

@@ -1,0 +1,92 @@
+package readis.server.modules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
+import net.jqwik.api.Property;
+import readis.protocol.Bytes;
+import readis.protocol.Reply;
+import readis.protocol.ReplyText;
+import readis.protocol.Request;
+import readis.protocol.command.Command;
+import readis.protocol.command.CommandException;
+import readis.protocol.command.CommandHandler;
+import readis.protocol.command.Errors;
+import readis.protocol.command.Gate;
+import readis.protocol.command.Session;
+import readis.storage.KeyspaceEvent;
+import readis.storage.KeyspaceListener;
+import readis.storage.Place;
+
+/// However a module fails, and in whichever callback, the failure does not reach the server.
+class ModuleFailureProperties {
+
+    private static final Session SESSION = new Session(1, true);
+    private static final Request REQUEST = Request.of("PROBE");
+    private static final Place PLACE = new Place(0, Bytes.of("k"));
+
+    enum Failure {
+        EXCEPTION, MISSING_CLASS, RECURSION, ASSERTION;
+
+        Object happen() {
+            switch (this) {
+                case EXCEPTION -> throw new IllegalStateException("two\nlines");
+                case MISSING_CLASS -> throw new NoClassDefFoundError();
+                case RECURSION -> throw new StackOverflowError();
+                default -> throw new AssertionError();
+            }
+        }
+    }
+
+    private final ModuleFailures failures = new ModuleFailures("broken", InstantSource.fixed(Instant.EPOCH));
+
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    void aCommandRepliesWithAnErrorAndAGateFailsClosed(@ForAll Failure failure) {
+        CommandHandler command = failures.guarded((CommandHandler) (_, _) -> (Reply) failure.happen());
+        Gate gate = failures.guarded((Gate) (_, _, _) -> (Gate.Verdict) failure.happen());
+
+        assertThatThrownBy(() -> command.handle(SESSION, REQUEST)).isInstanceOfSatisfying(CommandException.class,
+                refused -> assertThat(ReplyText.of(refused.error())).startsWith("ERR the module 'broken' has failed, "));
+        assertThat(gate.check(SESSION, Command.named("probe").runs(command), REQUEST))
+                .isEqualTo(new Gate.Verdict.Answer(Reply.error("ERR the module 'broken' has failed")));
+    }
+
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    void everyCallbackOfAListenerIsCalledAndNoneThrows(@ForAll Failure failure) {
+        List<String> called = new ArrayList<>();
+        KeyspaceListener listener = new GuardedListener(mock(KeyspaceListener.class, call -> {
+            called.add(call.getMethod().getName());
+            return failure.happen();
+        }), failures);
+
+        listener.on(new KeyspaceEvent(KeyspaceEvent.Kind.STRING, "set", 0, PLACE.key()));
+        listener.onMiss(0, PLACE.key());
+        listener.onCopy(PLACE, PLACE);
+        listener.onFlush(0);
+        listener.onFlushAll();
+        listener.onSwap(0, 1);
+        assertThat(listener.listens()).isFalse();
+        assertThat(listener.listens(KeyspaceEvent.Kind.STRING)).isFalse();
+        assertThat(listener.refusal(PLACE)).isEmpty();
+
+        assertThat(called).containsExactly("on", "onMiss", "onCopy", "onFlush", "onFlushAll", "onSwap", "listens", "listens",
+                "refusal");
+    }
+
+    @Example
+    void aClientsMistakeKeepsItsOwnError() {
+        CommandException mistake = new CommandException(Errors.SYNTAX);
+        CommandHandler command = failures.guarded((CommandHandler) (_, _) -> {
+            throw mistake;
+        });
+        assertThatThrownBy(() -> command.handle(SESSION, REQUEST)).isSameAs(mistake);
+    }
+}
