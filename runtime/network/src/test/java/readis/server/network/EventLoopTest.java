@@ -21,7 +21,7 @@ import readis.server.client.ClientConnection;
 /// The event loop, on the operating system's sockets.
 class EventLoopTest {
 
-    private static final long FOREVER_MS = 600_000;
+    private static final long TIMEOUT_MS = 30_000;
 
     private final NetworkedServer server = new NetworkedServer();
     private final NioTransport transport = new NioTransport();
@@ -36,11 +36,13 @@ class EventLoopTest {
     void aScheduledEventRunsOnceAndWithoutWaiting() throws IOException {
         List<String> events = new ArrayList<>();
         loop.schedule(() -> events.add("scheduled"));
-        loop.await(FOREVER_MS);
+        loop.await(TIMEOUT_MS);
         loop.serveReady();
+        loop.serveReady();
+        loop.await(1);
         loop.serveReady();
         transport.wakeup();
-        loop.await(FOREVER_MS);
+        loop.await(TIMEOUT_MS);
         loop.serveReady();
         assertThat(events).containsExactly("scheduled");
     }
@@ -72,7 +74,7 @@ class EventLoopTest {
         try (Transport.Acceptor acceptor = transport.listen(new InetSocketAddress(transport.resolve("127.0.0.1"), 0), 1);
                 TransportSocket socket =
                         transport.connect(new InetSocketAddress(loopback, acceptor.port()), Optional.of(loopback))) {
-            assertThat(socket.await(TransportSocket.Interest.WRITE, FOREVER_MS)).isTrue();
+            assertThat(socket.await(TransportSocket.Interest.WRITE, TIMEOUT_MS)).isTrue();
             assertThat(socket.finishConnect()).isTrue();
             assertThat(socket.write(ByteBuffer.allocate(3))).isEqualTo(3);
             assertThat(transport.descriptorLimit()).isPositive();
