@@ -173,4 +173,18 @@ class BundleTest {
                 .hasMessageContaining("Choose another name");
         assertThat(zip).hasContent("my thesis");
     }
+
+    /// The graded tests must still compile when the modules' other tests are left out.
+    @Test
+    void theRealCourseCompilesInItsHandout() throws Exception {
+        Course course = Course.here();
+        Bundle.handout(course, course.exercises(), root.resolve("all.zip"));
+        Path there = unpacked("all.zip");
+        List<Path> lib = Sources.children(there.resolve("lib")).stream().filter(Files::isRegularFile).toList();
+        for (Exercise exercise : new Course(there).exercises()) {
+            List<Path> files = List.copyOf(Submission.of(exercise).files().values());
+            assertThat(Compilation.compile(files, lib, root.resolve(exercise.id()))).as(exercise.id()).isEmpty();
+        }
+        assertThat(run(there, "readis grade 16a --task 1")).contains("not written yet");
+    }
 }
