@@ -14,10 +14,12 @@ public final class Heap {
     /// By how many bytes the live heap has grown after `work` has used `subject`. Allow a megabyte or two for noise.
     public static <T> long growth(T subject, Consumer<T> work) {
         long before = live();
-        work.accept(subject);
-        long after = live();
-        Reference.reachabilityFence(subject);
-        return after - before;
+        try {
+            work.accept(subject);
+            return live() - before;
+        } finally {
+            Reference.reachabilityFence(subject);
+        }
     }
 
     private static long live() {
