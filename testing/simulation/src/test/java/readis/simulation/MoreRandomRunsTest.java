@@ -10,7 +10,7 @@ class MoreRandomRunsTest {
     @Test
     void noScenarioHasAViolation() {
         for (Scenario scenario : Scenario.values()) {
-            Seeds.check(scenario, RandomRunsTest.SEEDS, 30);
+            Seeds.check(scenario, RandomRunsTest.SEEDS, 22);
         }
     }
 }

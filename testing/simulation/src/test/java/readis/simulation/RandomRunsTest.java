@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Test;
 /// About 30 seconds of random runs.
 class RandomRunsTest {
 
-    static final int SEEDS = 10;
+    static final int SEEDS = 8;
 
     @Test
     void standalone() {

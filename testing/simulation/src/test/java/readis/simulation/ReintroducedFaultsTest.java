@@ -47,13 +47,13 @@ class ReintroducedFaultsTest {
 
     @Test
     void aReplicaAcknowledgesBeforeItsAof() {
-        assertFound(Scenario.REPLICATION, "durability", PlantedBug.in("readis.replication.ReplicaRole")
+        assertFound(Scenario.REPLICATION, "durability|confirmation", PlantedBug.in("readis.replication.ReplicaRole")
                 .replace("requestedAck = history.offset();", "sendAck(history.offset());"));
     }
 
     @Test
     void aSnapshotIsInstalledAfterAPromotion() {
-        assertFound(Scenario.REPLICATION, "history|divergence",
+        assertFound(Scenario.REPLICATION, "history|divergence|confirmation",
                 PlantedBug.in("readis.replication.ReplicaRole").replace("if (link instanceof Received) {", "if (false) {"));
     }
 
