@@ -66,6 +66,7 @@
     <module>server</module>
     <module>client-cli</module>
     <module>testing</module>
+    <module>testing/mutation-sample</module>
     <module>testing/simulation</module>
     <module>testing/system</module>
     <module>docs</module>
@@ -542,10 +543,15 @@
         <property>
           <name>pit</name>
         </property>
+        <file>
+          <exists>src/test</exists>
+        </file>
       </activation>
       <properties>
         <!-- Test classes to leave out, as patterns separated by commas. Each surviving mutant runs all that cover it. -->
         <pit.without>none</pit.without>
+        <!-- The share of the mutants that are tried. -->
+        <pit.percent>100</pit.percent>
       </properties>
       <dependencies>
         <dependency>
@@ -574,10 +580,18 @@
                 <artifactId>pitest-junit5-plugin</artifactId>
                 <version>${pit-junit.version}</version>
               </dependency>
+              <dependency>
+                <groupId>readis</groupId>
+                <artifactId>testing-mutation-sample</artifactId>
+                <version>${project.version}</version>
+              </dependency>
             </dependencies>
             <configuration>
               <targetClasses>readis.${pit}.*</targetClasses>
-              <targetTests>readis.${pit}.*</targetTests>
+              <targetTests>readis.*</targetTests>
+              <features>
+                <feature>+sample(percent[${pit.percent}] seed[${seed}])</feature>
+              </features>
               <excludedTestClasses>*Oracle*,${pit.without}</excludedTestClasses>
               <excludedGroups>long,ci,oracle</excludedGroups>
               <threads>1</threads>
