@@ -202,7 +202,7 @@ public final class InMemoryServer {
 
         @Override
         public long nanoTime() {
-            return world.nanoTime();
+            return world.nanoTime() + machine.extraNanos();
         }
 
         @Override

@@ -22,6 +22,11 @@ public interface Machine {
         return 0;
     }
 
+    /// How far the monotonic clock is ahead. Asked at every read of that clock.
+    default long extraNanos() {
+        return 0;
+    }
+
     /// How many milliseconds background work takes, at least.
     default long diskLatency() {
         return 0;

@@ -27,6 +27,8 @@ public final class ServerInspector {
     public record Buffer(String name, long size, long limit) {
     }
 
+    private static final int PREVIEW_BYTES = 20;
+
     private final Server server;
     private final Map<String, Directive<?>> settings = new HashMap<>();
 
@@ -82,6 +84,16 @@ public final class ServerInspector {
             case StringValue string -> (long) string.length();
             default -> 0L;
         }).orElse(0L);
+    }
+
+    /// A key of database 0 in a few characters: the start of a string, or else the type, with the length of a list.
+    public Optional<String> preview(String key) {
+        return server.keyspace().databases().getFirst().contents().value(Bytes.of(key)).map(value -> switch (value) {
+            case StringValue string -> string.slice(0, Math.min(string.length(), PREVIEW_BYTES)).toLatin1()
+                    .replaceAll("[^ -~]", "?") + (string.length() > PREVIEW_BYTES ? "..." : "");
+            case ListValue list -> "(list of " + list.size() + ")";
+            default -> "(" + value.type() + ")";
+        });
     }
 
     /// A digest for each key, named `database:key`. Unlike DEBUG DIGEST, it includes expiry times and tags.

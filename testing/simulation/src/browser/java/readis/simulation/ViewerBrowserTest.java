@@ -124,12 +124,33 @@ class ViewerBrowserTest {
     }
 
     @Test
+    void aSplitVoteShowsMessagesInFlightAndTheTally() throws IOException {
+        open(Files.readString(Path.of("scripts/split-vote.txt")));
+        find("leaves for s2: vote for s1 in epoch 1");
+        assertThat(current.locator(".flight").first()).isAttached();
+        find("epoch 1: s1 1, s2 1, s3 1, needs 2. The vote is split");
+    }
+
+    @Test
+    void heldAndLostMessagesAndTheValuesAreShown() throws IOException {
+        open("replication a b\na> SET k old\nwait 10ms\ncut a b\na> SET k new\nwait 300ms\nheal\nwait 10ms\n"
+                + "cut a b\na> SET k lost\nkill b");
+        find("wait 300ms");
+        assertThat(current.locator(".flight.held")).hasCount(1);
+        assertThat(page.locator("#values div")).hasText(new String[] {"k = new", "k = old"});
+        find("never reaches b");
+        assertThat(current.locator(".cross")).hasCount(1);
+    }
+
+    @Test
     void keysStepAndUnfoldHeartbeats() throws IOException {
         open("replication a b c\na> ECHO hello\nwait 3s\ncut a c\npause b");
         assertThat(page.locator(".HEARTBEAT")).hasCount(0);
         press("ArrowDown", "hello");
         press("ArrowRight", "cut a c");
-        assertThat(current.locator(".isolated")).hasCount(2);
+        assertThat(current.locator(".isolated")).hasCount(0);
+        assertThat(centre(current.locator(".one-way"))).as("before the receiver's lane")
+                .isBetween(centre(page.locator(".node").nth(1)), centre(page.locator(".node").last()));
         assertThat(page.locator("footer")).containsText("Cut links: a → c");
         press("ArrowRight", "pause b");
         assertThat(page.locator(".node.paused b")).hasText("b");

@@ -2,6 +2,7 @@ package readis.simulation;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ final class Node implements Machine {
     final Monitor monitor;
     private final World world;
     private final List<String> settings;
+    private final Watchdog watchdog = new Watchdog();
     private Optional<InMemoryServer> server = Optional.empty();
     private LosingDisk disk = new LosingDisk();
     private boolean isUp;
@@ -37,6 +39,7 @@ final class Node implements Machine {
     private boolean isDiskFull;
     private boolean hadFullDisk;
     private long clockSkew;
+    private long extraNanos;
     private long diskLatency;
     private long stalledUntil;
     private long ioUntilFault;
@@ -130,6 +133,7 @@ final class Node implements Machine {
             return;
         }
         isInRound = true;
+        watchdog.roundBegins();
         try {
             round.run();
         } catch (RuntimeException thrown) {
@@ -145,8 +149,8 @@ final class Node implements Machine {
 
     /// Like Redis, a server may exit when a full disk keeps it from saving what it must.
     private void failed(RuntimeException thrown) {
-        if (thrown instanceof ConfigurationException && world.now() == 0) {
-            throw new IllegalArgumentException(thrown.getMessage(), thrown);
+        if (thrown instanceof ConfigurationException rejected && world.now() == 0) {
+            throw new RejectedSetting(rejected);
         } else if (isUp && hadFullDisk && thrown instanceof UnrecoverableException) {
             world.record(Run.Kind.REPLY, name, "exits: " + thrown.getMessage());
         } else if (isUp) {
@@ -219,6 +223,18 @@ final class Node implements Machine {
     @Override
     public long clockSkew() {
         return clockSkew;
+    }
+
+    /// Ends an endless script as an operator would. The jump in time makes it busy, and a busy script obeys SHUTDOWN NOSAVE.
+    @Override
+    public long extraNanos() {
+        if (watchdog.isRoundEndless() && extraNanos == 0) {
+            world.violate("endless: %s has run one command for %d s of real time, probably a Lua script that never ends"
+                    .formatted(name, Watchdog.LIMIT.toSeconds()));
+            extraNanos = Duration.ofDays(365).toNanos();
+            inspector().report("SHUTDOWN", "NOSAVE", "NOW");
+        }
+        return extraNanos;
     }
 
     /// Ends all faults except clock skew, because correcting a clock would be another jump.

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// working directory has that folder, as under Maven, and otherwise in the working directory, where the grader collects it.
 ///
 /// A pattern matches a whole event, written as `node: text`, or `sender > node: text` for a message. `*` matches anything.
-/// Heartbeats and the events before the script's first step are ignored.
+/// Heartbeats, commentary and the events before the script's first step are ignored.
 public final class Replay {
 
     private final String name;
@@ -25,7 +25,7 @@ public final class Replay {
         this.name = name;
         this.run = run;
         events = run.events().stream().dropWhile(event -> event.kind() != Run.Kind.STEP)
-                .filter(event -> event.kind() != Run.Kind.HEARTBEAT).toList();
+                .filter(event -> event.kind() != Run.Kind.HEARTBEAT && !event.kind().isCommentary()).toList();
     }
 
     /// Runs the script, and asserts that none of the simulator's own checks fails.

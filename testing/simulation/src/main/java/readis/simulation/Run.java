@@ -11,10 +11,27 @@ import java.util.stream.Collectors;
 /// @param violation the first failed check, as `check: details`
 public record Run(Script script, List<Event> events, Optional<String> violation, long millis) {
 
-    public enum Kind { STEP, REPLY, LOG, STATE, MESSAGE, HEARTBEAT, FAILOVER, LOST, STALE, VIOLATION }
+    public enum Kind {
+        STEP, REPLY, LOG, STATE, MESSAGE, HEARTBEAT, FAILOVER, LOST, STALE, VIOLATION, UNDELIVERED, VALUES, EXPLANATION;
+
+        /// Whether events of this kind are added after the run, for its reader.
+        boolean isCommentary() {
+            return this == UNDELIVERED || this == VALUES || this == EXPLANATION;
+        }
+    }
 
     /// Something that happened on `node` at virtual millisecond `time`. Only a message has a sender, `from`.
-    public record Event(long time, Kind kind, String node, String from, String text) {
+    ///
+    /// @param sent when a message that arrives at `time` was written; equal to `time` for all other events
+    public record Event(long time, Kind kind, String node, String from, String text, long sent) {
+
+        public Event(long time, Kind kind, String node, String from, String text) {
+            this(time, kind, node, from, text, time);
+        }
+
+        Event sentAt(long millis) {
+            return new Event(time, kind, node, from, text, millis);
+        }
     }
 
     public long count(Kind kind) {

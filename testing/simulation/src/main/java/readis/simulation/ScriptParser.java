@@ -1,23 +1,23 @@
 package readis.simulation;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import readis.protocol.Bytes;
 import readis.protocol.InlineWords;
 
-/// Reads one [Script], checking each line against the form of its step.
+/// Reads one [Script], line by line.
 final class ScriptParser {
 
     private static final String NAME = "[a-z][a-z0-9]*";
-    private static final List<String> FAULTS = List.of("partition NODES | NODES", "cut NODE NODE", "delay NODE TIME",
-            "jitter NODE TIME", "throttle NODE COUNT", "reset NODE COUNT", "unresolve NODE", "crash NODE[ after COUNT]",
-            "kill NODE[ after COUNT]", "pause NODE", "resume NODE", "skew NODE [-]TIME", "slow NODE TIME", "fill NODE");
-    private static final List<String> STEPS = Stream.concat(Stream.of("NODE> TEXT", "expect TEXT", "wait TIME", "until TEXT",
-            "load[ keys COUNT][ databases COUNT][ pause TIME][ values COUNT][ mix COUNT][ batch COUNT]",
-            "heal", "restart NODE", "migrate KEY NODE", "in TIME FAULT"), FAULTS.stream()).toList();
+
+    /// In a command or in text, `#` may be data. It begins a comment only as a word of its own that more text follows, and
+    /// not as SORT's `GET #`.
+    private static final Pattern COMMENT_AFTER_TEXT = Pattern.compile("(?<!(?i:\\sGET))\\s+#\\s+\\S");
 
     /// These reach beyond the simulated machine, hide it from its clients, or silence the log that the checks read.
     private static final Pattern UNSUPPORTED = Pattern.compile("(?i)(config|\\w+> +(sentinel +)?config +set) +"
@@ -26,7 +26,7 @@ final class ScriptParser {
 
     private final List<String> settings = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
-    private final List<String> names = new ArrayList<>(List.of("master", "it"));
+    private final List<String> names = new ArrayList<>();
     private long seed = 1;
     private boolean usesHostnames;
     private Scenario scenario = Scenario.STANDALONE;
@@ -37,7 +37,7 @@ final class ScriptParser {
         List<String> lines = text.replace("\uFEFF", "").lines().map(String::strip).toList();
         for (int i = 0; i < lines.size(); i++) {
             try {
-                accept(lines.get(i));
+                accept(withoutComment(lines.get(i)));
             } catch (IllegalArgumentException bad) {
                 throw new IllegalArgumentException("line " + (i + 1) + ": " + bad.getMessage(), bad);
             }
@@ -46,65 +46,75 @@ final class ScriptParser {
         return new Script(seed, scenario, groups, second, usesHostnames, settings, steps);
     }
 
+    static String withoutComment(String line) {
+        Matcher text = Pattern.compile("(\\w+>|config|until|expect)\\s+\\S").matcher(line);
+        if (!text.lookingAt()) {
+            return line.replaceFirst("#.*", "").strip();
+        }
+        boolean hasQuoting = !text.group(1).matches("until|expect");
+        return COMMENT_AFTER_TEXT.matcher(line).region(text.end(), line.length()).useTransparentBounds(true).results()
+                .map(comment -> line.substring(0, comment.start()))
+                .filter(before -> !hasQuoting || InlineWords.split(Bytes.of(before)).isPresent()).findFirst().orElse(line);
+    }
+
     private void accept(String line) {
-        if (line.isEmpty() || line.startsWith("#")) {
+        if (line.isEmpty()) {
             return;
         }
+        require(line.indexOf('\uFFFD') < 0 && line.indexOf('\0') < 0, "this is not text; save the script as UTF-8");
         String[] words = (line + " ").split("\\s+", 2);
         String rest = words[1].strip();
         require(words[0].matches("until|expect") || InlineWords.split(Bytes.of(rest)).isPresent(), "unbalanced quotes");
         require(!UNSUPPORTED.matcher(line).lookingAt(), "a simulated server does not support this; remove the line");
         if (words[0].equals("seed")) {
-            require(rest.matches("-?\\d+"), "expected: seed NUMBER");
+            require(rest.matches("-?\\d+") && new BigInteger(rest).bitLength() < Long.SIZE,
+                    "'" + rest + "' is not a whole number of at most 64 bits. The form is: seed NUMBER");
             seed = Long.parseLong(rest);
         } else if (words[0].equals("config")) {
             require(rest.contains(" "), "expected: config NAME VALUE");
             settings.add(rest);
-        } else if (line.equals("hostnames")) {
+        } else if (words[0].equals("hostnames")) {
+            require(rest.isEmpty(), "hostnames takes no argument");
             usesHostnames = true;
         } else if (groups.isEmpty()) {
             topology(words[0], rest.replaceAll("\\s+", " ").replaceAll(" ?, ?", ", "));
         } else {
             steps.add(words[0].endsWith(">") ? words[0] + " " + rest : line.replaceAll("\\s+", " "));
-            check(steps.getLast(), STEPS);
+            check(List.of(line.split("\\s+")));
         }
     }
 
     private void topology(String word, String nodes) {
-        scenario = Scenario.named(word).orElseThrow(
-                () -> new IllegalArgumentException("expected a topology first, such as: replication a b"));
+        scenario = Scenario.named(word).orElseThrow(() -> new IllegalArgumentException(
+                "'" + word + "' is not a topology, and one must precede the steps, such as: replication a b"));
+        Stream.of(nodes.split("[ ,|]+")).filter(name -> !name.isEmpty()).forEach(name ->
+                require(name.matches(NAME), "'" + name + "' is not a name of lower-case letters and digits, as in: a, s1"));
         String group = NAME + "( " + NAME + "){0,15}";
         require(nodes.matches(switch (scenario) {
             case STANDALONE -> NAME;
             case REPLICATION -> group;
             case SENTINEL -> group + "(, " + group + "){0,7} \\| " + group;
             case CLUSTER -> group + " \\| " + group;
-        }), "expected lower-case names, as in: " + word + " " + scenario.topologies().getFirst());
+        }), "expected at most 16 nodes per group, laid out as in: " + word + " " + scenario.topologies().getFirst());
         String[] sides = nodes.split(" \\| ", -1);
         groups = Stream.of(sides[0].split(", ")).map(members -> List.of(members.split(" "))).toList();
         second = sides.length > 1 ? List.of(sides[1].split(" ")) : List.of();
         groups.forEach(names::addAll);
         names.addAll(second);
+        names.addAll(List.of("master", "it"));
         require(Set.copyOf(names).size() == names.size(), "names must differ from each other, 'master' and 'it'");
         names.add("replica");
     }
 
-    private void check(String line, List<String> forms) {
-        String[] words = line.split(" ", 3);
-        String verb = words[0];
-        String form = forms.stream().filter(step -> step.split("[ \\[]", 2)[0].equals(verb.endsWith(">") ? "NODE>" : verb))
-                .findFirst().orElseThrow(() -> new IllegalArgumentException("unknown step '" + verb + "'; use " + forms));
-        String pattern = form.replace("|", "\\|").replace("[", "(").replace("]", ")?").replace("NODES", "NODE( NODE){0,31}")
-                .replace("TEXT", ".+").replace("FAULT", ".+").replace("TIME", "(\\d{1,6}ms|\\d{1,3}s)")
-                .replace("COUNT", "[1-9]\\d{0,8}").replace("KEY", "[\\w:{}-]+")
-                .replace("NODE", "(" + String.join("|", names) + ")");
-        require(line.matches(pattern), "expected: " + form + " (nodes: " + names + "; times: like 200ms or 5s)");
+    private void check(List<String> step) {
+        String verb = step.getFirst();
+        require(Scenario.named(verb).isEmpty(), "the script already has a topology");
+        new StepForms(names).check(step);
         require(!verb.equals("migrate") || scenario == Scenario.CLUSTER, "migrate needs a cluster");
-        require(!verb.equals("unresolve") || usesHostnames, "unresolve needs an earlier line: hostnames");
-        if (verb.equals("in")) {
-            check(words[2], FAULTS);
-        } else if (verb.equals("load")) {
-            Load.parse(List.of(line.split(" ")), scenario == Scenario.CLUSTER);
+        require(!(verb.equals("in") ? step.get(2) : verb).equals("unresolve") || usesHostnames,
+                "unresolve needs an earlier line: hostnames");
+        if (verb.equals("load")) {
+            Load.parse(step, scenario == Scenario.CLUSTER);
         }
     }
 

@@ -1,6 +1,7 @@
 package readis.simulation;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -16,7 +17,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
     private static final int PROGRESS_RUNS = 20;
     private static final Set<Run.Kind> NARRATED =
-            Set.of(Run.Kind.STEP, Run.Kind.REPLY, Run.Kind.FAILOVER, Run.Kind.LOST, Run.Kind.STALE);
+            Set.of(Run.Kind.STEP, Run.Kind.REPLY, Run.Kind.EXPLANATION, Run.Kind.LOST, Run.Kind.STALE);
 
     @CommandLine.Parameters(paramLabel = "SCENARIO", description = "standalone, replication, sentinel, cluster or a script")
     String source;
@@ -32,6 +33,8 @@ public final class SimulateCommand implements Callable<Integer> {
     boolean keepsScript;
     @CommandLine.Option(names = {"-h", "--help"}, usageHelp = true, description = "show this help")
     boolean help;
+    /// The script as its file has it.
+    private String text = "";
 
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new SimulateCommand()).setExpandAtFiles(false).execute(arguments));
@@ -51,10 +54,12 @@ public final class SimulateCommand implements Callable<Integer> {
                 Files.writeString(html.get(), run.html());
             }
             return verdict(run);
+        } catch (RejectedSetting rejected) {
+            System.err.println(source + ": " + rejected.in(text));
         } catch (IllegalArgumentException bad) {
             System.err.println(source + ": " + bad.getMessage());
         } catch (IOException failed) {
-            System.err.println("Cannot read or write a file (scripts must be UTF-8): " + failed);
+            System.err.println("Cannot read or write a file: " + failed);
         }
         return 2;
     }
@@ -67,8 +72,15 @@ public final class SimulateCommand implements Callable<Integer> {
         if (!Files.isRegularFile(Path.of(source))) {
             throw new IllegalArgumentException("neither a file nor one of standalone, replication, sentinel, cluster");
         }
-        Script script = Script.parse(Files.readString(Path.of(source)));
+        text = decode(Files.readAllBytes(Path.of(source)));
+        Script script = Script.parse(text);
         return script.withSeed(seed.orElse(script.seed()) + index);
+    }
+
+    /// Windows PowerShell writes UTF-16 with a byte order mark.
+    private static String decode(byte[] file) {
+        boolean isUtf16 = new String(file, StandardCharsets.ISO_8859_1).matches("(?s)(\\xFF\\xFE|\\xFE\\xFF).*");
+        return new String(file, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
     }
 
     /// Returns the first run with a violation, or else the last one, with all its events.
@@ -98,8 +110,8 @@ public final class SimulateCommand implements Callable<Integer> {
             return 0;
         }
         System.out.println("Violation with seed " + run.script().seed() + ", " + run.violation().get());
-        // Without the steps before it, an expectation would fail for another reason.
-        boolean isKept = keepsScript || run.check().equals(Optional.of("expect"));
+        // Without the steps before it, an expectation would fail for another reason. Each endless run would take seconds.
+        boolean isKept = keepsScript || run.check().filter(check -> check.matches("expect|endless")).isPresent();
         Script script = isKept ? run.script() : run.script().shrink(candidate -> {
             System.err.print("\rShrinking: " + candidate.steps().size() + " steps ");
             return Simulation.check(candidate).check().equals(run.check());

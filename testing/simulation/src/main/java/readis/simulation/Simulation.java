@@ -46,12 +46,13 @@ public final class Simulation {
         try {
             Log.capture(world::logged, this::play);
         } catch (RuntimeException thrown) {
-            if (thrown instanceof IllegalArgumentException && world.now() == 0) {
+            if (thrown instanceof RejectedSetting) {
                 throw thrown;
             }
             world.violate("exception: " + thrown + " at " + Stream.of(thrown.getStackTrace()).limit(3).toList());
         }
-        return new Run(world.script, List.copyOf(world.events), world.violation(), world.now());
+        List<Run.Event> events = world.trace.map(trace -> trace.complete(world.events)).orElse(world.events);
+        return new Run(world.script, List.copyOf(events), world.violation(), world.now());
     }
 
     private void play() {
@@ -96,9 +97,10 @@ public final class Simulation {
     }
 
     /// Sends a command, and tells the checkers what it promises or permits.
-    private void command(Node node, String command) {
+    private void command(Node node, String typed) {
+        String command = NodeArguments.resolve(typed, word -> world.find(resolve(word)));
         subject = node.name;
-        world.record(Run.Kind.STEP, node.name, node.name + "> " + command);
+        world.record(Run.Kind.STEP, node.name, node.name + "> " + typed);
         String upper = command.toUpperCase(Locale.ROOT);
         if (upper.matches("(CLUSTER +)?FAILOVER.*")) {
             world.lineage.expectSafeHandover(node.monitor.shard(), !upper.matches(".*(FORCE|TAKEOVER|ABORT).*"));

@@ -34,6 +34,8 @@ final class World {
     final SentinelElections sentinelElections = new SentinelElections(this);
     final Wire wire = new Wire(this);
     final Workload workload;
+    /// Empty if the run is only checked.
+    final Optional<Trace> trace;
     private final Map<InetAddress, Node> byAddress = new HashMap<>();
     private final NavigableMap<Long, List<Runnable>> timers = new TreeMap<>();
     private Optional<String> violation = Optional.empty();
@@ -44,6 +46,7 @@ final class World {
     World(Script script, boolean isTracing) {
         this.script = script;
         this.isTracing = isTracing;
+        trace = isTracing ? Optional.of(new Trace(this)) : Optional.empty();
         elections = new Elections(script.groups().size(), this::violate);
         workload = new Workload(this, Load.of(script));
         random = new SplittableRandom(script.seed()).split();
@@ -124,6 +127,7 @@ final class World {
             from.monitor.sent(segment::text, to == null);
             if (to != null) {
                 wire.sent(from, to, segment);
+                trace.ifPresent(recording -> recording.sent(from, to, segment));
             }
             from.didIo();
         }
@@ -136,7 +140,8 @@ final class World {
             wire.delivered(to, segment);
         }
         if (isTracing && from != null && to != null && to.isUp()) {
-            events.add(Messages.describe(now(), from.name, to.name, segment.text()));
+            events.add(Messages.describe(now(), from.name, to.name, segment.text()).sentAt(segment.sent()));
+            trace.ifPresent(recording -> recording.arrived(segment));
         }
     }
 
@@ -154,6 +159,7 @@ final class World {
             timers.pollFirstEntry().getValue().forEach(Runnable::run);
         }
         workload.poll();
+        trace.ifPresent(Trace::readValues);
     }
 
     /// Runs until the condition holds, the time is up or a check fails, and returns whether the condition holds.

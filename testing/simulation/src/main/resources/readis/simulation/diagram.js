@@ -14,15 +14,32 @@ const element = (tag, attributes, ...children) => filled(document.createElement(
 const shape = (tag, attributes, ...children) =>
   filled(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
 const percent = fraction => `${100 * fraction}%`;
-const laneX = (nodes, node) => percent((nodes.indexOf(node) + 0.5) / nodes.length);
+
+/** The place that is this share of the way from one node's lane to another's. */
+const between = (nodes, from, to, share) =>
+  percent((nodes.indexOf(from) * (1 - share) + nodes.indexOf(to) * share + 0.5) / nodes.length);
+const laneX = (nodes, node) => between(nodes, node, node, 0);
+const direction = (nodes, from, to) => nodes.indexOf(from) < nodes.indexOf(to) ? 1 : -1;
 
 /** Path data cannot hold percentages, so a nested SVG positions the path. */
 const glyph = (x, y, name, d) => shape('svg', {x, y}, shape('path', {class: name, d}));
 
-function drawRow(nodes, row) {
+/** `flights` are the messages that pass through this row, which is at `position`. */
+function drawRow(nodes, row, position, flights) {
   const lanes = nodes.map(node => shape('line',
     {class: `lane ${roleOf(row.world, node)}`, x1: laneX(nodes, node), x2: laneX(nodes, node), y2: ROW_HEIGHT}));
-  return shape('svg', {'aria-hidden': true}, ...drawPartition(nodes, row.world), ...lanes, ...drawEvent(nodes, row));
+  return shape('svg', {'aria-hidden': true}, ...drawPartition(nodes, row.world), ...lanes,
+    ...flights.map(flight => drawFlight(nodes, row.world, position, flight)),
+    ...drawEvent(nodes, row, flights.some(({last}) => last === position)));
+}
+
+/** This row's piece of the line from a message's departure to its arrival. */
+function drawFlight(nodes, world, position, {row, first, last}) {
+  const [top, bottom] = [Math.max(first, position - 0.5), Math.min(last, position + 0.5)];
+  const x = place => between(nodes, row.from, row.node, (place - first) / (last - first));
+  const y = place => MIDDLE + (place - position) * ROW_HEIGHT;
+  return shape('line',
+    {class: `flight ${isHeld(world, row) ? 'held' : ''}`, x1: x(top), y1: y(top), x2: x(bottom), y2: y(bottom)});
 }
 
 function drawPartition(nodes, world) {
@@ -31,17 +48,32 @@ function drawPartition(nodes, world) {
     shape('rect', {class: 'isolated', x: left(node), width: percent(1 / nodes.length), height: ROW_HEIGHT}));
   const walls = nodes.filter((node, i) => i > 0 && isSevered(world, nodes[i - 1], node))
     .map(node => glyph(left(node), 0, 'wall', 'M0 0 l3 3 -6 6 6 6 -6 6 3 3'));
-  return [...shading, ...walls];
+  const oneWay = oneWayCuts(world, nodes).map(([from, to]) => {
+    const sign = direction(nodes, from, to);
+    const x = between(nodes, from, to, 1 - 0.3 / Math.abs(nodes.indexOf(to) - nodes.indexOf(from)));
+    return glyph(x, 5, 'one-way', `M${-12 * sign} 0 H${-2 * sign} l${-4 * sign} -3 m0 6 l${4 * sign} -3 M0 -5 V19`);
+  });
+  return [...shading, ...walls, ...oneWay];
 }
 
-function drawEvent(nodes, {kind, node, from, text}) {
+function drawMessage(nodes, {kind, node, from}, hasFlight) {
+  const start = laneX(nodes, from);
+  const arrow = end => shape('line', {class: 'arrow', x1: start, x2: end, y1: MIDDLE, y2: MIDDLE});
+  if (kind === 'DEPARTURE') return [shape('circle', {class: 'mark', cx: start, cy: MIDDLE, r: 3})];
+  if (kind === 'UNDELIVERED') {
+    const end = between(nodes, from, node, 1 - 0.4 / Math.abs(nodes.indexOf(node) - nodes.indexOf(from)));
+    return [arrow(end), glyph(end, MIDDLE, 'cross', 'M-4 -4 L4 4 M4 -4 L-4 4')];
+  }
+  const back = -direction(nodes, from, node);
+  const head = glyph(laneX(nodes, node), MIDDLE, 'mark', `M${3 * back} 0 l${8 * back} -3 v6 z`);
+  return hasFlight ? [head] : [arrow(laneX(nodes, node)), head];
+}
+
+function drawEvent(nodes, row, hasFlight) {
+  const {kind, node, from, text} = row;
   if (!nodes.includes(node)) return [];
   const x = laneX(nodes, node);
-  if (nodes.includes(from)) {
-    const back = nodes.indexOf(from) < nodes.indexOf(node) ? -1 : 1;
-    return [shape('line', {class: 'arrow', x1: laneX(nodes, from), x2: x, y1: MIDDLE, y2: MIDDLE}),
-      glyph(x, MIDDLE, 'mark', `M${3 * back} 0 l${8 * back} -3 v6 z`)];
-  }
+  if (nodes.includes(from)) return drawMessage(nodes, row, hasFlight);
   if (kind === 'STATE' && text === 'down') return [glyph(x, MIDDLE, 'cross', 'M-6 -6 L6 6 M6 -6 L-6 6')];
   if (kind === 'STEP') return [glyph(x, MIDDLE, 'mark', 'M-28 0 H-4 l-8 -3 v6 l8 -3')];
   if (kind === 'REPLY') return [glyph(x, MIDDLE, 'mark', 'M-4 0 H-28 l8 -3 v6 l-8 -3')];

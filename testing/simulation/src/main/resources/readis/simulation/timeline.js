@@ -17,17 +17,20 @@ const PLAIN_WORDS = [
 ];
 const FOLDED_NOUNS = {heartbeat: 'heartbeat', traffic: 'message', log: 'log line', state: 'state update'};
 const SHORTEST_FOLD_MS = 100;
+/** An undisturbed message arrives within a millisecond, and is drawn in one row. */
+const SHORTEST_FLIGHT_MS = 2;
 
 const link = (from, to) => `${from} → ${to}`;
 const seconds = millis => (millis / 1000).toFixed(3);
 const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-/** The node states, paused nodes and cut links after an event. Worlds are immutable, so that entries can share them. */
+/** The node states, values, paused nodes and cut links after an event. Worlds are immutable, so that entries can share them. */
 function worldAfter(world, {kind, node, text}) {
   if (kind === 'STATE') {
     const paused = world.paused.filter(name => name !== node || text !== 'down');
     return {...world, paused, states: new Map(world.states).set(node, text)};
   }
+  if (kind === 'VALUES') return {...world, values: new Map(world.values).set(node, text)};
   const [verb, ...names] = kind === 'STEP' ? text.split(' ') : [];
   switch (verb) {
     case 'partition': return {...world, cuts: new Set([...world.cuts, ...linksAcross(names)])};
@@ -51,9 +54,17 @@ function stateOf(world, node) {
 }
 
 const roleOf = (world, node) => stateOf(world, node).match(/\w*/)[0];
-const isSevered = (world, one, other) => world.cuts.has(link(one, other)) || world.cuts.has(link(other, one));
+const isCut = (world, from, to) => world.cuts.has(link(from, to));
+const isSevered = (world, one, other) => isCut(world, one, other) && isCut(world, other, one);
 
-/** The nodes that reach fewer peers than the best-connected node: the smaller side of a partition, or the ends of a cut. */
+/** The cut links whose opposite direction still works, as [from, to]. */
+const oneWayCuts = (world, nodes) => nodes.flatMap(from =>
+  nodes.filter(to => isCut(world, from, to) && !isCut(world, to, from)).map(to => [from, to]));
+
+/** Whether a message that is on its way has to wait. */
+const isHeld = (world, {from, node}) => isCut(world, from, node) || world.paused.includes(node);
+
+/** The nodes that reach fewer peers than the best-connected node: the smaller side of a partition. */
 function cutOff(world, nodes) {
   const unreachable = nodes.map(node => nodes.filter(other => other !== node && isSevered(world, node, other)).length);
   const fewest = Math.min(...unreachable);
@@ -66,11 +77,13 @@ function categoryOf({kind, node, text}, before) {
   switch (kind) {
     case 'HEARTBEAT': return 'heartbeat';
     case 'MESSAGE':
+    case 'UNDELIVERED':
       // A sentinel's routine replies: to the setup of a link, and INFO in pieces.
       if (/^\+OK$|\(fragment/.test(text) && roleOf(before, node) === 'sentinel') return 'heartbeat';
       return CONTROL_MESSAGE.test(text) ? 'decision' : 'traffic';
     case 'LOG': return DECISION_LOG.test(text) ? 'decision' : 'log';
     case 'STATE': return text.split(',')[0] === before.states.get(node)?.split(',')[0] ? 'state' : 'milestone';
+    case 'VALUES': return 'state';
     case 'REPLY':
     case 'STALE': return 'decision';
     case 'STEP': return /^(wait|until|expect|in) /.test(text) ? 'decision' : 'milestone';
@@ -91,24 +104,56 @@ function abbreviator({nodes, events}) {
 }
 
 function labelOf({kind, node, text}, abbreviate) {
+  const inWords = () => PLAIN_WORDS.reduce((label, [pattern, words]) => label.replace(pattern, words), abbreviate(text));
   switch (kind) {
     case 'STATE': return `${node} is ${text}`;
-    case 'MESSAGE': return PLAIN_WORDS.reduce((label, [pattern, words]) => label.replace(pattern, words), abbreviate(text));
+    case 'VALUES': return `${node} has ${text.replaceAll('\n', ', ') || 'none of the keys'}`;
+    case 'MESSAGE':
+    case 'UNDELIVERED': return inWords();
     default: return abbreviate(text);
   }
 }
 
 function timeline(run) {
   const abbreviate = abbreviator(run);
-  let world = {states: new Map(), paused: [], cuts: new Set()};
-  const entries = run.events.map((event, index) => {
+  let world = {states: new Map(), values: new Map(), paused: [], cuts: new Set()};
+  const entries = withDepartures(run.events).map((event, index) => {
     const category = categoryOf(event, world);
     world = worldAfter(world, event);
     return {...event, index, category, world, label: labelOf(event, abbreviate)};
   });
   markLostWrites(entries);
   foldRepetitions(entries);
+  pairDepartures(entries);
   return entries;
+}
+
+/** A slow message gets a second event, for the time at which it was sent. */
+function withDepartures(events) {
+  const departures = events.flatMap((event, flight) => event.time - event.sent >= SHORTEST_FLIGHT_MS
+    ? [{...event, kind: 'DEPARTURE', time: event.sent, flight}] : []);
+  return [...events.map((event, flight) => ({...event, flight})), ...departures].sort((a, b) => a.time - b.time);
+}
+
+/** Both ends of a message are shown or folded together. */
+function pairDepartures(entries) {
+  const departures = new Map(entries.filter(({kind}) => kind === 'DEPARTURE').map(entry => [entry.flight, entry]));
+  for (const arrival of entries.filter(({kind, flight}) => kind !== 'DEPARTURE' && departures.has(flight))) {
+    arrival.departure = Object.assign(departures.get(arrival.flight), {category: arrival.category, label: arrival.label});
+  }
+}
+
+/** What became of a message that did not simply arrive. */
+function fateOf({kind, node, time, sent, departure}) {
+  if (kind === 'DEPARTURE') return `leaves for ${node}: `;
+  if (kind === 'UNDELIVERED') return `never reaches ${node}: `;
+  return departure ? `arrives after ${time - sent} ms: ` : '';
+}
+
+/** The messages whose two ends are both among the rows, with the positions of those rows. */
+function flightsIn(rows) {
+  const positions = new Map(rows.map((row, position) => [row, position]));
+  return rows.flatMap((row, last) => positions.has(row.departure) ? [{row, first: positions.get(row.departure), last}] : []);
 }
 
 /** A loss is reported when it is discovered, and quotes the command. This marks the command itself. */
@@ -126,8 +171,8 @@ function foldRepetitions(entries) {
   const seen = new Set();
   for (const entry of entries) {
     if (entry.kind === 'LOG' && entry.text.startsWith('-sdown')) seen.clear();
-    if (entry.kind !== 'MESSAGE' || !/^(SENTINEL is-|:[01] \S+ :)/.test(entry.text)) continue;
-    const message = link(entry.from, entry.node) + entry.label;
+    if (!['MESSAGE', 'UNDELIVERED'].includes(entry.kind) || !/^(SENTINEL is-|:[01] \S+ :)/.test(entry.text)) continue;
+    const message = entry.kind + link(entry.from, entry.node) + entry.label;
     if (seen.has(message)) entry.category = 'heartbeat';
     seen.add(message);
   }
@@ -151,8 +196,9 @@ function fold(entries, isShown) {
 
 function foldedRow(hidden) {
   const {index, time, world} = hidden.at(-1);
+  const events = hidden.filter(({kind}) => kind !== 'DEPARTURE');
   const text = Object.entries(FOLDED_NOUNS)
-    .map(([category, noun]) => [hidden.filter(entry => entry.category === category).length, noun])
-    .filter(([count]) => count > 0).map(([count, noun]) => counted(count, noun)).join(', ');
+    .map(([category, noun]) => [events.filter(entry => entry.category === category).length, noun])
+    .filter(([count]) => count > 0).map(([count, noun]) => counted(count, noun)).join(', ') || 'departures';
   return {kind: 'FOLD', category: 'folded', index, time, world, hidden, text, label: '▸ ' + text};
 }

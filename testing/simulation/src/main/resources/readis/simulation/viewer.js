@@ -7,6 +7,7 @@ const duration = Math.max(1, entries.at(-1).time);
 const scroller = byId('scroller');
 const unfolded = new Set();
 let rows = [];
+let flights = [];
 let current = 0;
 
 const rowHeight = () => parseInt(getComputedStyle(scroller).getPropertyValue('--row'));
@@ -15,7 +16,8 @@ const rowsPerPage = () => Math.max(1, Math.floor(scroller.clientHeight / rowHeig
 function rowElement(row, position) {
   const classes = ['row', row.kind, row.category, row.isLost ? 'lost' : '', position === current ? 'current' : ''];
   const result = element('div', {class: classes.join(' ')}, element('time', {}, row.hidden ? '⋮' : seconds(row.time)),
-    drawRow(run.nodes, row), element('span', {class: 'text'}, row.label));
+    drawRow(run.nodes, row, position, flights.filter(({first, last}) => first <= position && position <= last)),
+    element('span', {class: 'text'}, element('i', {}, fateOf(row)), row.label));
   result.onclick = () => row.hidden ? unfold(row.hidden) : select(position);
   return result;
 }
@@ -31,6 +33,8 @@ function describe({time, world, from, node, text}) {
   byId('states').replaceChildren(...run.nodes.map(name =>
     element('div', {class: `node ${roleOf(world, name)}`, title: stateOf(world, name)}, element('b', {}, name),
       stateOf(world, name).replaceAll(', ', '\n'))));
+  byId('values').replaceChildren(...run.nodes.map(name =>
+    element('div', {title: world.values.get(name) ?? ''}, world.values.get(name) ?? '')));
   const cuts = run.nodes.map(name => [name, run.nodes.filter(other => world.cuts.has(link(name, other)))])
     .filter(([, others]) => others.length > 0).map(([name, others]) => link(name, others.join(' ')));
   byId('detail').textContent = `${seconds(time)} s  ${node ? (from ? link(from, node) : node) + ': ' : ''}${text}`
@@ -56,11 +60,12 @@ function select(position) {
 function refold({index}) {
   const folded = Object.keys(FOLDED_NOUNS).filter(category => !byId('show-' + category)?.checked);
   rows = fold(entries, entry => unfolded.has(entry) || !folded.includes(entry.category));
+  flights = flightsIn(rows);
   select(rows.findIndex(row => row.index >= index));
 }
 
 function unfold(hidden) {
-  hidden.forEach(entry => unfolded.add(entry));
+  hidden.forEach(entry => unfolded.add(entry).add(entry.departure));
   refold(hidden[0]);
 }
 
@@ -71,7 +76,8 @@ function jump(direction) {
 }
 
 function findNext(wanted) {
-  const matches = entries.filter(({text, label}) => `${text}\n${label}`.toLowerCase().includes(wanted.toLowerCase()));
+  const matches = entries.filter(entry =>
+    `${entry.text}\n${fateOf(entry)}${entry.label}`.toLowerCase().includes(wanted.toLowerCase()));
   if (matches.length === 0) byId('detail').textContent = `No event contains "${wanted}".`;
   else unfold([matches.find(({index}) => index > rows[current].index) ?? matches[0]]);
 }
@@ -119,6 +125,8 @@ function verdict() {
 
 function start() {
   document.body.style.setProperty('--nodes', run.nodes.length);
+  const keys = entries.filter(({kind}) => kind === 'VALUES').map(({text}) => text.split('\n').length);
+  document.body.style.setProperty('--keys', keys.reduce((most, count) => Math.max(most, count), 0));
   filled(byId('verdict'), {class: run.violation ? 'failed' : ''}, [verdict()]);
   byId('script').textContent = run.script;
   // Under load, the replication stream would bury everything else.

@@ -29,8 +29,8 @@ class SimulationTest {
     @Test
     void aBadScriptGetsItsLineAndCause() {
         assertThatThrownBy(() -> Script.parse("\uFEFFstandalone a\r\n\r\ncrash b"))
-                .hasMessageStartingWith("line 3: expected: crash NODE");
-        assertThatThrownBy(() -> Script.parse("wait 1s")).hasMessageStartingWith("line 1: expected a topology");
+                .hasMessageStartingWith("line 3: 'b' is not a node");
+        assertThatThrownBy(() -> Script.parse("wait 1s")).hasMessageStartingWith("line 1: 'wait' is not a topology");
         assertThatThrownBy(() -> Simulation.run(Script.parse("standalone a\nconfig appendonly maybe")))
                 .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("appendonly");
     }
