@@ -11,17 +11,17 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import readis.kit.Roster.Student;
+import readis.report.GradeSheet;
 import readis.report.Report;
 
 /// `grade --class`: grades each student of a [Roster], and writes `cards/STUDENT/` and `grades.csv` into `results`.
 record ClassGrading(Grading grading, Path results, PrintStream out) {
 
-    static final String SHEET = "grades.csv";
-
     /// Returns whether every student has a score. The lines and rows are in the same order for any number of `jobs`.
     boolean grade(Path folder, int jobs) throws IOException, InterruptedException {
         List<Student> students = students(folder);
-        GradeSheet sheet = new GradeSheet(grading.exercise(), grading.seed());
+        GradeSheet sheet = new GradeSheet(
+                grading.exercise().tasks().stream().map(task -> "task_" + task.number()).toList(), grading.seed());
         Path cards = Files.createDirectories(results.resolve("cards"));
         boolean isComplete = true;
         try (ExecutorService workers = Executors.newFixedThreadPool(Math.min(jobs, students.size()))) {
@@ -33,9 +33,18 @@ record ClassGrading(Grading grading, Path results, PrintStream out) {
                 isComplete &= record(name, pending.get(i), sheet);
             }
         }
-        Sources.write(results.resolve(SHEET), sheet.text());
-        out.printf("written: %s, and a card per student in %s%n", results.resolve(SHEET), cards);
+        sheet.write(results);
+        out.printf("written: %s, and a card per student in %s%n", results.resolve(GradeSheet.FILE), cards);
         return isComplete;
+    }
+
+    /// Call it first, so that a run that fails leaves no earlier sheet behind.
+    static void deleteSheet(Path results) {
+        try {
+            GradeSheet.delete(results);
+        } catch (IOException kept) {
+            throw new KitException(kept.getMessage());
+        }
     }
 
     private ScoreCard grade(Student student, Path card) throws IOException {
@@ -56,7 +65,8 @@ record ClassGrading(Grading grading, Path results, PrintStream out) {
     private boolean record(String student, Future<ScoreCard> pending, GradeSheet sheet) throws InterruptedException {
         try {
             ScoreCard card = pending.get();
-            sheet.add(student, card);
+            sheet.add(student, card.tasks().stream().map(task -> task.score()).toList(), card.most(), card.status(),
+                    card.notes());
             out.printf("%3d / %d  %s%n", card.score(), card.most(), card.status());
             return true;
         } catch (ExecutionException failed) {
@@ -68,7 +78,7 @@ record ClassGrading(Grading grading, Path results, PrintStream out) {
         }
     }
 
-    private List<Student> students(Path folder) {
+    private List<Student> students(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             throw new KitException("there is no folder %s. --class takes one with a folder or zip per student"
                     .formatted(folder));

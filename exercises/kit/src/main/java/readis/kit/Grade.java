@@ -169,7 +169,7 @@ public final class Grade implements Callable<Integer> {
             return 0;
         }
         if (students != null) {
-            GradeSheet.delete(results(exercise).resolve(ClassGrading.SHEET));
+            ClassGrading.deleteSheet(results(exercise));
             return new ClassGrading(grading(exercise), results(exercise), out)
                     .grade(students, jobs == null ? 1 : jobs) ? 0 : 1;
         }

@@ -1,5 +1,7 @@
 package readis.kit;
 
+import static readis.report.ClassEntry.encodedName;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -14,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import readis.report.ClassEntry;
 
 /// Assigns the entries of a class's folder to students.
 ///
@@ -36,19 +39,17 @@ final class Roster {
     private Roster() {
     }
 
-    /// A file of an unknown type also gets a row, so that no student is silently left out.
-    static List<Student> of(Exercise exercise, Path folder) {
-        List<Path> entries = Sources.children(folder).stream()
-                .filter(entry -> !encodedName(entry).matches("\\..*|__MACOSX|Thumbs\\.db|desktop\\.ini")).toList();
-        Map<String, List<Path>> students = groups(exercise, entries.stream().filter(Roster::isLoose).toList());
+    static List<Student> of(Exercise exercise, Path folder) throws IOException {
+        List<ClassEntry> entries = ClassEntry.list(folder);
+        Map<String, List<Path>> students =
+                groups(exercise, entries.stream().map(ClassEntry::path).filter(Roster::isLoose).toList());
         Set<String> grouped = Set.copyOf(students.keySet());
-        for (Path entry : entries.stream().filter(entry -> !isLoose(entry)).toList()) {
-            boolean isUnique = entries.stream().map(Roster::stem).filter(stem(entry)::equalsIgnoreCase).count() == 1;
-            String name = isUnique ? stem(entry) : encodedName(entry);
+        for (ClassEntry entry : entries.stream().filter(entry -> !isLoose(entry.path())).toList()) {
+            String name = entry.encodedStudent();
             if (grouped.stream().anyMatch(name::equalsIgnoreCase)) {
-                throw new KitException("%s has loose files besides %s. %s".formatted(name, entry, ADVICE));
+                throw new KitException("%s has loose files besides %s. %s".formatted(name, entry.path(), ADVICE));
             }
-            students.put(name, List.of(entry));
+            students.put(name, List.of(entry.path()));
         }
         return students.entrySet().stream().map(student -> new Student(student.getKey(), student.getValue())).toList();
     }
@@ -96,14 +97,5 @@ final class Roster {
 
     private static boolean isLoose(Path entry) {
         return Files.isRegularFile(entry) && encodedName(entry).matches("(?i).*\\.java");
-    }
-
-    private static String stem(Path upload) {
-        return encodedName(upload).replaceFirst("(?i)\\.zip$", "");
-    }
-
-    /// A URI preserves a non-ASCII name in the POSIX locale, which is the default in containers. `Path.toString` does not.
-    private static String encodedName(Path file) {
-        return file.toUri().getRawPath().replaceFirst(".*/([^/]+)/?$", "$1");
     }
 }

@@ -132,13 +132,6 @@ class GradeTest {
     }
 
     @Test
-    void namesStayTextInASpreadsheet() {
-        assertThat(List.of("+1", "-1", "@a", "\t=1", "1e5", "TRUE", "jan-2")).map(GradeSheet::cell)
-                .allMatch(cell -> cell.startsWith("\"'"));
-        assertThat(List.of("Jan", "maria2", "Émile")).map(GradeSheet::cell).noneMatch(cell -> cell.contains("'"));
-    }
-
-    @Test
     void anInstructorsOwnSheetIsNotOverwritten() {
         Sources.write(root.resolve("grades.csv"), "final marks");
         assertThat(toy.run("--class", outside, "--results", root)).contains("was not written by the grader");

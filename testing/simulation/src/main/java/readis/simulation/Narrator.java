@@ -39,8 +39,9 @@ final class Narrator {
             hasBegun |= event.kind() == Run.Kind.STEP;
             if (hasBegun) {
                 Stream.of(Optional.ofNullable(tallies.get(i)), promotion(event), resyncs.after(event))
-                        .flatMap(Optional::stream).forEach(sentence ->
-                                explained.add(new Run.Event(event.time(), Run.Kind.EXPLANATION, event.node(), "", sentence)));
+                        .flatMap(Optional::stream)
+                        .map(sentence -> new Run.Event(event.time(), Run.Kind.EXPLANATION, event.node(), "", sentence))
+                        .forEach(explained::add);
             }
         }
         return explained;
@@ -68,7 +69,7 @@ final class Narrator {
         }
         Matcher bySentinel = Pattern.compile("\\+promoted-slave slave (\\S+) .* (\\S+)").matcher(event.text());
         if (bySentinel.matches()) {
-            return Optional.of("%s promotes %s to replace %s.".formatted(event.node(), bySentinel.group(1), bySentinel.group(2)));
+            return Optional.of(event.node() + bySentinel.replaceFirst(" promotes $1 to replace $2."));
         }
         return Optional.of(event.node() + " becomes the master at its old master's request.")
                 .filter(_ -> event.text().startsWith("MASTER MODE"));

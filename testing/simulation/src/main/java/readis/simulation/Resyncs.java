@@ -12,7 +12,8 @@ final class Resyncs {
     private static final Pattern REQUEST = Pattern.compile("Replica (\\S+) asks for synchronization");
     private static final Pattern ACCEPTED = Pattern.compile("Partial resynchronization request accepted. Sending (\\d+) .*");
     private static final Pattern REFUSED = Pattern.compile("Partial resynchronization not accepted: (.*)");
-    private static final Pattern HISTORIES = Pattern.compile("replica asked for (\\S+):(-?\\d+), my .* are (\\w+) and (\\w+)");
+    private static final Pattern HISTORIES =
+            Pattern.compile("replica asked for (\\S+):(-?\\d+), my .* are (\\w+) and (\\w+)");
     private static final Pattern OFFSET = Pattern.compile("offset (\\d+)");
 
     private final Map<String, String> latestReplicas = new HashMap<>();
@@ -52,7 +53,8 @@ final class Resyncs {
         if (id.equals("?")) {
             return "it has no replication history";
         } else if (id.equals(histories.group(4)) && offset > forks.getOrDefault(master, Long.MAX_VALUE)) {
-            return "it has reached offset %d of a history that %s left at offset %d".formatted(offset, master, forks.get(master));
+            return "it has reached offset %d of a history that %s left at offset %d"
+                    .formatted(offset, master, forks.get(master));
         } else if (!id.equals(histories.group(3)) && !id.equals(histories.group(4))) {
             return master + " does not know its replication ID";
         } else if (offset > offsets.getOrDefault(master, 0L)) {

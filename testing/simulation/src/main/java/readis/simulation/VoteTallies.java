@@ -80,7 +80,8 @@ final class VoteTallies {
             return won;
         }
         return match(CANDIDACY, line).map(found -> stand(node, new Key(Long.parseLong(found.group(1)), "")))
-                .or(() -> match(ATTEMPT, line).map(found -> stand(node, new Key(epochs.getOrDefault(node, 0L), found.group(1)))))
+                .or(() -> match(ATTEMPT, line)
+                        .map(found -> stand(node, new Key(epochs.getOrDefault(node, 0L), found.group(1)))))
                 .or(() -> match(GRANT, line).or(() -> match(SENTINEL_VOTE, line)).flatMap(found -> vote(node, found)))
                 .or(() -> match(DENIAL, line).flatMap(found -> deny(node, found.group(1), found.group(2))))
                 .filter(election -> election.winners.isEmpty());
@@ -131,7 +132,8 @@ final class VoteTallies {
 
     private String failure(Election election) {
         Map<String, Set<String>> votes = election.votersByCandidate;
-        Optional<String> ahead = votes.keySet().stream().filter(name -> votes.get(name).size() >= election.needed).findFirst();
+        Optional<String> ahead =
+                votes.keySet().stream().filter(name -> votes.get(name).size() >= election.needed).findFirst();
         if (ahead.isPresent()) {
             return "No one is elected, because " + ahead.get() + " did not receive its votes in time.";
         }

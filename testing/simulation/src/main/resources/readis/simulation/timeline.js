@@ -24,7 +24,7 @@ const link = (from, to) => `${from} → ${to}`;
 const seconds = millis => (millis / 1000).toFixed(3);
 const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-/** The node states, values, paused nodes and cut links after an event. Worlds are immutable, so that entries can share them. */
+/** The node states, values, paused nodes and cut links after an event. Worlds are immutable, so entries share them. */
 function worldAfter(world, {kind, node, text}) {
   if (kind === 'STATE') {
     const paused = world.paused.filter(name => name !== node || text !== 'down');

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The scores of a class as CSV (RFC 4180), with a row per student and a column per item of their [Report]s.
+/// The scores of a class as CSV (RFC 4180), with a row per student and a column per task or stage.
 public final class GradeSheet {
 
     public static final String FILE = "grades.csv";
@@ -43,9 +43,11 @@ public final class GradeSheet {
         Files.deleteIfExists(file);
     }
 
-    public void add(String student, Report report, String status, List<String> notes) {
-        String points = report.items().stream().map(item -> "," + item.score()).collect(Collectors.joining());
-        addRow(student, report.score() + "," + report.maxScore() + points, status, notes);
+    /// @param points one number per column
+    public void add(String student, List<Integer> points, int maxScore, String status, List<String> notes) {
+        int score = points.stream().mapToInt(Integer::intValue).sum();
+        String columns = points.stream().map(number -> "," + number).collect(Collectors.joining());
+        addRow(student, score + "," + maxScore + columns, status, notes);
     }
 
     /// The grader itself failed, so the scores are empty instead of zero.

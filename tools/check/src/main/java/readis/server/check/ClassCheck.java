@@ -70,7 +70,8 @@ record ClassCheck(Checker checker, List<String> command, List<Stage> stages, Pat
         try {
             Scorecard card = pending.get();
             String status = card.isRefused() ? "refused" : card.hasStagesNotRun() ? "stopped" : "graded";
-            sheet.add(student, card.report(), status, status.equals("graded") ? List.of() : List.of(card.summary()));
+            sheet.add(student, card.report().items().stream().map(Report.Item::score).toList(), stages.size(), status,
+                    status.equals("graded") ? List.of() : List.of(card.summary()));
             out.accept("%3d / %d  %s\n".formatted(card.report().score(), stages.size(), status));
             return true;
         } catch (ExecutionException failed) {
