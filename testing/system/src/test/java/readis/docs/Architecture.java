@@ -102,7 +102,9 @@ final class Architecture {
             .should().dependOnClassesThat(describe("name files", used -> NAMES_OF_FILES.contains(used.getFullName())))
             .as("only the rooms at the door and the room of files know the names of files");
 
-    static final ArchRule NO_THREADS = noClasses().that(areNotAtTheDoor()).should().dependOnClassesThat(
+    static final ArchRule NO_THREADS = noClasses().that(areNotAtTheDoor())
+            // All servers of a JVM share its cache of parsed, immutable declarations.
+            .and().doNotHaveFullyQualifiedName("readis.protocol.command.Syntax").should().dependOnClassesThat(
             describe("belong to threads", used -> isIn("java.util.concurrent", used)
                     || used.getFullName().startsWith("java.lang.Thread")
                     || used.getFullName().equals("java.util.Timer")))
