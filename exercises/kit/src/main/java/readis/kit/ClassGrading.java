@@ -78,7 +78,7 @@ record ClassGrading(Grading grading, Path results, PrintStream out) {
         }
     }
 
-    private List<Student> students(Path folder) throws IOException {
+    private List<Student> students(Path folder) {
         if (!Files.isDirectory(folder)) {
             throw new KitException("there is no folder %s. --class takes one with a folder or zip per student"
                     .formatted(folder));

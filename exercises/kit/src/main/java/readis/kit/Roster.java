@@ -39,7 +39,7 @@ final class Roster {
     private Roster() {
     }
 
-    static List<Student> of(Exercise exercise, Path folder) throws IOException {
+    static List<Student> of(Exercise exercise, Path folder) {
         List<ClassEntry> entries = ClassEntry.list(folder);
         Map<String, List<Path>> students =
                 groups(exercise, entries.stream().map(ClassEntry::path).filter(Roster::isLoose).toList());

@@ -51,7 +51,7 @@ public final class Simulation {
             }
             world.violate("exception: " + thrown + " at " + Stream.of(thrown.getStackTrace()).limit(3).toList());
         }
-        List<Run.Event> events = world.trace.map(trace -> trace.complete(world.events)).orElse(world.events);
+        List<Run.Event> events = world.trace.map(Trace::complete).orElse(world.events);
         return new Run(world.script, List.copyOf(events), world.violation(), world.now());
     }
 
@@ -88,6 +88,7 @@ public final class Simulation {
     }
 
     private void reply(String node, String text) {
+        world.trace.ifPresent(Trace::readValues);
         lastReply = text;
         world.record(Run.Kind.REPLY, node, text);
     }

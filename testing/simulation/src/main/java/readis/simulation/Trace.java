@@ -18,18 +18,19 @@ final class Trace {
 
     private static final int MAX_KEYS = 4;
 
-    /// @param order keeps the events in the same order in every JVM
-    private record Flight(int order, Run.Event event) {
+    /// @param order counts the insertions
+    /// @param position how many of the world's events precede it
+    private record Insertion(int order, int position, Run.Event event) {
     }
 
     private final World world;
     /// Every argument of the script's commands. Those that turn out to be keys are shown.
     private final List<String> candidates;
     private final List<String> keys = new ArrayList<>();
-    private final Map<Segment, Flight> inFlight = new IdentityHashMap<>();
+    private final Map<Segment, Insertion> inFlight = new IdentityHashMap<>();
     private final Map<String, String> shownValues = new HashMap<>();
-    private final List<Run.Event> values = new ArrayList<>();
-    private int sent;
+    private final List<Insertion> values = new ArrayList<>();
+    private int insertions;
 
     Trace(World world) {
         this.world = world;
@@ -41,8 +42,7 @@ final class Trace {
     void sent(Node from, Node to, Segment segment) {
         Run.Event message = Messages.describe(segment.sent(), from.name, to.name, segment.text());
         if (message.kind() == Run.Kind.MESSAGE) {
-            inFlight.put(segment, new Flight(sent++,
-                    new Run.Event(message.time(), Run.Kind.UNDELIVERED, to.name, from.name, message.text())));
+            inFlight.put(segment, now(Run.Kind.UNDELIVERED, to.name, from.name, message.text()));
         }
     }
 
@@ -56,7 +56,7 @@ final class Trace {
             String text = node.isUp() ? valuesOn(node) : "";
             if (!text.equals(shownValues.getOrDefault(node.name, ""))) {
                 shownValues.put(node.name, text);
-                values.add(new Run.Event(world.now(), Run.Kind.VALUES, node.name, "", text));
+                values.add(now(Run.Kind.VALUES, node.name, "", text));
             }
         }
     }
@@ -69,12 +69,21 @@ final class Trace {
                 .collect(Collectors.joining("\n"));
     }
 
-    /// The events of the finished run together with these and the explanations, in the order of time.
-    List<Run.Event> complete(List<Run.Event> events) {
-        Stream<Run.Event> undelivered =
-                inFlight.values().stream().sorted(Comparator.comparingInt(Flight::order)).map(Flight::event);
-        List<Run.Event> all = Stream.of(events.stream(), values.stream(), undelivered).flatMap(some -> some)
-                .sorted(Comparator.comparingLong(Run.Event::time)).toList();
+    /// The events of the finished run, with these and the explanations between them.
+    List<Run.Event> complete() {
+        List<Run.Event> all = new ArrayList<>();
+        int copied = 0;
+        for (Insertion insertion : Stream.concat(values.stream(), inFlight.values().stream())
+                .sorted(Comparator.comparingInt(Insertion::order)).toList()) {
+            all.addAll(world.events.subList(copied, insertion.position()));
+            copied = insertion.position();
+            all.add(insertion.event());
+        }
+        all.addAll(world.events.subList(copied, world.events.size()));
         return Narrator.explain(world.script, all);
+    }
+
+    private Insertion now(Run.Kind kind, String node, String from, String text) {
+        return new Insertion(insertions++, world.events.size(), new Run.Event(world.now(), kind, node, from, text));
     }
 }

@@ -131,8 +131,14 @@ function timeline(run) {
 /** A slow message gets a second event, for the time at which it was sent. */
 function withDepartures(events) {
   const departures = events.flatMap((event, flight) => event.time - event.sent >= SHORTEST_FLIGHT_MS
-    ? [{...event, kind: 'DEPARTURE', time: event.sent, flight}] : []);
-  return [...events.map((event, flight) => ({...event, flight})), ...departures].sort((a, b) => a.time - b.time);
+    ? [{...event, kind: 'DEPARTURE', time: event.sent, flight, rank: 1}] : []);
+  // Within a millisecond, the servers run before the script continues.
+  let scriptTime;
+  const ranked = events.map((event, flight) => {
+    if (['STEP', 'REPLY'].includes(event.kind)) scriptTime = event.time;
+    return {...event, flight, rank: scriptTime === event.time ? 2 : 0};
+  });
+  return [...ranked, ...departures].sort((a, b) => a.time - b.time || a.rank - b.rank);
 }
 
 /** Both ends of a message are shown or folded together. */

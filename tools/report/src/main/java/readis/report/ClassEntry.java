@@ -1,6 +1,7 @@
 package readis.report;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,10 +18,12 @@ public record ClassEntry(Path path, String encodedStudent) {
 
     /// Everything in `folder` but the files of operating systems. A file of an unknown type is listed too, so that no
     /// student is silently left out.
-    public static List<ClassEntry> list(Path folder) throws IOException {
+    public static List<ClassEntry> list(Path folder) {
         try (Stream<Path> children = Files.list(folder)) {
             List<Path> all = children.filter(child -> !encodedName(child).matches(SYSTEM_FILES)).sorted().toList();
             return all.stream().map(path -> new ClassEntry(path, encodedStudent(path, all))).toList();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
         }
     }
 

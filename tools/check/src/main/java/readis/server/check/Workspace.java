@@ -45,7 +45,7 @@ final class Workspace {
     }
 
     /// Skips the extra folder levels that zipping a folder adds.
-    private static Path top(Path folder, List<String> command) throws IOException {
+    private static Path top(Path folder, List<String> command) {
         List<ClassEntry> entries = ClassEntry.list(folder);
         if (entries.size() != 1 || !Files.isDirectory(entries.getFirst().path(), LinkOption.NOFOLLOW_LINKS)) {
             return folder;
