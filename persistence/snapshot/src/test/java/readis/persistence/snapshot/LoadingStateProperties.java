@@ -138,6 +138,16 @@ class LoadingStateProperties {
     }
 
     @Example
+    void infoShowsTheSizeOfTheFile() {
+        LosingDisk disk = new LosingDisk();
+        disk.put(FILE, new byte[7]);
+        assertThat(new SnapshotLoading(on(disk), FILE).reader().position()).isZero();
+        InfoPage page = new InfoPage();
+        loading.reportProgress(page);
+        assertThat(page.sections().get("Persistence")).containsEntry("loading_total_bytes", "7");
+    }
+
+    @Example
     void aFileThatCannotBeOpenedIsFatal() {
         LosingDisk machine = new LosingDisk();
         CrashPointDisk disk = new CrashPointDisk(machine);

@@ -125,6 +125,7 @@ class StreamProperties {
         servers.step();
         assertThat(servers.replica.data()).isEmpty();
         assertThat(subscriber.takeReceived()).isEmpty();
+        assertThat(servers.replica.clients.all()).anyMatch(client -> client.state().isPostponed());
         servers.step();
         servers.step();
         assertThat(servers.replica.data()).isEqualTo(servers.master.data());
@@ -186,6 +187,10 @@ class StreamProperties {
         assertThat(joining.data()).isEqualTo(fails ? Map.of() : Map.of("0:new", "1"));
         assertThat(PersistentServer.on(joining.machine.kill(), "appendonly yes").data())
                 .containsOnlyKeys(fails ? "0:old" : "0:new");
+
+        servers.network.onSend(_ -> { });
+        servers.settle();
+        assertThat(joining.data()).as("the data after a retry").containsOnlyKeys("0:new");
     }
 
     private static void corrupt(ByteBuffer bytes, int index) {

@@ -94,6 +94,19 @@ class WaitProperties {
         assertThat(client.takeReceived()).containsExactly(Reply.integer(writesAfterTheCut ? 0 : 1));
     }
 
+    /// A GETACK would move the offset, which a failover relies on a pause to freeze.
+    @Property
+    void waitAsksForAnAckUnlessClientsArePaused(@ForAll boolean isPaused) {
+        Deployment servers = new Deployment();
+        long offset = servers.master.replication.offset();
+        if (isPaused) {
+            servers.master.run("CLIENT PAUSE 1000 WRITE");
+        }
+        servers.master.connect().send("WAIT 2 0");
+        servers.master.round();
+        assertThat(servers.master.replication.offset() == offset).isEqualTo(isPaused);
+    }
+
     @Example
     @Law("SRV-62")
     void aFailedFsyncConfirmsNothing() {
