@@ -16,6 +16,7 @@ import readis.protocol.Reply;
 final class Resharding {
 
     private static final long AGREEMENT_MS = 2000;
+    private static final long LONGEST_MOVE_MS = 30_000;
     private static final Pattern IMPORTING = Pattern.compile("\\[(\\d+)-<-");
     private static final int FIRST_SLOT_COLUMN = 8;
 
@@ -118,7 +119,8 @@ final class Resharding {
     }
 
     private String moveKeys(String slot, Node source, Node target) {
-        while (true) {
+        long deadline = world.now() + LONGEST_MOVE_MS;
+        while (world.now() < deadline) {
             Reply reply = world.send(source, "CLUSTER GETKEYSINSLOT " + slot + " " + world.workload.load.batch());
             if (reply instanceof Reply.Array(List<Reply> keys)) {
                 if (keys.isEmpty()) {
@@ -134,6 +136,7 @@ final class Resharding {
             }
             world.runFor(20);
         }
+        return "(error) slot " + slot + " still has keys on " + source.name + " after " + LONGEST_MOVE_MS / 1000 + " s";
     }
 
     private static List<String> importedBy(Node node) {
