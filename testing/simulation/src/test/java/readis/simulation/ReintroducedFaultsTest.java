@@ -48,7 +48,8 @@ class ReintroducedFaultsTest {
     @Test
     void aReplicaAcknowledgesBeforeItsAof() {
         assertFound(Scenario.REPLICATION, "durability|confirmation", PlantedBug.in("readis.replication.ReplicaRole")
-                .replace("requestedAck = history.offset();", "sendAck(history.offset());"));
+                .replace("pending.request(history.offset())",
+                        "{ pending.request(history.offset()); pending.take(history.offset()).forEach(this::send); }"));
     }
 
     @Test
