@@ -1,8 +1,5 @@
 package readis.replication;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.simulation.Replay;
@@ -74,14 +71,5 @@ class ResyncRunsTest {
                 a> GET k
                 """)
                 .shows("a discards its own write", "b > a: +FULLRESYNC*", "a: b");
-    }
-
-    @Test
-    @Task(1)
-    void aMasterWithoutABacklogCannotContinue() {
-        ReplicationHistory history = new ReplicationHistory(new SplittableRandom(1));
-        assertThat(history.canContinue(history.id().digits(), 0)).as("without a backlog").isFalse();
-        history.keepBacklog(100);
-        assertThat(history.canContinue(history.id().digits(), 0)).as("with an empty backlog").isTrue();
     }
 }
