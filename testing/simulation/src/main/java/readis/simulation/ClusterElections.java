@@ -79,6 +79,8 @@ final class ClusterElections {
     void promoted(Node node) {
         Election election = new Election("", candidacies.getOrDefault(node.name, 0L));
         candidacies.remove(node.name);
-        world.elections.won(election, node.name, world.elections.votes(election, node.name), majority(node));
+        // A winner becomes a voter, and may then give a replica of another shard its majority in the same epoch.
+        Election ofShard = new Election(node.monitor.shard(), election.epoch());
+        world.elections.won(ofShard, node.name, world.elections.votes(election, node.name), majority(node));
     }
 }
