@@ -43,7 +43,7 @@ public final class GradeSheet {
         Files.deleteIfExists(file);
     }
 
-    /// @param points one number per column
+    /// Adds a student's row, with one number of `points` per column.
     public void add(String student, List<Integer> points, int maxScore, String status, List<String> notes) {
         int score = points.stream().mapToInt(Integer::intValue).sum();
         String columns = points.stream().map(number -> "," + number).collect(Collectors.joining());

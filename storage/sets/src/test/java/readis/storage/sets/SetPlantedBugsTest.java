@@ -43,4 +43,10 @@ class SetPlantedBugsTest {
         PlantedBug.in(SetCommands.class).replace("ScanStep.reply(next,", "ScanStep.reply(0,")
                 .assertCaughtBy(SetScanAndSampleProperties.class, "aFullScanReturnsEveryElementThatStays");
     }
+
+    @Test
+    void theSecondAlgorithmOfSdiffRemovesNothing() {
+        PlantedBug.in(SetAlgebra.class).replace("others.forEach(set -> set.forEach(result.set::remove));", "")
+                .assertCaughtBy(DifferenceProperties.class, "theDifferenceIsTheSameForFewAndForManySets");
+    }
 }
