@@ -27,7 +27,7 @@ final class Trace {
     /// Every argument of the script's commands. Those that turn out to be keys are shown.
     private final List<String> candidates;
     private final List<String> keys = new ArrayList<>();
-    private final Map<Segment, Insertion> inFlight = new IdentityHashMap<>();
+    private final IdentityHashMap<Segment, Insertion> inFlight = new IdentityHashMap<>();
     private final Map<String, String> shownValues = new HashMap<>();
     private final List<Insertion> values = new ArrayList<>();
     private int insertions;

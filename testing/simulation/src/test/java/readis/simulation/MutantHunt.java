@@ -39,7 +39,7 @@ final class MutantHunt {
         }
     }
 
-    /// @param arguments the folder with `sample.txt`, and the time limit in seconds
+    /// The arguments are the folder with `sample.txt`, and the time limit in seconds.
     public static void main(String[] arguments) throws IOException {
         MutantHunt hunt = new MutantHunt(Path.of(arguments[0]));
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.parseLong(arguments[1]));
