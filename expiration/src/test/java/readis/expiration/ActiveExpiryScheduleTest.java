@@ -93,6 +93,19 @@ class ActiveExpiryScheduleTest {
     }
 
     @Test
+    void resettingTheStatisticsRestartsTheCountOfExpiredKeys() {
+        fill(0, 3, -1);
+        expiration.deleteAllExpired();
+        keyspace.countPartDeaths(5);
+        expiration.resetFigures();
+        fill(0, 2, -1);
+        expiration.deleteAllExpired();
+        keyspace.countPartDeaths(1);
+
+        assertThat(List.of(info("Stats", "expired_keys"), info("Stats", "expired_subkeys"))).containsExactly("2", "1");
+    }
+
+    @Test
     void aCycleContinuesOnlyWhileManySampledKeysHaveExpired() {
         fill(0, 2000, 1000);
         fill(0, 40, -1);

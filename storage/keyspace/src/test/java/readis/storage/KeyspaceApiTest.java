@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import readis.laws.Law;
 import readis.protocol.Bytes;
+import readis.protocol.Reply;
 import readis.seed.Seed;
 import readis.storage.KeyspaceEvent.Kind;
 
@@ -50,7 +51,8 @@ class KeyspaceApiTest {
         database.evict(B);
 
         assertThat(log).containsExactly("EXPIRED expired a", "[DEL a]", "EVICTED evicted b", "[DEL b]");
-        assertThat(keyspace.deaths()).isOne();
+        keyspace.countPartDeaths(2);
+        assertThat(List.of(keyspace.deaths(), keyspace.partDeaths())).as("expired keys and fields").containsExactly(1L, 2L);
         assertThat(keyspace.weight()).isEqualTo(keyspace.weightOfNothing());
     }
 
@@ -127,6 +129,21 @@ class KeyspaceApiTest {
     }
 
     @Test
+    void anUnneededListenerIsSkippedOnlyForAWhile() {
+        List<String> log = new ArrayList<>();
+        keyspace.listen(event -> log.add(event.name() + " " + event.key()), () -> false);
+        keyspace.effects().listen(group -> log.add(group.getFirst().request().toString()), () -> false);
+
+        keyspace.skipUnneededListeners();
+        assertThat(test.execute("PUT a 1"))
+                .isEqualTo(new Outcome(Reply.integer(1), List.of("n new a", "$ put a"), List.of("PUT a 1"), 1));
+        keyspace.skipNoListeners();
+        test.given("DEL a");
+
+        assertThat(log).containsExactly("del a", "DEL a");
+    }
+
+    @Test
     void everyEventButNewAndStreamGroupInvalidatesWatchesAndCaches() {
         assertThat(Stream.of(Kind.values()).filter(kind -> !kind.isChange())).containsExactly(Kind.STREAM_GROUP, Kind.NEW);
         assertThat(Stream.of(Kind.values()).map(kind -> "" + kind.letter()).collect(Collectors.joining()))
@@ -183,6 +200,16 @@ class KeyspaceApiTest {
                 assertThat(contents.isPassed(Bytes.of(i), cursor)).isEqualTo(seen.contains(Bytes.of(i)));
             }
         }
+    }
+
+    @Test
+    @Law("STO-6")
+    void removeAndDeadlineTreatAnExpiredKeyAsMissing() {
+        test.given("PUTEX a 1 -1", "PUTEX b 1 -1");
+
+        assertThat(database.remove(A)).isFalse();
+        assertThat(database.deadline(B)).isEmpty();
+        assertThat(keyspace.deaths()).isEqualTo(2);
     }
 
     @Test

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.Errors;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
+import readis.storage.StubSet;
 
 /// The replies are those of redis-server 6.2.
 class StralgoCommandTest {
@@ -34,7 +36,7 @@ class StralgoCommandTest {
 
     @Test
     void theFirstMistakeIsTold() {
-        client.ask("SADD s x");
+        client.keyspace().databases().getFirst().set(Bytes.of("s"), new StubSet(1));
         Reply twice = Reply.error("ERR Either use STRINGS or KEYS");
         Reply none = Reply.error("ERR Please specify two strings: STRINGS or KEYS options are mandatory");
         Reply noString = Reply.error("ERR The specified keys must contain string values");
