@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -80,44 +78,6 @@ class OverwritingProperties {
         }
     }
 
-    /// What may go wrong when an array is overwritten.
-    private enum Sharing { WITH_THE_WRITER, WITH_THE_READER, WITH_THE_COPY, WITH_ANOTHER_KEY }
-
-    /// An array that is overwritten although a request, a reply, a copy or another key shares it.
-    private static final class Shared implements Cell {
-        private static final Map<Integer, byte[]> OF_ALL_KEYS = new HashMap<>();
-
-        private final Sharing sharing;
-        private byte[] array;
-
-        Shared(Sharing sharing, byte[] array) {
-            this.sharing = sharing;
-            this.array = array;
-        }
-
-        @Override
-        public void write(Bytes string) {
-            if (sharing == Sharing.WITH_ANOTHER_KEY) {
-                array = OF_ALL_KEYS.computeIfAbsent(string.length(), byte[]::new);
-            }
-            if (array.length == string.length()) {
-                string.copyTo(array, 0);
-            } else {
-                array = sharing == Sharing.WITH_THE_WRITER ? string.lend() : string.toArray();
-            }
-        }
-
-        @Override
-        public Bytes read() {
-            return Bytes.owning(sharing == Sharing.WITH_THE_READER ? array : array.clone());
-        }
-
-        @Override
-        public Cell copy() {
-            return new Shared(sharing, sharing == Sharing.WITH_THE_COPY ? array : array.clone());
-        }
-    }
-
     @Property
     @Law("STO-14")
     void whatWasReadOfAKeyStays(@ForAll("strings") List<String> strings) {
@@ -165,10 +125,6 @@ class OverwritingProperties {
 
         assertThat(new Key(client, "a").read()).isEqualTo(Bytes.of(second.getLast()));
         assertThat(new Key(client, "b").read()).isEqualTo(Bytes.of(first.getLast()));
-    }
-
-    private static Supplier<Cell> sharing(Sharing sharing) {
-        return () -> new Shared(sharing, new byte[0]);
     }
 
     /// Overwrites three keys in turn.

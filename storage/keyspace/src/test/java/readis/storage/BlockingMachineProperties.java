@@ -150,7 +150,7 @@ class BlockingMachineProperties {
                 case "disconnects" -> replies.put(client, Reply.flag(waiters.removeIf(waiter -> waiter.client() == client)));
                 case "waits" -> database.advance(1);
                 default -> poll(client, line).ifPresentOrElse(reply -> replies.put(client, reply), () -> {
-                    long timeout = Long.parseLong(line.split(" ")[1]);
+                    long timeout = Long.parseLong(line.split(" ", 3)[1]);
                     waiters.add(new Waiter(client, line, timeout == 0 ? Long.MAX_VALUE : database.now() + timeout));
                 });
             }

@@ -148,7 +148,7 @@ class DatabaseMachineProperties {
             } else if (line.equals(MEASURE)) {
                 real.keyspace().weight();
             } else if (line.startsWith("--")) {
-                real.advance(Long.parseLong(line.split(" ")[1]));
+                real.advance(Long.parseLong(line.split(" ", 3)[1]));
                 real.keyspace().accessClock().set(real.now());
             } else {
                 command.accept(line);
