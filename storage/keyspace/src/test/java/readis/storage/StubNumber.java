@@ -47,7 +47,7 @@ final class StubNumber extends Value {
     /// Differs for every number, so that accounting for the wrong value shows.
     @Override
     public long weight() {
-        return 16 + number;
+        return 16L + number;
     }
 
     @Override
