@@ -153,8 +153,7 @@ public class ClientHarness {
 
     /// Resumes the clients whose pause or timeout has ended, as the server does in every round.
     public void resumeClients() {
-        pause.release().forEach(id -> clients.find(id).ifPresent(client -> client.connection().resume()));
-        unblocker.timeOut(clock.millis());
+        new ClientControl(clients, pause, unblocker).resume(clock);
     }
 
     /// Runs a client's request, serves the clients that it unblocked, and returns what the client is sent.
