@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -60,5 +62,13 @@ class ListpackSplitProperties {
         assertThat(List.<Reply>copyOf(replies.end())).isEqualTo(elements.stream().map(Reply::bulk).toList());
         assertThat(listpack.bytes()).isEqualTo(of(Collections.nCopies(elements.size() + 1, "300")).bytes());
         assertThat(listpack.weight()).isBetween(28L + listpack.byteSize(), 44L + listpack.byteSize());
+    }
+
+    /// Beside the string: 7 bytes for the listpack, 1, 2 or 5 for the entry's header, and 1 or 2 for its back length.
+    @Example
+    @Law("STO-20")
+    void aStringGetsTheShortestHeaderThatHoldsItsLength() {
+        assertThat(Stream.of(63, 64, 4095, 4096).map(length -> of(List.of("x".repeat(length))).byteSize() - length))
+                .containsExactly(9, 10, 11, 14);
     }
 }
