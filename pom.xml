@@ -543,8 +543,9 @@
         <property>
           <name>pit</name>
         </property>
+        <!-- The plugin that draws the sample cannot depend on itself. -->
         <file>
-          <exists>src/test</exists>
+          <missing>src/main/java/readis/mutation</missing>
         </file>
       </activation>
       <properties>

@@ -39,6 +39,10 @@ public final class MutationSample implements MutationInterceptorFactory {
                 Long.parseLong(parameters.getString(SEED).orElseThrow()));
     }
 
+    static boolean isDrawn(String position, double percent, long seed) {
+        return new SplittableRandom(31 * seed + position.hashCode()).nextDouble(100) < percent;
+    }
+
     private record Filter(double percent, long seed) implements MutationInterceptor {
 
         @Override
@@ -48,11 +52,7 @@ public final class MutationSample implements MutationInterceptorFactory {
 
         @Override
         public Collection<MutationDetails> intercept(Collection<MutationDetails> mutants, Mutater mutater) {
-            return mutants.stream().filter(this::isDrawn).toList();
-        }
-
-        private boolean isDrawn(MutationDetails mutant) {
-            return new SplittableRandom(31 * seed + mutant.getId().toString().hashCode()).nextDouble(100) < percent;
+            return mutants.stream().filter(mutant -> isDrawn(mutant.getId().toString(), percent, seed)).toList();
         }
 
         @Override
