@@ -543,9 +543,9 @@
         <property>
           <name>pit</name>
         </property>
-        <!-- The plugin that draws the sample cannot depend on itself. -->
+        <!-- Neither in this pom nor in testing/mutation-sample, which the profile depends on. -->
         <file>
-          <missing>src/main/java/readis/mutation</missing>
+          <exists>src/test/java/readis</exists>
         </file>
       </activation>
       <properties>

@@ -1,4 +1,4 @@
-package readis.mutation;
+package mutation;
 
 import java.util.Collection;
 import java.util.SplittableRandom;

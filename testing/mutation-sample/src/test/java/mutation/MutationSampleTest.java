@@ -1,4 +1,4 @@
-package readis.mutation;
+package mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
