@@ -60,9 +60,10 @@ class SimulationPlantedBugsTest {
 
     @Test
     @Rejects("SIM-6")
-    void aRewriteLeavesThePreviousIncrementUnsynced() {
+    void aRewriteLeavesAnUnsyncedIncrementThatLoadingRefuses() {
         assertCaught("aServerRestartsAfterAPowerFailureDuringARewrite", "exception: ",
-                PlantedBug.in("AppendOnlyLog").replace("writer.syncNow();", ""));
+                PlantedBug.in("AppendOnlyLog").replace("writer.syncNow();", "")
+                        .andIn("LogLoading").replace("house, isLastWithData()", "house, rest.size() == 1"));
     }
 
     @Test
