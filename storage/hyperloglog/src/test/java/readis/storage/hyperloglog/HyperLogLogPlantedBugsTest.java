@@ -36,4 +36,10 @@ class HyperLogLogPlantedBugsTest {
         PlantedBug.in(SparseRegisters.class).replace("first + run > HyperLogLog.REGISTERS", "false")
                 .assertCaughtBy(ForgedProperties.class, "nothingMakesTheCommandsFail");
     }
+
+    @Test
+    void theCachedCountKeepsOnlyItsLowByte() {
+        PlantedBug.in(HyperLogLog.class).replace("estimate >>> Byte.SIZE * i", "estimate << Byte.SIZE * i")
+                .assertCaughtBy(CachedCountProperties.class, "aCachedCountEqualsTheComputedOne");
+    }
 }
