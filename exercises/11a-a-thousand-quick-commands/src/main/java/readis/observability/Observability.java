@@ -53,10 +53,10 @@ public final class Observability implements Subsystem {
         return latency;
     }
 
-    /// Whether a client runs MONITOR.
+    /// Whether a client runs MONITOR or the latency monitor is on. Otherwise [#starts] may be skipped.
     @Override
     public boolean isInUse() {
-        return monitor.isOn();
+        return monitor.isOn() || latency.isOn();
     }
 
     /// A command is about to run.
