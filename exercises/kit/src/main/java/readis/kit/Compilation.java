@@ -60,11 +60,19 @@ final class Compilation {
             if (compiled) {
                 IDLE.push(manager);
             } else {
-                manager.close();
+                close(manager);
             }
             return compiled || !errors.isEmpty() ? errors : List.of(new CompileError("", 0, 0, GAVE_UP, ""));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
+        }
+    }
+
+    private static void close(StandardJavaFileManager manager) {
+        try {
+            manager.close();
+        } catch (IOException gone) {
+            // A jar of an earlier compilation has been deleted, which is no fault of these sources.
         }
     }
 
