@@ -12,7 +12,7 @@ jobs:
   verify:
     if: vars.READIS_CI == 'true'
     runs-on: ubuntu-24.04
-    # .ci/run takes about 50 minutes on two cores.
+    # .ci/run takes about an hour on two cores.
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
