@@ -7,7 +7,7 @@ import readis.protocol.Bytes;
 final class BacklogText {
 
     /// No replica is attached, so nothing but the backlog's own size counts.
-    static final long NOBODY = Long.MAX_VALUE;
+    static final long NO_READER = Long.MAX_VALUE;
 
     private final ReplicationBacklog backlog;
 

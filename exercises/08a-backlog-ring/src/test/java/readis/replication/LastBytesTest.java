@@ -1,7 +1,7 @@
 package readis.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static readis.replication.BacklogText.NOBODY;
+import static readis.replication.BacklogText.NO_READER;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
@@ -17,8 +17,8 @@ class LastBytesTest {
     @Test
     void whatWasAppendedCanBeRead() {
         BacklogText text = new BacklogText(10, 0);
-        text.append("abc", NOBODY);
-        text.append("def", NOBODY);
+        text.append("abc", NO_READER);
+        text.append("def", NO_READER);
         assertThat(text.backlog().end()).isEqualTo(6);
         assertThat(text.from(0)).isEqualTo("abcdef");
         assertThat(text.from(4)).isEqualTo("ef");
@@ -28,7 +28,7 @@ class LastBytesTest {
     void theOldestBytesAreForgottenFirst() {
         BacklogText text = new BacklogText(10, 0);
         for (char letter = 'a'; letter <= 'z'; letter++) {
-            text.append(String.valueOf(letter), NOBODY);
+            text.append(String.valueOf(letter), NO_READER);
         }
         assertThat(text.backlog().start()).isEqualTo(16);
         assertThat(text.from(16)).isEqualTo("qrstuvwxyz");
@@ -37,7 +37,7 @@ class LastBytesTest {
     @Test
     void aReplicaGetsNoMoreThanItAsksFor() {
         BacklogText text = new BacklogText(10, 0);
-        text.append("abcdefgh", NOBODY);
+        text.append("abcdefgh", NO_READER);
         ByteBuffer piece = text.backlog().read(2, 3);
         assertThat(piece.remaining()).isEqualTo(3);
         assertThat((char) piece.get()).isEqualTo('c');
@@ -48,7 +48,7 @@ class LastBytesTest {
         BacklogText text = new BacklogText(4096, 0);
         String all = BacklogText.letters(10_000);
         for (int i = 0; i < all.length(); i += 100) {
-            text.append(all.substring(i, i + 100), NOBODY);
+            text.append(all.substring(i, i + 100), NO_READER);
         }
         assertThat(text.from(all.length() - 4096)).isEqualTo(all.substring(all.length() - 4096));
     }
@@ -56,7 +56,7 @@ class LastBytesTest {
     @Test
     void placesCountFromTheBeginningOfTheStreamAndNotOfTheBacklog() {
         BacklogText text = new BacklogText(10, 5_000_000_000L);
-        text.append("abc", NOBODY);
+        text.append("abc", NO_READER);
         assertThat(text.backlog().start()).isEqualTo(5_000_000_000L);
         assertThat(text.from(5_000_000_001L)).isEqualTo("bc");
     }
@@ -64,9 +64,9 @@ class LastBytesTest {
     @Test
     void ofACommandThatIsLongerThanTheBacklogItsEndIsKept() {
         BacklogText text = new BacklogText(100, 0);
-        text.append("short", NOBODY);
+        text.append("short", NO_READER);
         String all = BacklogText.letters(9_000);
-        text.append(all, NOBODY);
+        text.append(all, NO_READER);
         assertThat(text.backlog().start()).isEqualTo(8_905);
         assertThat(text.from(8_905)).isEqualTo(all.substring(8_900));
     }
@@ -76,7 +76,7 @@ class LastBytesTest {
         long growth = Heap.growth(new ReplicationBacklog(100, 0), backlog -> {
             byte[] piece = new byte[1000];
             for (int i = 0; i < 16_000; i++) {
-                backlog.append(ByteBuffer.wrap(piece), NOBODY);
+                backlog.append(ByteBuffer.wrap(piece), NO_READER);
             }
         });
         assertThat(growth).as("bytes that a backlog of 100 bytes holds after 16 MB").isLessThan(4_000_000);
@@ -85,7 +85,7 @@ class LastBytesTest {
     @Test
     void aReadCopiesNothing() {
         BacklogText text = new BacklogText(4000, 0);
-        text.append(BacklogText.letters(4000), NOBODY);
+        text.append(BacklogText.letters(4000), NO_READER);
         ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long read = 0;
         long before = thread.getCurrentThreadAllocatedBytes();

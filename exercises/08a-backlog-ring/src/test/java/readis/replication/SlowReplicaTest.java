@@ -1,7 +1,7 @@
 package readis.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static readis.replication.BacklogText.NOBODY;
+import static readis.replication.BacklogText.NO_READER;
 
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -32,7 +32,7 @@ class SlowReplicaTest {
     @Test
     @Task(2)
     void theRingCanGrowAfterItHasWrappedAround() {
-        appendWhileNeeded(NOBODY);
+        appendWhileNeeded(NO_READER);
         appendWhileNeeded(ALL.length());
         assertThat(text.from(ALL.length())).isEqualTo(ALL);
     }
@@ -51,7 +51,7 @@ class SlowReplicaTest {
     @Task(2)
     void theRingIsShortAgainWhenItHasCaughtUp() {
         appendWhileNeeded(0);
-        text.append("xyz", NOBODY);
+        text.append("xyz", NO_READER);
         assertThat(text.backlog().start()).isEqualTo(29_903);
         assertThat(text.backlog().capacity()).isLessThanOrEqualTo(4096);
         assertThat(text.from(29_903)).isEqualTo(ALL.substring(29_903) + "xyz");
@@ -61,7 +61,7 @@ class SlowReplicaTest {
     @Task(3)
     void theRingIsShortAgainAsSoonAsTheReplicaIsGone() {
         appendWhileNeeded(0);
-        text.backlog().trim(NOBODY);
+        text.backlog().trim(NO_READER);
         assertThat(text.backlog().start()).isEqualTo(29_900);
         assertThat(text.backlog().capacity()).isLessThanOrEqualTo(4096);
         assertThat(text.from(29_900)).isEqualTo(ALL.substring(29_900));
@@ -79,7 +79,7 @@ class SlowReplicaTest {
     @Test
     @Task(3)
     void whatIsForgottenDoesNotComeBack() {
-        text.append(ALL.substring(0, 1000), NOBODY);
+        text.append(ALL.substring(0, 1000), NO_READER);
         text.backlog().trim(0);
         assertThat(text.backlog().start()).isEqualTo(900);
     }
@@ -87,13 +87,13 @@ class SlowReplicaTest {
     @Test
     @Task(2)
     void theMemoryIsFreedWhenItHasCaughtUp() {
-        assertIsFreedBy(backlog -> backlog.append(ByteBuffer.allocate(1), NOBODY));
+        assertIsFreedBy(backlog -> backlog.append(ByteBuffer.allocate(1), NO_READER));
     }
 
     @Test
     @Task(3)
     void theMemoryIsFreedWhenItIsGone() {
-        assertIsFreedBy(backlog -> backlog.trim(NOBODY));
+        assertIsFreedBy(backlog -> backlog.trim(NO_READER));
     }
 
     private void assertIsFreedBy(Consumer<ReplicationBacklog> release) {
