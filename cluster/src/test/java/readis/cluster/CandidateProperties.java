@@ -105,6 +105,15 @@ class CandidateProperties {
         assertThat(untilRequest(node)).isBetween(501L, 1000L);
         node.from("c").epoch(5).send(MessageType.AUTH_ACK);
         assertThat(node.map.isMine(0)).isFalse();
+    }
+
+    @Example
+    void aStalledElectionLogsWhy() {
+        ScriptedNode node = candidate(FAILED);
+        node.from("b").send(MessageType.AUTH_ACK);
+        node.advance(4 * ScriptedNode.TIMEOUT);
+        untilRequest(node);
+        node.from("c").epoch(5).send(MessageType.AUTH_ACK);
         assertThat(node.log).filteredOn(line -> line.matches("(Currently|Needed).*")).containsExactly(
                 "Currently unable to failover: Failover attempt expired.",
                 "Needed quorum: 2. Number of votes received so far: 1",
