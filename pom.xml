@@ -593,7 +593,8 @@
               <features>
                 <feature>+sample(percent[${pit.percent}] seed[${seed}])</feature>
               </features>
-              <excludedTestClasses>*Oracle*,${pit.without}</excludedTestClasses>
+              <!-- The tests of failure reports need shrinking, which is off below. -->
+              <excludedTestClasses>*Oracle*,readis.failures.*,${pit.without}</excludedTestClasses>
               <excludedGroups>long,ci,oracle</excludedGroups>
               <threads>1</threads>
               <failWhenNoMutations>false</failWhenNoMutations>
