@@ -44,12 +44,7 @@ class InvalidationProperties {
     @BeforeTry
     void createServer() {
         isInTransaction = false;
-        server = new Studio() {
-            @Override
-            protected boolean withKeys() {
-                return true;
-            }
-
+        server = new KeyStudio() {
             @Override
             protected boolean isInTransaction(Session session) {
                 return isInTransaction;

@@ -18,12 +18,7 @@ import readis.protocol.command.Directive;
 /// `notify-keyspace-events`, with real commands as the source of events.
 class NotificationSettingTest {
 
-    private final Studio server = new Studio() {
-        @Override
-        protected boolean withKeys() {
-            return true;
-        }
-    };
+    private final Studio server = new KeyStudio();
     private final Directive<String> setting = server.messages().notifications().classes();
 
     /// All letters are tried on one server, because the setting can change at any time.

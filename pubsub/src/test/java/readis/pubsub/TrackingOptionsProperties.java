@@ -18,19 +18,7 @@ import readis.protocol.RespVersion;
 
 /// Every combination of the options of CLIENT TRACKING in every state: the reply, the new state, and which changes are
 /// then reported to which client.
-class TrackingOptionsProperties {
-
-    private static final int READER = 1;
-    private static final int TARGET = 2;
-    private static final int WRITER = 3;
-
-    private final Studio server = new Studio() {
-        @Override
-        protected boolean withKeys() {
-            return true;
-        }
-    };
-    private final long target = server.session(TARGET).id();
+class TrackingOptionsProperties extends TrackingClients {
 
     @Property(generation = GenerationMode.EXHAUSTIVE)
     @Law("PUB-6")

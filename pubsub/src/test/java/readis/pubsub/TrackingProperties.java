@@ -19,13 +19,6 @@ import readis.protocol.RespVersion;
 /// Laws PUB-6 and PUB-7: clients that keep copies hear when one is out of date, and nothing else.
 class TrackingProperties {
 
-    private static class KeyStudio extends Studio {
-        @Override
-        protected boolean withKeys() {
-            return true;
-        }
-    }
-
     private static final String SLEEP = "(sleeps)";
 
     @Property(tries = 500)

@@ -12,19 +12,7 @@ import readis.protocol.ReplyText;
 import readis.protocol.RespVersion;
 
 /// CLIENT TRACKING with REDIRECT, which sends invalidations to a second connection.
-class TrackingRedirectTest {
-
-    private static final int READER = 1;
-    private static final int TARGET = 2;
-    private static final int WRITER = 3;
-
-    private final Studio server = new Studio() {
-        @Override
-        protected boolean withKeys() {
-            return true;
-        }
-    };
-    private final long target = server.session(TARGET).id();
+class TrackingRedirectTest extends TrackingClients {
 
     @Test
     void aResp2TargetReceivesInvalidationsOnlyWhileSubscribed() {
