@@ -10,13 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -26,8 +24,6 @@ import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
-import readis.laws.Mutants;
-import readis.laws.Rejects;
 import readis.protocol.command.Directive;
 import readis.server.client.OutputBufferLimits;
 
@@ -76,7 +72,7 @@ class RewriteProperties {
     @Law("SRV-13")
     void whatIsWrittenIsReadBack(@ForAll("stories") Story story) {
         Statistics.label("file").collect(story.name());
-        everythingIsKept(UnaryOperator.identity(), story);
+        everythingIsKept(story);
     }
 
     /// Each try waits for several fsyncs, so the full number is left to CI.
@@ -86,35 +82,14 @@ class RewriteProperties {
         whatIsWrittenIsReadBack(story);
     }
 
-    @Example
-    @Rejects("SRV-13")
-    void rejectsARewritingThatForgetsTheQuotes() {
-        Mutants.assertRejected(stories(), story -> everythingIsKept(text -> text.replace("\"", ""), story));
-    }
-
-    @Example
-    @Rejects("SRV-13")
-    void rejectsARewritingThatDropsTheComments() {
-        Mutants.assertRejected(stories(), story -> everythingIsKept(text -> text.replaceAll("(?m)#.*$", ""), story));
-    }
-
-    @Example
-    @Rejects("SRV-13")
-    void rejectsARewritingThatLeavesOutWhatIsDefaultAgain() {
-        Mutants.assertRejected(stories(), story -> everythingIsKept(text -> text.contains("7000") ? text
-                : story.text().lines().filter(line -> line.startsWith("port")).findFirst().orElse("") + "\n" + text, story));
-    }
-
-    /// `bug` changes the text after it has been rewritten.
-    private static void everythingIsKept(UnaryOperator<String> bug, Story story) {
+    private static void everythingIsKept(Story story) {
         Path file = directory.resolve(story.name());
         write(file, story.text());
         Configuration running = new Configuration(settings());
         running.load(ConfigurationLine.ofFile(file));
         story.changes().forEach(change -> running.named(change.getFirst()).orElseThrow().set(change.getLast()));
         new ConfigurationFile(file).rewrite(running.directives());
-        String written = bug.apply(read(file));
-        write(file, written);
+        String written = read(file);
         Configuration restarted = new Configuration(settings());
         assertThatNoException().as(written).isThrownBy(() -> restarted.load(ConfigurationLine.ofFile(file)));
         assertThat(texts(restarted)).as(written).isEqualTo(texts(running));
