@@ -24,7 +24,8 @@ class WatchProperties {
     /// Missing, persistent, with a TTL, and expired but not yet deleted: 2 ms pass after the setup.
     private static final List<String> STATES = List.of("DEL a", "SET a x", "SET a x PX 3", "SET a x PX 1");
     private static final List<String> EVENTS =
-            List.of("GET a", "SET a x", "SET a x PX 1", "SET b x", "DEL a", "FLUSHDB", "SWAPDB 0 1", "SELECT 1", "(2 ms)");
+            List.of("GET a", "SET a x", "SET a x PX 1", "SET b x", "DEL a", "FLUSHDB", "SWAPDB 0 1", "SWAPDB 1 0",
+                    "SELECT 1", "(2 ms)");
 
     /// The key `a` of database 1 has a state too, which SWAPDB brings into the watched database.
     @Property(generation = GenerationMode.EXHAUSTIVE)

@@ -42,6 +42,7 @@ class StreamBuilderTest {
         });
         for (StreamValue same : List.of(builder.build(), (StreamValue) stream.copy())) {
             assertThat(new StreamReport(same).full(0)).isEqualTo(new StreamReport(stream).full(0));
+            assertThat(same.weight()).isEqualTo(stream.copy().weight());
         }
     }
 
