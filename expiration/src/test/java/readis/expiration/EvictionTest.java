@@ -108,7 +108,7 @@ class EvictionTest {
 
     @Test
     void theTimeOverTheLimitIsAddedUp() {
-        long[] nanos = {0};
+        long[] nanos = {Duration.ofHours(1).toNanos()};
         Pressure pressure = new Pressure(EvictionPolicy.NOEVICTION, -1, () -> nanos[0]);
         pressure.ask("DBSIZE");
         nanos[0] += Duration.ofMillis(5).toNanos();
