@@ -29,6 +29,7 @@ final class TagNode implements ModuleHarness {
     boolean isReplica;
     boolean isReachable = true;
     boolean hasSlots = true;
+    Optional<Reply.Error> refusal = Optional.empty();
     private final List<TagNode> nodes;
     private final Conversation storage = new Conversation(Rooms.STORAGE);
 
@@ -108,6 +109,11 @@ final class TagNode implements ModuleHarness {
     @Override
     public InstantSource clock() {
         return storage.clock();
+    }
+
+    @Override
+    public Optional<Reply.Error> refusal(Request request) {
+        return refusal;
     }
 
     @Override

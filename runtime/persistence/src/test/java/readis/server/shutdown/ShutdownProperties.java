@@ -88,6 +88,7 @@ class ShutdownProperties {
                 : saves && isDiskFull && !words.contains("force") ? FAILED : "";
         assertThat(reply).isEqualTo(error.isEmpty() ? Reply.NONE : Reply.error(error));
         assertThat(fixture.shutdown.isStopping()).isEqualTo(error.isEmpty());
+        assertThat(fixture.shutdown.isEnding()).isEqualTo(error.isEmpty());
         assertThat(fixture.hasSaved()).isEqualTo(error.isEmpty() && saves && !isDiskFull);
     }
 
@@ -95,6 +96,16 @@ class ShutdownProperties {
     Arbitrary<String> options() {
         return Arbitraries.of("", "save", "nosave", "force", "save force", "nosave now", "save nosave", "abort", "abort now",
                 "x");
+    }
+
+    @Example
+    void aStopRequestEndsTheServerEvenIfItCannotSave() {
+        Fixture fixture = new Fixture("save 60 1");
+        fixture.server.fillDisk();
+
+        fixture.shutdown.requestStop();
+
+        assertThat(fixture.shutdown.isEnding()).isTrue();
     }
 
     enum End { REPLICAS_CATCH_UP, TIMEOUT, ABORT, SIGINT, SIGTERM, SAVE_FAILS }

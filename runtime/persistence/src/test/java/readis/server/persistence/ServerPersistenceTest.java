@@ -1,0 +1,47 @@
+package readis.server.persistence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import readis.persistence.LosingDisk;
+import readis.protocol.Bytes;
+import readis.storage.strings.StringValue;
+
+/// What the rest of the server asks of persistence.
+class ServerPersistenceTest {
+
+    /// The dispatcher skips a gate that is not in use.
+    @ParameterizedTest
+    @CsvSource({"save, no, false", "save 60 1, no, true", "save, yes, true", "save 60 1, yes, true"})
+    void theWriteErrorGateIsInUseWithEitherKindOfFile(String save, String appendOnly, boolean isInUse) {
+        assertThat(PersistentServer.on(new LosingDisk(), save, "appendonly " + appendOnly).writeErrors.isInUse())
+                .isEqualTo(isInUse);
+    }
+
+    @Test
+    void reloadingACorruptAofFails() {
+        PersistentServer server = PersistentServer.on(new LosingDisk(), "appendonly yes");
+        server.machine.put(LosingDisk.root().resolve("appendonlydir/appendonly.aof.1.incr.aof"),
+                Bytes.of("garbage\r\n").toArray());
+
+        assertThat(server.files.reloadAof()).isFalse();
+    }
+
+    @Test
+    void dirIsNormalizedAtTheStart() {
+        LosingDisk machine = new LosingDisk();
+        Path roundabout = LosingDisk.root().resolve(".");
+        machine.createDirectory(roundabout);
+
+        assertThat(PersistentServer.on(machine, "dir " + roundabout).files.directory().path()).isEqualTo(LosingDisk.root());
+    }
+
+    /// One byte for the length, as in `serializedlength` of DEBUG OBJECT.
+    @Test
+    void theSavedLengthOfAStringIncludesItsPrefix() {
+        assertThat(PersistentServer.on(new LosingDisk()).files.savedLength(StringValue.of(Bytes.of("hello")))).isEqualTo(6);
+    }
+}
