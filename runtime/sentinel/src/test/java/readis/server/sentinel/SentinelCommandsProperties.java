@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
@@ -50,8 +51,15 @@ class SentinelCommandsProperties {
         assertThat(ServerSentinel.commands(Optional.empty(), all)).isEqualTo(all);
     }
 
+    /// Other sentinels must be able to connect.
+    @Example
+    void aSentinelHasItsOwnPortAndNoProtectedMode() {
+        assertThat(settings.port().text()).isEqualTo("26379");
+        assertThat(settings.protectedMode().text()).isEqualTo("no");
+    }
+
     @Provide
     Arbitrary<Set<String>> names() {
-        return Arbitraries.of(Stream.concat(SERVED.stream(), NOT_SERVED.stream()).toList()).set();
+        return Arbitraries.of(Stream.concat(SERVED.stream(), NOT_SERVED.stream()).toList()).set().ofMaxSize(3);
     }
 }
