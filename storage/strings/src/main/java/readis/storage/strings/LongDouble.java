@@ -21,6 +21,8 @@ public final class LongDouble {
     private static final int LARGEST_EXPONENT = 4932;
     private static final int SMALLEST_EXPONENT = -4951;
     private static final BigDecimal LIMIT = new BigDecimal(BigInteger.TWO.pow(16384));
+    /// 2^-16446, half of the smallest subnormal number. Up to this magnitude a number rounds to 0, which Redis refuses.
+    private static final BigDecimal UNDERFLOW = new BigDecimal(BigInteger.valueOf(5).pow(16446), 16446);
     private static final Pattern DECIMAL = Pattern.compile("[+-]?([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][+-]?[0-9]{1,9})?");
     private static final Pattern HEXADECIMAL = Pattern.compile(
             "([+-]?)0[xX](?=\\.?[0-9a-fA-F])([0-9a-fA-F]*)\\.?([0-9a-fA-F]*)(?:[pP]([+-]?[0-9]{1,9}))?");
@@ -51,7 +53,7 @@ public final class LongDouble {
         if (exponent > LARGEST_EXPONENT || exponent < SMALLEST_EXPONENT) {
             return Optional.empty();
         }
-        return Optional.of(round(exact)).filter(LongDouble::isFinite);
+        return inRange(exact);
     }
 
     /// `0x1.8p3`: sixteenths stand behind the point, and the exponent is one of 2.
@@ -67,7 +69,13 @@ public final class LongDouble {
         }
         BigDecimal factor = new BigDecimal(BigInteger.TWO.pow(Math.abs(power)));
         BigDecimal number = new BigDecimal(digits);
-        return Optional.of(round(power < 0 ? number.divide(factor) : number.multiply(factor))).filter(LongDouble::isFinite);
+        return inRange(power < 0 ? number.divide(factor) : number.multiply(factor));
+    }
+
+    /// `exact` rounded to 64 bits; empty if it underflows to 0 or overflows.
+    private static Optional<BigDecimal> inRange(BigDecimal exact) {
+        return exact.abs().compareTo(UNDERFLOW) > 0 ? Optional.of(round(exact)).filter(LongDouble::isFinite)
+                : Optional.empty();
     }
 
     /// The sum, rounded to 64 bits; empty when it is too large to be a number.
