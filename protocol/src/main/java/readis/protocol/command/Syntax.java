@@ -20,11 +20,14 @@ import java.util.regex.Pattern;
 /// | `name{text}` | an argument that documentation shows as `text` |
 /// | `name:key#2` | the same, found by that of the key specifications, the first being 0 |
 /// | `TOKEN` | a literal word |
-/// | `name:=`, `name:CH` | a literal sign, one of `=`, `~`, `*`, `$` and `""`, or word, with the name it has in COMMAND
-/// DOCS | | `TOKEN name` | an argument announced by a literal word | | `[...]`, `<...>` | optional, required group | | `a
-/// \| b` | inside a group: one of these | | `label=` | first in a group: the group's name; a choice must have one | |
-/// `item...` | repeated; of `TOKEN name...` only the name, of a group such as `[TOKEN name]...` all of it | | `item@6.2.0`
-/// | came with that version | | `item!2.8.12` | is deprecated since that version |
+/// | `name:=`, `name:CH` | a literal sign, one of `=`, `~`, `*`, `$` and `""`, or word, with its name in COMMAND DOCS |
+/// | `TOKEN name` | an argument announced by a literal word |
+/// | `[...]`, `<...>` | optional, required group |
+/// | `a \| b` | inside a group: one of these |
+/// | `label=` | first in a group: the group's name; a choice must have one |
+/// | `item...` | repeated; of `TOKEN name...` only the name, of a group such as `[TOKEN name]...` all of it |
+/// | `item@6.2.0` | came with that version |
+/// | `item!2.8.12` | is deprecated since that version |
 ///
 /// Arity, COMMAND DOCS, hints and the reference all follow from it (law PRO-7).
 public final class Syntax {
