@@ -73,6 +73,18 @@ class RestrictedAccessTest {
         assertThat(server.selected().size()).isZero();
     }
 
+    @Test
+    void aClientLeavesItsNamespaceWithItsUser() {
+        Session tenant = server.userOf("shop");
+        server.ask(tenant, Request.of("DBSIZE"));
+        assertThat(tenant.isConfined()).isTrue();
+
+        tenant.grant(Permissions.ALL);
+        server.ask(tenant, Request.of("DBSIZE"));
+
+        assertThat(tenant.isConfined()).isFalse();
+    }
+
     private void assertNothingWasDeleted() {
         assertThat(server.ask("NAMESPACES")).isEqualTo(Reply.array(Reply.bulk("shop")));
         assertThat(server.selected().size()).isEqualTo(2);

@@ -40,6 +40,26 @@ class ForwardedRequestsTest {
                 .contains(new TagMessage.Ack(TagMessage.Result.of(TagMessage.Outcome.DONE), "node1", Bytes.of("id")));
     }
 
+    @Test
+    void theClientWaitsForTheNodeTimeoutAndIsAnsweredOnce() {
+        asked.ask("INVALIDATE t");
+        assertThat(asked.keyspace().blockedClients().nextDeadline()).isEqualTo(asked.clock().millis() + 1000);
+
+        asked.timeOut();
+        assertThat(asked.module.timeoutReply(asked.client)).isEmpty();
+        asked.settleCluster();
+
+        assertThat(asked.replies).singleElement().asString().contains("no answer");
+    }
+
+    /// Otherwise a later timeout of the client, in BLPOP for example, would get this request's reply.
+    @Test
+    void aConfirmedRequestIsForgotten() {
+        settled("INVALIDATE t");
+
+        assertThat(asked.module.timeoutReply(asked.client)).isEmpty();
+    }
+
     private Reply settled(String line) {
         asked.ask(line);
         asked.settleCluster();

@@ -11,7 +11,9 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.CommandTable;
 import readis.protocol.command.Session;
+import readis.storage.Conversation;
 import readis.storage.HandClock;
+import readis.storage.HiddenExpiry;
 import readis.storage.Keyspace;
 import readis.storage.SipHash;
 
@@ -53,6 +55,20 @@ class TagUpkeepTest {
         assertThat(ask("INVALIDATE t")).isEqualTo(Reply.integer(0));
 
         assertThat(ask("TAGCOUNT u")).isEqualTo(Reply.integer(0));
+    }
+
+    /// A replica keeps an expired key until its master deletes it, and the master may extend its TTL instead.
+    @Test
+    void anExpiredKeyThatMayNotBeDeletedKeepsItsTags() {
+        Tagging module = new Tagging();
+        Conversation replica = new Conversation(TaggingHarness.rooms(() -> module), HiddenExpiry::new);
+        replica.ask("SETTAG a 1 PX 5 t");
+        replica.pass(6);
+
+        replica.ask("INVALIDATE t");
+
+        assertThat(replica.keyspace().databases().getFirst().size()).isOne();
+        assertThat(module.saved(replica.keyspace().databases().getFirst().contents(), Bytes.of("a"))).hasSize(1);
     }
 
     private Reply ask(String line) {

@@ -21,6 +21,37 @@ class ServerPersistenceTest {
                 .isEqualTo(isInUse);
     }
 
+    @ParameterizedTest
+    @CsvSource({"always, true", "everysec, false"})
+    void onlyAppendfsyncAlwaysWaitsForTheDisk(String policy, boolean waits) {
+        assertThat(PersistentServer.on(new LosingDisk(), "appendonly yes", "appendfsync " + policy).files.syncsAlways())
+                .isEqualTo(waits);
+    }
+
+    @Test
+    void aScheduledRewriteBeginsAtTheNextTick() {
+        PersistentServer server = PersistentServer.on(new LosingDisk(), "appendonly yes");
+        server.run("MULTI", "BGREWRITEAOF", "EXEC");
+        assertThat(server.info("aof_rewrites")).isEqualTo("0");
+
+        server.runFor(100);
+
+        assertThat(server.info("aof_rewrites")).isEqualTo("1");
+    }
+
+    @Test
+    void aBackgroundSaveIsReportedAndKeepsTheLoopAwake() {
+        PersistentServer server = PersistentServer.on(new LosingDisk());
+        server.run("MSET a 1 b 2");
+        assertThat(server.files.hasSnapshotWork()).isFalse();
+
+        server.connect().send("BGSAVE");
+
+        assertThat(server.files.hasSnapshotWork()).isTrue();
+        assertThat(server.info("current_save_keys_total")).isEqualTo("2");
+        assertThat(server.info("loading")).isEqualTo("0");
+    }
+
     @Test
     void reloadingACorruptAofFails() {
         PersistentServer server = PersistentServer.on(new LosingDisk(), "appendonly yes");

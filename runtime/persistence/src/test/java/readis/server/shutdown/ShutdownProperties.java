@@ -108,6 +108,22 @@ class ShutdownProperties {
         assertThat(fixture.shutdown.isEnding()).isTrue();
     }
 
+    @Example
+    void anAbortDoesNotAnswerTheClientsOfAnEarlierShutdown() {
+        Fixture fixture = new Fixture("save");
+        fixture.laggingReplica();
+        TestClient first = fixture.server.connect();
+        first.send("SHUTDOWN");
+        fixture.server.run("SHUTDOWN ABORT");
+        assertThat(first.takeReceived()).containsExactly(Reply.error(FAILED));
+        first.send("BLPOP queue 0");
+
+        fixture.server.connect().send("SHUTDOWN");
+        assertThat(fixture.server.run("SHUTDOWN ABORT")).isEqualTo("OK");
+
+        assertThat(first.takeReceived()).isEmpty();
+    }
+
     enum End { REPLICAS_CATCH_UP, TIMEOUT, ABORT, SIGINT, SIGTERM, SAVE_FAILS }
 
     @Property
