@@ -43,7 +43,7 @@ class SimulatorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4-offsets-1", "4-offsets-2", "4-best-is-down"})
+    @ValueSource(strings = {"4-offsets-1", "4-offsets-2", "4-best-is-down", "4-restarted"})
     @Task(4)
     void theReplicaWithTheMostDataWins(String script) {
         assertPasses(script);

@@ -27,7 +27,7 @@ public final class FailoverProtocol implements Failover {
     public void tick() {
         host.peers().forEach(detector::check);
         Optional<Node> master = host.myself().master().filter(Node::isVoter)
-                .filter(node -> node.health() == Health.FAILED || host.isFailoverRequested());
+                .filter(node -> host.isFailoverRequested() || (node.health() == Health.FAILED && !host.isDataTooOld()));
         campaign = master.map(node -> campaign.filter(running -> running.isStillFor(node))
                 .orElseGet(() -> new Campaign(node)));
         campaign.ifPresent(Campaign::advance);

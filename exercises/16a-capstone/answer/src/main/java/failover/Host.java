@@ -36,6 +36,10 @@ public interface Host {
     /// Whether an operator's CLUSTER FAILOVER wants this replica to take over now, although its master may be up.
     boolean isFailoverRequested();
 
+    /// Whether this replica has been without a link to its master for longer than `cluster-replica-validity-factor` allows,
+    /// or ever since it started.
+    boolean isDataTooOld();
+
     /// The highest epoch that this node has seen. Every message carries it, and it survives a restart.
     long epoch();
 

@@ -132,6 +132,12 @@ final class FailoverAdapter implements Host {
     }
 
     @Override
+    public boolean isDataTooOld() {
+        long factor = cluster.settings().validityFactor().value();
+        return factor != 0 && cluster.host().masterSilence() > cluster.host().masterPingPeriod() + timeout() * (factor + 1);
+    }
+
+    @Override
     public long epoch() {
         return cluster.map().epochs().current();
     }
