@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import readis.persistence.rdb.ReplicationPosition;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
@@ -84,6 +85,13 @@ public final class ServerInspector {
             case StringValue string -> (long) string.length();
             default -> 0L;
         }).orElse(0L);
+    }
+
+    /// The milliseconds until a key of database 0 expires, by the clock that commands see; empty if it has no TTL.
+    public OptionalLong timeToLive(Bytes key) {
+        long deadline = server.keyspace().databases().getFirst().contents().deadline(key);
+        return deadline == Value.NEVER ? OptionalLong.empty()
+                : OptionalLong.of(deadline - server.clientServices().clock().millis());
     }
 
     /// A key of database 0 in a few characters: the start of a string, or else the type, with the length of a list.

@@ -27,6 +27,7 @@ record BusMessage(ByteBuffer bytes) {
     private static final int GOSSIP_LENGTH = 104;
     private static final int GOSSIP_FLAGS_OFFSET = 98;
     private static final int MASTER_FLAG = 1;
+    private static final int FORCE_ACK_FLAG = 2;
     private static final int PFAIL_OR_FAIL_FLAGS = 4 | 8;
 
     boolean isWellFormed() {
@@ -59,6 +60,11 @@ record BusMessage(ByteBuffer bytes) {
 
     boolean isFromMaster() {
         return (bytes.getChar(2250) & MASTER_FLAG) != 0;
+    }
+
+    /// Whether a vote request is part of a manual failover.
+    boolean isForced() {
+        return (bytes.get(2253) & FORCE_ACK_FLAG) != 0;
     }
 
     boolean claimsSlots() {

@@ -42,10 +42,17 @@ final class ClusterElections {
         byId.put(message.sender(), from);
         switch (message.type()) {
             case BusMessage.FAIL -> checkFail(from, message);
-            case BusMessage.AUTH_REQUEST -> candidacies.merge(from.name, message.currentEpoch(), Math::max);
+            case BusMessage.AUTH_REQUEST -> requested(from, message);
             case BusMessage.AUTH_ACK -> world.elections.cast(new Election("", message.currentEpoch()), from.name, to.name);
             default -> { }
         }
+    }
+
+    private void requested(Node candidate, BusMessage message) {
+        if (message.currentEpoch() > candidacies.getOrDefault(candidate.name, 0L) && !message.isForced()) {
+            candidate.monitor.dataAge.requestedVotes();
+        }
+        candidacies.merge(candidate.name, message.currentEpoch(), Math::max);
     }
 
     void arrived(Node from, Node to, BusMessage message) {

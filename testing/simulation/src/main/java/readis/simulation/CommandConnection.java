@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.function.Consumer;
 import readis.protocol.Bytes;
@@ -52,6 +53,17 @@ final class CommandConnection implements Wire.Connection {
         link.ifPresentOrElse(open -> open.fromReplica(command, onArrival), () -> unanswered.add(command));
         if (client.isSentinel()) {
             world.sentinelElections.sent(client, server, command);
+        } else if (command.getFirst().equals("RESTORE-ASKING")) {
+            checkMigratedTtl(command.get(1), Long.parseLong(command.get(2)));
+        }
+    }
+
+    /// Law SIM-12. MIGRATE still blocks the source, so its key and its clock are as they were when it began.
+    private void checkMigratedTtl(String key, long sent) {
+        OptionalLong left = client.inspector().timeToLive(Bytes.ofLatin1(key));
+        if (sent != (left.isPresent() ? Math.max(1, left.getAsLong()) : 0)) {
+            world.violate("migration: %s sent %s to %s with a TTL of %d ms, but it had %s".formatted(
+                    client.name, key, server.name, sent, left.isPresent() ? left.getAsLong() + " ms left" : "none"));
         }
     }
 

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import readis.persistence.Disk;
 import readis.protocol.Reply;
 import readis.simulation.Lineage.Position;
@@ -66,6 +68,17 @@ final class Confirmations {
             if (!counts.getFirst().equals(Reply.integer(0))) {
                 promisedOnDisk(append.token(), "WAITAOF");
             }
+        }
+    }
+
+    /// WAIT and WAITAOF may return less than was asked for only after their timeout.
+    void returned(String command, Reply reply, long millis) {
+        List<Long> asked = Stream.of(command.split(" ")).skip(1).map(Long::valueOf).toList();
+        List<Reply> counts = reply instanceof Reply.Array(List<Reply> items) ? items : List.of(reply);
+        boolean isShort = IntStream.range(0, counts.size())
+                .anyMatch(i -> counts.get(i) instanceof Reply.Int(long count) && count < asked.get(i));
+        if (isShort && millis < asked.getLast()) {
+            violate("answered %s with %s after %d ms, before the timeout".formatted(command, Client.text(reply), millis));
         }
     }
 

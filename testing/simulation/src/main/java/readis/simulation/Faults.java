@@ -52,7 +52,7 @@ record Faults(World world) {
             case "restart" -> node.start();
             case "skew" -> node.skewClock(millis(argument));
             case "slow" -> node.slowDisk(millis(argument));
-            case "fill" -> node.fillDisk();
+            case "fill" -> node.fillDisk(words.size() > 2 ? FaultyDisk.Failing.FSYNCS : FaultyDisk.Failing.WRITES);
             default -> throw new IllegalArgumentException("unknown step " + verb);
         }
         if (verb.equals("pause") || verb.equals("skew")) {

@@ -12,6 +12,11 @@ import readis.persistence.Disk;
 /// A disk that can be full, and that reports each change to its [Node], which may then crash or stall.
 final class FaultyDisk extends CarelessDisk {
 
+    /// Where a full disk reports its error. A file system that allocates blocks late reports it only at the fsync.
+    enum Failing { NOTHING, WRITES, FSYNCS }
+
+    private static final String FULL = "No space left on device";
+
     private final Node node;
 
     /// The latest file opened under each name. An incremental AOF can begin as a draft and be renamed while it is open.
@@ -76,7 +81,7 @@ final class FaultyDisk extends CarelessDisk {
         /// A full disk takes half of the bytes before it fails.
         @Override
         public void write(ByteBuffer bytes) throws IOException {
-            int count = node.isDiskFull() ? bytes.remaining() / 2 : bytes.remaining();
+            int count = node.failing() == Failing.WRITES ? bytes.remaining() / 2 : bytes.remaining();
             file.write(bytes.slice(bytes.position(), count));
             if (isAof() && node.isUp()) {
                 node.monitor.confirmations
@@ -85,12 +90,15 @@ final class FaultyDisk extends CarelessDisk {
             bytes.position(bytes.position() + count);
             node.didIo();
             if (bytes.hasRemaining()) {
-                throw new IOException("No space left on device");
+                throw new IOException(FULL);
             }
         }
 
         @Override
         public void sync() throws IOException {
+            if (node.failing() == Failing.FSYNCS) {
+                throw new IOException(FULL);
+            }
             file.sync();
             if (isAof()) {
                 node.monitor.confirmations.settled(this);

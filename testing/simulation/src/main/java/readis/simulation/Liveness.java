@@ -1,6 +1,7 @@
 package readis.simulation;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import readis.simulation.Lineage.Position;
 
@@ -26,25 +27,56 @@ record Liveness(World world, Resharding resharding) {
         });
     }
 
-    void checkRecovery() {
-        world.workload.slowDown();
+    /// Waits until the healed deployment is healthy again.
+    void awaitRecovery() {
+        world.workload.setQuiet(true);
         if (world.script.scenario() == Scenario.REPLICATION && !eventually(this::hasRoles, UNATTENDED_MS)
                 && world.script.steps().stream().anyMatch(step -> step.matches("(?i).*> (FAILOVER|REPLICAOF|SLAVEOF).*"))) {
             restoreRoles();
         }
-        await("a node or replication link is not up", this::hasLinks);
+        await("a node or replication link is not up", () -> hasLinks(world.nodes));
         if (world.isCluster()) {
-            await("an interrupted migration could not be repaired", () -> hasLinks() && resharding.repair());
+            await("an interrupted migration could not be repaired", () -> hasLinks(world.nodes) && resharding.repair());
         }
         await("no agreement on one master per shard with connected replicas", this::hasRoles);
         long since = world.now();
         await("a client cannot write", () -> world.workload.allWroteSince(since));
+        await("a replica sends no REPLCONF ACK", () -> hasRoles() && allAcknowledgedSince(since));
+        await("the sentinels did not agree on a config epoch", world.sentinelElections::agreeOnConfigEpochs);
+        await("a node with appendonly yes has no complete AOF", () -> world.dataNodes().stream().allMatch(this::hasAof));
+        world.workload.setQuiet(false);
+    }
+
+    /// Waits until the other nodes agree on a new master, while the old one stays down.
+    void awaitSuccessor(Node master) {
+        List<Node> others = world.nodes.stream().filter(node -> !node.equals(master)).toList();
+        if (!world.runUntil(() -> masterOf(master).isPresent() && hasRoles(others), RECOVERY_MS, POLL_MS)) {
+            timedOut("the other nodes did not agree on a successor of " + master.name);
+        }
+    }
+
+    /// The running master of the node's shard.
+    Optional<Node> masterOf(Node node) {
+        return world.masters().stream().filter(master -> master.monitor.shard().equals(node.monitor.shard())).findFirst();
+    }
+
+    /// Ends the run.
+    void checkRecovery() {
+        awaitRecovery();
         world.workload.stop();
         await("the replicas did not converge", () -> hasRoles() && hasConverged());
+        world.dataNodes().forEach(this::awaitFsync);
         if (world.violation().isEmpty()) {
             world.dataNodes().forEach(world.datasets::check);
             world.nodes.forEach(node -> node.monitor.checkSockets());
         }
+    }
+
+    /// Under load, each write causes the fsync of the one before. The last write must get one too.
+    private void awaitFsync(Node node) {
+        long offset = node.monitor.position().offset();
+        await(node.name + " did not fsync its last write", () -> !node.isUp() || node.inspector().syncedOffset() < 0
+                || node.inspector().setting("appendfsync").equals("no") || node.inspector().syncedOffset() >= offset);
     }
 
     /// Without Sentinel, nothing repairs roles that a command changed and a restart changed back.
@@ -57,17 +89,22 @@ record Liveness(World world, Resharding resharding) {
         }
     }
 
-    private boolean hasLinks() {
-        return world.nodes.stream().allMatch(Node::isUp) && world.dataNodes().stream()
+    private boolean hasLinks(List<Node> nodes) {
+        return nodes.stream().allMatch(Node::isUp) && nodes.stream().filter(node -> !node.isSentinel())
                 .allMatch(node -> node.isMaster() || node.monitor.field("master_link_status").equals("up"));
     }
 
-    private boolean hasRoles() {
-        return hasLinks() && (world.isCluster() ? servesAllSlots() : world.groups().stream().allMatch(this::hasOneMaster));
+    boolean hasRoles() {
+        return hasRoles(world.nodes);
     }
 
-    private boolean servesAllSlots() {
-        return resharding.allAgree() && world.nodes.stream().map(node -> node.report("CLUSTER", "INFO"))
+    private boolean hasRoles(List<Node> nodes) {
+        return hasLinks(nodes)
+                && (world.isCluster() ? servesAllSlots(nodes) : world.groups().stream().allMatch(this::hasOneMaster));
+    }
+
+    private boolean servesAllSlots(List<Node> nodes) {
+        return Resharding.allAgree(nodes) && nodes.stream().map(node -> node.report("CLUSTER", "INFO"))
                 .allMatch(info -> info.contains("cluster_state:ok") && info.contains("cluster_slots_ok:16384"));
     }
 
@@ -78,6 +115,17 @@ record Liveness(World world, Resharding resharding) {
                         + ":6379,slaves=" + (group.size() - 1) + ",sentinels=" + world.script.second().size()));
     }
 
+    private boolean allAcknowledgedSince(long time) {
+        return world.dataNodes().stream().allMatch(node -> node.isMaster() || world.dataNodes().stream()
+                .flatMap(master -> master.monitor.replicas.stream()).anyMatch(link -> link.hasAckSince(node, time)));
+    }
+
+    /// After repeated failures, the next rewrite may be an hour away.
+    private boolean hasAof(Node node) {
+        return node.isUp() && (node.inspector().setting("appendonly").equals("no") || node.hadFullDisk()
+                || node.inspector().syncedOffset() >= 0);
+    }
+
     private boolean hasConverged() {
         List<Position> positions = world.masters().stream().map(node -> node.monitor.position()).toList();
         return world.dataNodes().stream().allMatch(node -> positions.contains(node.monitor.position()));
@@ -85,8 +133,12 @@ record Liveness(World world, Resharding resharding) {
 
     void await(String failure, BooleanSupplier condition) {
         if (!eventually(condition, RECOVERY_MS)) {
-            world.violate("liveness: " + failure + " within " + RECOVERY_MS / 1000 + " s");
+            timedOut(failure);
         }
+    }
+
+    private void timedOut(String failure) {
+        world.violate("liveness: " + failure + " within " + RECOVERY_MS / 1000 + " s");
     }
 
     /// A disk that was full can still make a node exit, or refuse writes until its next save point.

@@ -13,7 +13,7 @@ import readis.simulation.Lineage.Position;
 final class Migration {
 
     private final Lineage lineage;
-    private final long start;
+    private long start;
 
     /// The replication ID of the master through which each shard takes part.
     private final Map<String, String> histories = new HashMap<>();
@@ -27,6 +27,11 @@ final class Migration {
 
     void involve(Position master) {
         histories.putIfAbsent(lineage.shard(master.id()), master.id());
+    }
+
+    /// Makes the move include an earlier one that has left keys behind.
+    void extendBackTo(long time) {
+        start = Math.min(start, time);
     }
 
     /// @param target where the target's history stands, with all the keys

@@ -26,6 +26,7 @@ final class Monitor {
     final SavedState saved;
     final Confirmations confirmations;
     final Isolation isolation;
+    final DataAge dataAge;
 
     /// The replication links on which this node is or was the master.
     final List<ReplicationLink> replicas = new ArrayList<>();
@@ -55,6 +56,7 @@ final class Monitor {
         saved = new SavedState(world, node);
         confirmations = new Confirmations(world, node);
         isolation = new Isolation(world, node);
+        dataAge = new DataAge(world, node);
         shard = node.name;
     }
 
@@ -157,6 +159,7 @@ final class Monitor {
             }
         }
         durability.roundEnded();
+        dataAge.roundEnded();
         if (world.isTracing) {
             role = hasLogged || isDue ? describeRole() : role;
             show(role + ", offset " + offset);
@@ -228,6 +231,7 @@ final class Monitor {
             savedSlots = world.isCluster() && !isInRound ? Optional.of(Resharding.slots(node)) : Optional.empty();
         }
         saved.stopping();
+        dataAge.stopping();
         confirmations.forget();
         isLoaded = false;
         hasRestarted = true;

@@ -15,6 +15,7 @@ import readis.server.Machine;
 import readis.server.ServerInspector;
 import readis.server.config.ConfigurationException;
 import readis.server.process.ServerMode;
+import readis.simulation.FaultyDisk.Failing;
 
 /// A machine with a disk and a clock, which outlives the crashes of its server.
 ///
@@ -36,7 +37,7 @@ final class Node implements Machine {
     private LosingDisk disk = new LosingDisk();
     private boolean isUp;
     private boolean isInRound;
-    private boolean isDiskFull;
+    private Failing failing = Failing.NOTHING;
     private boolean hadFullDisk;
     private long clockSkew;
     private long extraNanos;
@@ -101,8 +102,9 @@ final class Node implements Machine {
     void start() {
         if (!isUp) {
             isUp = true;
-            hadFullDisk = isDiskFull;
+            hadFullDisk = isDiskFull();
             stalledUntil = 0;
+            monitor.isolation.starting();
             schedule(() -> world.servers.start(mode, ip(), disk, settings, this));
         }
     }
@@ -193,13 +195,17 @@ final class Node implements Machine {
         return new FaultyDisk(files, this);
     }
 
-    void fillDisk() {
-        isDiskFull = true;
+    void fillDisk(Failing operations) {
+        failing = operations;
         hadFullDisk = true;
     }
 
+    Failing failing() {
+        return failing;
+    }
+
     boolean isDiskFull() {
-        return isDiskFull;
+        return failing != Failing.NOTHING;
     }
 
     /// Whether the disk has been full since the server started.
@@ -239,7 +245,7 @@ final class Node implements Machine {
 
     /// Ends all faults except clock skew, because correcting a clock would be another jump.
     void heal() {
-        isDiskFull = false;
+        failing = Failing.NOTHING;
         diskLatency = 0;
         stalledUntil = 0;
         dropFault();

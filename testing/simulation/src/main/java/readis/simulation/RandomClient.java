@@ -15,6 +15,10 @@ final class RandomClient {
 
     private static final long TIMEOUT_MS = 700;
 
+    /// INFO shows the offset before its own transaction. This many bytes later is inside the append: past a SELECT that may
+    /// precede it in the stream, and that a replica can apply alone.
+    private static final long INSIDE_APPEND = 25;
+
     private final World world;
     private final String name;
     private final String key;
@@ -104,10 +108,14 @@ final class RandomClient {
         if (!token.isEmpty() && world.random.nextInt(3) == 0) {
             commands.add(mix.nextWait(world.random));
         }
+        long skew = node.clockSkew();
         asked = Optional.empty();
         client = connections.computeIfAbsent(node, Node::connect);
         client.send(replies -> {
             completed(node, token, replies.subList(Math.min(exec, replies.size() - 1), replies.size()));
+            if (replies.size() > exec + 1 && node.clockSkew() == skew) {
+                node.monitor.confirmations.returned(commands.getLast(), replies.getLast(), world.now() - sentAt);
+            }
             redirect(replies, true);
         }, commands.toArray(String[]::new));
     }
@@ -128,7 +136,7 @@ final class RandomClient {
         if (!token.isEmpty()) {
             lastWrite = sentAt;
             master = node;
-            offset++; // the transaction enters the stream only after EXEC
+            offset += INSIDE_APPEND;
         }
         History.Operation operation = new History.Operation(key, token, node.name,
                 Client.field(info, "role").equals("master"), new Position(Client.field(info, "master_replid"), offset),

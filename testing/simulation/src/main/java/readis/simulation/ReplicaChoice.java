@@ -2,9 +2,11 @@ package readis.simulation;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import readis.protocol.Reply;
 
 /// Checks that a sentinel selects the replica that loses least: by priority, then by offset, as the INFO replies that
@@ -21,6 +23,9 @@ final class ReplicaChoice {
 
     private final World world;
     private final Map<List<Node>, Report> reports = new HashMap<>();
+
+    /// Each sentinel with a replica that it has logged as down. Its flags may be newer than the line that is being logged.
+    private final Set<List<Node>> down = new HashSet<>();
 
     ReplicaChoice(World world) {
         this.world = world;
@@ -43,10 +48,19 @@ final class ReplicaChoice {
 
     /// No message shows the moment of the choice: `+selected-slave slave NAME HOST PORT @ MASTER ...`.
     void logged(Node sentinel, String line) {
-        if (line.startsWith("+selected-slave ")) {
-            List<String> words = List.of(line.split(" "));
-            world.find(words.get(3)).ifPresent(chosen -> report(sentinel, chosen)
-                    .ifPresent(report -> check(sentinel, words.get(6), chosen, report)));
+        List<String> words = List.of(line.split(" "));
+        if (words.size() > 6 && words.get(1).equals("slave")) {
+            world.find(words.get(3)).ifPresent(replica -> logged(sentinel, words.getFirst(), replica, words.get(6)));
+        }
+    }
+
+    private void logged(Node sentinel, String event, Node replica, String master) {
+        switch (event) {
+            case "+sdown" -> down.add(List.of(sentinel, replica));
+            case "-sdown", "+slave" -> down.remove(List.of(sentinel, replica));
+            case "+selected-slave" -> report(sentinel, replica)
+                    .ifPresent(report -> check(sentinel, master, replica, report));
+            default -> { }
         }
     }
 
@@ -72,6 +86,7 @@ final class ReplicaChoice {
                 .map(replica -> List.of(Client.text(replica).split(" ")))
                 .filter(words -> words.get(words.indexOf("flags") + 1).equals("slave") && words.contains("info-refresh")
                         && Long.parseLong(words.get(words.indexOf("info-refresh") + 1)) < FRESH_MS)
-                .flatMap(words -> world.find(words.get(words.indexOf("ip") + 1)).stream()).toList();
+                .flatMap(words -> world.find(words.get(words.indexOf("ip") + 1)).stream())
+                .filter(replica -> !down.contains(List.of(sentinel, replica))).toList();
     }
 }

@@ -42,6 +42,7 @@ final class ReplicationLink {
     private long applied = -1;
     private long synced = -1;
     private long lastContact;
+    private long lastAck = -1;
 
     /// @param reply `CONTINUE id` or `FULLRESYNC id offset`
     ReplicationLink(World world, Node master, Node replica, List<String> psync, String reply) {
@@ -149,9 +150,14 @@ final class ReplicationLink {
         covered.values().forEach(token -> replica.monitor.confirmations.promisedOnDisk(token, "REPLCONF ACK ... FACK"));
         covered.clear();
         onArrival.accept(() -> {
+            lastAck = world.now();
             applied = Math.max(applied, claimed);
             synced = Math.max(synced, claimedSynced);
         });
+    }
+
+    boolean hasAckSince(Node node, long time) {
+        return node.equals(replica) && lastAck >= time;
     }
 
     void heardFromReplica() {

@@ -42,9 +42,16 @@ final class Resharding {
         return owners;
     }
 
-    boolean allAgree() {
-        return world.nodes.stream().allMatch(Node::isUp)
-                && world.nodes.stream().map(Resharding::slots).distinct().count() == 1;
+    static boolean allAgree(List<Node> nodes) {
+        return nodes.stream().allMatch(Node::isUp) && nodes.stream().map(Resharding::slots).distinct().count() == 1;
+    }
+
+    private boolean allAgree() {
+        return allAgree(world.nodes);
+    }
+
+    boolean hasOpenSlot() {
+        return !open.isEmpty();
     }
 
     private static String id(Node node) {
@@ -99,6 +106,9 @@ final class Resharding {
     /// Stray keys are left over from an earlier move, which the restart of their master has undone in part.
     private void reopen(String slot, Node master) {
         long start = moves(slot, master).flatMap(List::stream).mapToLong(Migration::start).min().orElse(world.now());
+        if (open.containsKey(slot) && !open.get(slot).shards().contains(master.monitor.shard())) {
+            open.get(slot).extendBackTo(start);
+        }
         Migration move = markOpen(slot, master, start);
         owner(slot).ifPresent(owner -> move.involve(owner.monitor.position()));
     }
@@ -147,12 +157,20 @@ final class Resharding {
     boolean repair() {
         List<Node> masters = world.masters();
         masters.forEach(master -> importedBy(master).forEach(slot -> reopen(slot, master)));
-        open.keySet().forEach(slot -> announceOwner(slot, masters));
+        for (String slot : List.copyOf(open.keySet())) {
+            masters.stream().filter(master -> hasStrayKeys(master, slot)).forEach(master -> reopen(slot, master));
+            announceOwner(slot, masters);
+        }
         if (!open.isEmpty() && open.keySet().stream().allMatch(slot -> close(slot, masters))
                 && world.runUntil(this::allAgree, AGREEMENT_MS, 50)) {
             open.keySet().removeIf(slot -> owner(slot).isPresent());
         }
         return open.isEmpty();
+    }
+
+    /// A replica can have them too, and is not marked as importing when it is promoted.
+    private static boolean hasStrayKeys(Node master, String slot) {
+        return !claims(master, slot) && !master.report("CLUSTER", "COUNTKEYSINSLOT", slot).equals("0");
     }
 
     /// An importing node ignores gossip about the slot, so it misses a failover of the source.
@@ -173,7 +191,7 @@ final class Resharding {
             calls.add(() -> setSlot(target, slot, "STABLE"));
         }
         for (Node other : others) {
-            if (claims(other, slot) || !other.report("CLUSTER", "COUNTKEYSINSLOT", slot).equals("0")) {
+            if (claims(other, slot) || hasStrayKeys(other, slot)) {
                 calls.add(() -> setSlot(other, slot, (claims(other, slot) ? "MIGRATING " : "IMPORTING ") + id(target)));
                 calls.add(() -> moveKeys(slot, other, target));
             }

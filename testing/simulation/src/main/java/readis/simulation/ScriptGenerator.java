@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 /// Turns a seed into a script of a few episodes. Each episode injects some random faults, provokes a snapshot, a sync, an
 /// election or a migration, and strikes in the middle of it: uniformly random faults would rarely hit those milliseconds.
+/// The script may end with one of the [Drills].
 ///
 /// The seed also picks the [Load], the settings, and which kinds of fault the run has at all (swarm testing): a rare
 /// combination is likelier in a run that has little else.
@@ -73,7 +74,19 @@ final class ScriptGenerator {
             lines.add("{FAULT};".repeat(random.nextInt(faultRate + 1)) + "{" + scenario + "}");
             lines.add("wait {0-2500}ms; heal; wait {0-1500}ms");
         }
-        return Script.parse(expand(String.join("\n", lines)).replace(';', '\n'));
+        String episodes = expand(String.join("\n", lines));
+        return Script.parse((episodes + "\n" + expand(ending())).replace(';', '\n'));
+    }
+
+    /// A last restart reads the files that the faults have left.
+    private String ending() {
+        String restart = "wait 1100ms; {STOP} {DATA}";
+        return pick(switch (scenario) {
+            case STANDALONE -> List.of("", restart);
+            case REPLICATION -> List.of("", restart, "drill failover {DATA}");
+            case SENTINEL -> List.of("", "drill failover {DATA}");
+            case CLUSTER -> List.of("", "drill failover {DATA}", "drill {MIGRATE}");
+        });
     }
 
     /// Large values at short pauses exceed what a throttled link carries.
@@ -120,6 +133,7 @@ final class ScriptGenerator {
         rules.put("NODE", all);
         rules.put("DATA", scenario == Scenario.SENTINEL ? topology.first() : all);
         rules.put("VOTER", scenario == Scenario.SENTINEL ? topology.second() : topology.first());
+        rules.put("REPLICA", topology.second());
         rule("ALL", String.join(" ", all));
         rule("MASTERS_DIE", topology.groups().stream().map(group -> "crash " + group.getFirst())
                 .collect(Collectors.joining(";")));
@@ -129,11 +143,14 @@ final class ScriptGenerator {
         rule("ADMIN", "BGSAVE", "BGREWRITEAOF", "SAVE", "DEBUG RELOAD", "FLUSHALL", "CONFIG REWRITE", "SHUTDOWN",
                 "CLIENT PAUSE {1-800} {WRITE/ALL}", "CONFIG SET {hash/set/zset}-max-listpack-entries 1");
         rule("FAULT", "{DATA}> {ADMIN}", "{DATA}> {ADMIN}", "skew {NODE} {/-}{1-1500}ms", "slow {NODE} {1-300}ms",
-                "in {0-1000}ms fill {DATA}", "{NODE}> PING; {CRASH}", "in {0-2000}ms pause {NODE}");
+                "in {0-1000}ms {FILL}", "{NODE}> PING; {CRASH}", "in {0-2000}ms pause {NODE}");
+        rule("FILL", "fill {DATA}", "fill {DATA} at fsync");
         rule("CRASH", "{STOP} it; wait {0-300}ms; restart it", "{STOP} it after {1-20}; wait {1-400}ms; restart it");
-        rule("STRIKE", "{CRASH}", "{CRASH}", "{CRASH}; {CRASH}", "fill {DATA}", "pause it", "{FAULT}");
+        rule("STRIKE", "{CRASH}", "{CRASH}", "{CRASH}; {CRASH}", "{FILL}", "pause it", "{FAULT}");
         if (usesAof) {
             rule("FAULT", "{DATA}> CONFIG SET appendonly no; wait {0-200}ms; it> CONFIG SET appendonly yes");
+            rule("STANDALONE", "a> CONFIG SET appendonly no; {/a> {BGSAVE/BGREWRITEAOF}}; a> CONFIG SET appendonly yes;"
+                    + "wait {0-8}ms; {/{STRIKE}}");
         }
         if (scenario != Scenario.STANDALONE) {
             rule("FAULT", "cut {NODE} {NODE}", "partition {NODE} {NODE} | {ALL}", "delay {NODE} {1-600}ms",
@@ -151,7 +168,7 @@ final class ScriptGenerator {
 
     private void defineEpisodes(Load load) {
         rule("STANDALONE", "a> {BGSAVE/BGREWRITEAOF}; wait {0-8}ms; {STRIKE}", "wait {0-4000}ms; {CRASH}",
-                "{STOP} a after {1-25}; a> {ADMIN}", "{STOP} a; crash a after {1-6}; restart a");
+                "{STOP} a after {1-25}; a> {ADMIN}", "{STOP} a; crash a after {1-6}; restart a", "{STRIKE}");
         rule("RESYNC", "replica> PING; crash it; {/slow it {1-600}ms/delay master {1-600}ms}; restart it;"
                 + "until {RESYNC_STAGE}");
         rule("RESYNC_STAGE", "Master replied to PING", "MASTER <-> REPLICA sync: ", "MASTER <-> REPLICA sync: ");
@@ -173,7 +190,8 @@ final class ScriptGenerator {
                 "{OUTAGE}; until {CLUSTER_STAGE}; {MIGRATE}", "in {0-300}ms {crash/pause} {VOTER}; {MIGRATE}; wait 2s",
                 "replica> CLUSTER FAILOVER{// FORCE}; {{MIGRATE}/{STRIKE}}", "{RESYNC}; {OUTAGE}; wait 2s",
                 "{SLOW_VOTERS}; {OUTAGE}; until {CLUSTER_STAGE}; {/{STRIKE}}; wait 1s",
-                "{LAG}; replica> CLUSTER FAILOVER; wait {0-1000}ms");
+                "{LAG}; replica> CLUSTER FAILOVER; wait {0-1000}ms",
+                "{SLOW_VOTERS}; {REPLICA}> CLUSTER FAILOVER FORCE; {REPLICA}> CLUSTER FAILOVER FORCE; {/{STRIKE}}; wait 1s");
         rule("CLUSTER_STAGE", "Starting a failover election", "Failover auth granted", "Failover election won");
     }
 

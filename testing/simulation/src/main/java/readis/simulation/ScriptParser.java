@@ -110,7 +110,8 @@ final class ScriptParser {
         String verb = step.getFirst();
         require(Scenario.named(verb).isEmpty(), "the script already has a topology");
         new StepForms(names).check(step);
-        require(!verb.equals("migrate") || scenario == Scenario.CLUSTER, "migrate needs a cluster");
+        require(!(verb.equals("drill") ? step.get(1) : verb).equals("migrate") || scenario == Scenario.CLUSTER,
+                "migrate needs a cluster");
         require(!(verb.equals("in") ? step.get(2) : verb).equals("unresolve") || usesHostnames,
                 "unresolve needs an earlier line: hostnames");
         if (verb.equals("load")) {

@@ -22,6 +22,7 @@ final class SentinelElections {
         private int mostSeeingDown;
         private long latestRequest;
         private long latestPromotion;
+        private long configEpoch;
     }
 
     private final World world;
@@ -126,12 +127,20 @@ final class SentinelElections {
                         + " promoted " + replica.name + " without the votes of a majority and a quorum"));
     }
 
+    /// Whether the latest hellos about each master have the same config epoch. A sentinel that is behind would follow an
+    /// outdated hello.
+    boolean agreeOnConfigEpochs() {
+        return world.masters().stream().allMatch(master -> world.nodes.stream().filter(Node::isSentinel)
+                .map(sentinel -> watch(sentinel, master.monitor.shard()).configEpoch).distinct().count() <= 1);
+    }
+
     /// The first sentinel to announce a config epoch claims to have won it.
     ///
     /// @param hello its address and ID, its current epoch, and the master's name, address and config epoch
     private void checkHello(Node sentinel, List<String> hello) {
         long configEpoch = Long.parseLong(hello.get(7));
         sentinel.monitor.saved.checkHello(hello.get(4), Long.parseLong(hello.get(3)), configEpoch);
+        world.find(hello.get(5)).ifPresent(master -> watch(sentinel, master.monitor.shard()).configEpoch = configEpoch);
         world.find(hello.get(5)).filter(_ -> configEpoch > 0).ifPresent(master -> {
             Election election = new Election(master.monitor.shard(), configEpoch);
             Node earlier = announcedMasters.putIfAbsent(election, master);

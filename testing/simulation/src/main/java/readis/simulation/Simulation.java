@@ -77,6 +77,7 @@ public final class Simulation {
             case "load" -> narrate(step, world.workload::start);
             case "heal" -> narrate(step, faults::heal);
             case "migrate" -> migrate(words.get(1), world.node(resolve(words.get(2))));
+            case "drill" -> narrate(step, () -> drill(words));
             case String prompt when prompt.endsWith(">") -> command(world.node(resolve(prompt.replace(">", ""))), rest);
             default -> faults.inject(words.stream().map(this::resolve).toList());
         }
@@ -95,6 +96,16 @@ public final class Simulation {
 
     private void migrate(String key, Node target) {
         narrate("migrate " + key + " " + target.name, () -> reply(target.name, resharding.migrate(key, target)));
+    }
+
+    private void drill(List<String> words) {
+        faults.heal();
+        liveness.awaitRecovery();
+        if (world.violation().isEmpty()) {
+            Drills drills = new Drills(world, liveness, resharding, this::command);
+            Node node = world.node(resolve(words.getLast()));
+            reply("", words.get(1).equals("migrate") ? drills.migrate(words.get(2), node) : drills.failover(node));
+        }
     }
 
     /// Sends a command, and tells the checkers what it promises or permits.

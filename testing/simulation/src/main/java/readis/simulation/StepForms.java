@@ -11,10 +11,12 @@ record StepForms(List<String> nodes) {
 
     private static final List<String> FAULTS = List.of("partition NODES | NODES", "cut NODE NODE", "delay NODE TIME",
             "jitter NODE TIME", "throttle NODE COUNT", "reset NODE COUNT", "unresolve NODE", "crash NODE [after COUNT]",
-            "kill NODE [after COUNT]", "pause NODE", "resume NODE", "skew NODE [-]TIME", "slow NODE TIME", "fill NODE");
+            "kill NODE [after COUNT]", "pause NODE", "resume NODE", "skew NODE [-]TIME", "slow NODE TIME",
+            "fill NODE [at fsync]");
     private static final List<String> OTHERS = List.of("expect TEXT", "wait TIME", "until TEXT",
             "load [keys COUNT] [databases COUNT] [pause TIME] [values COUNT] [mix COUNT] [batch COUNT]",
-            "heal", "restart NODE", "migrate KEY NODE", "in TIME FAULT");
+            "heal", "restart NODE", "migrate KEY NODE", "in TIME FAULT", "drill DRILL");
+    private static final List<String> DRILLS = List.of("failover NODE", "migrate KEY NODE");
     private static final String TIME = "\\d{1,6}ms|\\d{1,3}s";
 
     /// @throws IllegalArgumentException with the cause
@@ -39,7 +41,8 @@ record StepForms(List<String> nodes) {
             int end = match(parts.subList(1, parts.size()), step);
             require(end == step.size(), "'" + String.join(" ", step.subList(end, step.size())) + "' does not belong here");
         } catch (IllegalArgumentException wrong) {
-            throw verb.equals("in") && step.size() > 2 ? wrong
+            boolean isInNestedStep = (verb.equals("in") && step.size() > 2) || (verb.equals("drill") && step.size() > 1);
+            throw isInNestedStep ? wrong
                     : new IllegalArgumentException(wrong.getMessage() + ". The form is: " + form, wrong);
         }
     }
@@ -49,7 +52,8 @@ record StepForms(List<String> nodes) {
             return "a command needs a prompt, as in: " + verb + "> PING";
         }
         String verbs = forms.stream().map(StepForms::verb).collect(Collectors.joining(", "));
-        return "unknown step '" + verb + "'. Use " + (forms.equals(FAULTS) ? "a fault: " : "NODE> COMMAND, ") + verbs;
+        String kind = forms.equals(FAULTS) ? "a fault: " : forms.equals(DRILLS) ? "a drill: " : "NODE> COMMAND, ";
+        return "unknown step '" + verb + "'. Use " + kind + verbs;
     }
 
     /// Returns how many words of the step match the parts.
@@ -70,8 +74,8 @@ record StepForms(List<String> nodes) {
 
     private int match(String part, List<String> step, int next) {
         require(next < step.size(), part + " is missing");
-        if (part.equals("FAULT")) {
-            check(step.subList(next, step.size()), FAULTS);
+        if (part.equals("FAULT") || part.equals("DRILL")) {
+            check(step.subList(next, step.size()), part.equals("FAULT") ? FAULTS : DRILLS);
         } else if (!part.equals("TEXT")) {
             checkWord(part, step.get(next));
             boolean hasMoreNodes = part.equals("NODES") && next + 1 < step.size() && !step.get(next + 1).equals("|");

@@ -33,8 +33,8 @@ final class Workload {
     }
 
     /// Recovery can take a minute, in which a little traffic is enough.
-    void slowDown() {
-        longestPause = QUIET_PAUSE_MS;
+    void setQuiet(boolean isQuiet) {
+        longestPause = isQuiet ? QUIET_PAUSE_MS : load.pause();
     }
 
     void stop() {

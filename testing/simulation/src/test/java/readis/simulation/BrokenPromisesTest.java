@@ -37,6 +37,43 @@ class BrokenPromisesTest {
     }
 
     @Test
+    @Rejects("SIM-3")
+    void oneSentinelIsAQuorum() {
+        assertCaught("oneSentinelSeesTheMasterDown", "only 1 of a quorum of 2",
+                PlantedBug.in("DownDetector").replace("reports >= master.quorum", "reports >= 1"));
+    }
+
+    @Test
+    @Rejects("SIM-3")
+    void aSentinelKeepsItsFirstConfigEpoch() {
+        assertCaught("sentinelsFailOverTwice", "announced",
+                PlantedBug.in("HelloExchange").replace("current.port(), master.durable.configEpoch()",
+                        "current.port(), Math.min(1, master.durable.configEpoch())"));
+    }
+
+    @Test
+    @Rejects("SIM-4")
+    void aClusterEpochIsNotSaved() {
+        assertCaught("oneMasterSuspectsAnother", "sent its current epoch",
+                PlantedBug.in("NodesFile").replace("map.epochs().current()", "0"));
+    }
+
+    @Test
+    @Rejects("SIM-4")
+    void slotsAreNotSaved() {
+        assertCaught("oneMasterSuspectsAnother", "has not saved a change to the owners of slots",
+                PlantedBug.in("NodesFile").replace("node.hostName() + auxiliaryFields(node)) +",
+                        "node.hostName() + auxiliaryFields(node)).replaceAll(\"connected .*\", \"connected\") +"));
+    }
+
+    @Test
+    @Rejects("SIM-4")
+    void aSentinelEpochIsNotSaved() {
+        assertCaught("sentinelsChooseBetweenUnequalReplicas", "sent its current epoch",
+                PlantedBug.in("SentinelStatements").replace("String.valueOf(durable.currentEpoch())", "\"0\""));
+    }
+
+    @Test
     @Rejects("SIM-4")
     void aClusterVoteIsNotSaved() {
         assertCaught("aClusterCandidateReachesOneVoter", "sent its vote in epoch",
@@ -54,7 +91,37 @@ class BrokenPromisesTest {
     @Rejects("SIM-5")
     void aMigratedKeyExpiresAtOnce() {
         assertCaught("aKeyMigratesAfterAFailoverInAnotherShard", "nothing disturbed the key's migration",
-                PlantedBug.in("MigrateCommand").replace("Value.NEVER ? 0", "Value.NEVER ? 1"));
+                PlantedBug.in("DumpCommands").replace("lifetime == 0 || options.absolute() ? lifetime : clock.millis()",
+                        "options.absolute() ? lifetime : 1 + clock.millis()"));
+    }
+
+    @Test
+    @Rejects("SIM-8")
+    void aSentinelFollowsWithoutTheConfigEpoch() {
+        assertCaught("sentinelsChooseBetweenUnequalReplicas", "did not agree on a config epoch",
+                PlantedBug.in("HelloExchange").replace("state.durable.setConfigEpoch(master, configEpoch);", ""));
+    }
+
+    @Test
+    @Rejects("SIM-8")
+    void theFirstRewriteNeverCompletesTheAof() {
+        assertCaught("theAofIsTurnedOnWhileRunning", "has no complete AOF",
+                PlantedBug.in("AppendOnlyLog").replace("if (state != State.OFF) { state = State.ON;",
+                        "if (state != State.OFF) {"));
+    }
+
+    @Test
+    @Rejects("SIM-8")
+    void aReplicaNeverAcknowledges() {
+        assertCaught("aMasterHandsOver", "sends no REPLCONF ACK", PlantedBug.in("readis.replication.ReplicaRole")
+                .replace("next.equals(new Streaming(true)) ?", "false ?"));
+    }
+
+    @Test
+    @Rejects("SIM-8")
+    void onlyAWriteCausesAnFsync() {
+        assertCaught("theLastWriteIsFollowedBySilence", "did not fsync its last write",
+                PlantedBug.in("aof.LogWriter").replace("unsynced = synced != written", "unsynced = false"));
     }
 
     @Test
@@ -70,6 +137,20 @@ class BrokenPromisesTest {
         assertCaught("clientsWaitForSlowDisksAndLinks", "had confirmed the append",
                 PlantedBug.in("AcknowledgedWrites")
                         .replace("replica.acknowledged) >= wanted.offset()", "Long.MAX_VALUE) >= wanted.offset()"));
+    }
+
+    @Test
+    @Rejects("SIM-10")
+    void waitDoesNotWait() {
+        assertCaught("clientsWaitForSlowDisksAndLinks", "before the timeout",
+                PlantedBug.in("AcknowledgedWrites").replace("copies(wanted) >= wanted.copies()", "true"));
+    }
+
+    @Test
+    @Rejects("SIM-10")
+    void alwaysDoesNotSync() {
+        assertCaught("everyWriteIsSyncedBeforeItsReply", "promised through appendfsync always",
+                PlantedBug.in("aof.LogWriter").replace("output.sync();", "output.write(java.nio.ByteBuffer.allocate(0));"));
     }
 
     @Test
@@ -116,8 +197,50 @@ class BrokenPromisesTest {
 
     @Test
     @Rejects("SIM-11")
+    void aRestartedMasterServesAtOnce() {
+        assertCaught("aClusterMasterRestarts", "after it started as a master",
+                PlantedBug.in("ClusterHealth").replace("WRITABLE_DELAY_MS = 2_000", "WRITABLE_DELAY_MS = 0"));
+    }
+
+    @Test
+    @Rejects("SIM-11")
     void theLaggingReplicaIsSelected() {
         assertCaught("sentinelsChooseBetweenUnequalReplicas", "selection: ",
                 PlantedBug.in("ReplicaSelection").replace("Comparator.reverseOrder()", "Comparator.naturalOrder()"));
+    }
+
+    @Test
+    @Rejects("SIM-11")
+    void anEmptyReplicaStandsForElection() {
+        assertCaught("aClusterReplicaRestartsWithoutItsMaster", "no link to its master since it started",
+                PlantedBug.in("ReplicaElection").replace("!manual.isReady() && isDataTooOld()", "false"));
+    }
+
+    @Test
+    @Rejects("SIM-12")
+    void aReplicaIgnoresFailover() {
+        assertCaught("aMasterHandsOver", "FAILOVER did not replace a",
+                PlantedBug.in("readis.replication.ReplicationNode").replace("request.size() > 3", "false"));
+    }
+
+    @Test
+    @Rejects("SIM-12")
+    void aClusterElectionNeedsEveryVote() {
+        assertCaught("aClusterReplacesAMaster", "did not agree on a successor of a",
+                PlantedBug.in("ReplicaElection").replace(">= cluster.map().majority()", "> cluster.map().majority()"));
+    }
+
+    @Test
+    @Rejects("SIM-12")
+    void migrateRejectsEveryKey() {
+        assertCaught("aKeyWithATtlMigrates", "did not migrate",
+                PlantedBug.in("MigrateCommand").replace("\"RESTORE-ASKING\"", "\"RESTORE\""));
+    }
+
+    @Test
+    @Rejects("SIM-12")
+    void migrateDropsTheTtl() {
+        assertCaught("aKeyWithATtlMigrates", "with a TTL of 0 ms",
+                PlantedBug.in("MigrateCommand").replace("deadline == Value.NEVER ?", "true ?"));
     }
 }

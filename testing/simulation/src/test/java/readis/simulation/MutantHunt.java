@@ -62,10 +62,12 @@ final class MutantHunt {
                 throw new AssertionError(scenario.word() + " seed " + seed + " fails without a mutant: " + violation);
             });
             for (int mutant : ((BitSet) MutantSwitch.REACHED.clone()).stream().toArray()) {
-                if (mutants.get(mutant).startsWith(scenario.word()) && !progress.containsKey("found." + mutant)) {
+                String scenarios = mutants.get(mutant).split(" ", 2)[0];
+                if (scenarios.contains(scenario.word()) && !progress.containsKey("found." + mutant)) {
                     progress.setProperty("reached." + mutant, Integer.toString(number("reached." + mutant) + 1));
                     run(script, mutant).ifPresent(violation -> progress.setProperty("found." + mutant,
-                            "found by seed " + seed + ", " + violation.lines().findFirst().orElseThrow()));
+                            "found by " + scenario.word() + " seed " + seed + ", "
+                                    + violation.lines().findFirst().orElseThrow()));
                 }
             }
         }

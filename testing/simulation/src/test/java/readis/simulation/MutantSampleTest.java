@@ -25,22 +25,23 @@ import readis.simulation.MutationSites.Site;
 @Tag("long")
 class MutantSampleTest {
 
+    /// @param scenarios those whose runs try its mutants
     /// @param classes in the module and in its adapter under `runtime`
-    private record Area(Scenario scenario, List<String> folders, String classes) {
+    private record Area(String scenarios, List<String> folders, String classes) {
     }
 
     private static final int PER_AREA = 15;
     private static final Path FOLDER = Path.of("target/mutants");
     private static final List<Area> AREAS = List.of(
-            new Area(Scenario.STANDALONE, List.of("persistence/aof", "runtime/persistence"),
+            new Area("standalone+replication", List.of("persistence/aof", "runtime/persistence"),
                     "AppendOnlyLog LogWriter LogFiles Rewrite FileLoading LogLoading GroupEncoder AofReplay WriteErrorGate"),
-            new Area(Scenario.REPLICATION, List.of("replication", "runtime/replication"),
+            new Area("replication", List.of("replication", "runtime/replication"),
                     "AcknowledgedWrites Failover MasterRole MasterStream PendingAcks ReplicaRole ReplicationBacklog "
                     + "ReplicationHistory ReplicationNode SnapshotSharing SyncRequests MasterClient ServerReplication"),
-            new Area(Scenario.SENTINEL, List.of("sentinel", "runtime/sentinel"),
+            new Area("sentinel", List.of("sentinel", "runtime/sentinel"),
                     "DownDetector DurableState HelloExchange InfoReader LeaderElection ReplicaSelection RoleChanges "
                     + "SentinelFailover ServerSentinel"),
-            new Area(Scenario.CLUSTER, List.of("cluster", "runtime/cluster"),
+            new Area("cluster", List.of("cluster", "runtime/cluster"),
                     "ClusterHealth ClusterRoles Epochs FailureDetector KeyTransfer ManualFailover MigrateCommand "
                     + "ReplicaElection SlotClaims SlotRouter VoteGranting BusSockets MigrationConnection"));
 
@@ -51,7 +52,7 @@ class MutantSampleTest {
         for (Area area : AREAS) {
             for (Site site : draw(area)) {
                 sample.add(site);
-                names.add(area.scenario().word() + " " + site.name());
+                names.add(area.scenarios() + " " + site.name());
             }
         }
         Path classes = compile(sample);
@@ -74,7 +75,7 @@ class MutantSampleTest {
         for (String name : area.classes().split(" ", -1)) {
             sites.addAll(MutationSites.of(find(area, name)));
         }
-        System.out.println(area.scenario().word() + ": " + PER_AREA + " of " + sites.size() + " mutants");
+        System.out.println(area.scenarios() + ": " + PER_AREA + " of " + sites.size() + " mutants");
         long seed = Long.getLong("mutants.sample", 1) << Integer.SIZE;
         return sites.stream()
                 .sorted(Comparator.comparingLong(site -> new SplittableRandom(seed + site.name().hashCode()).nextLong()))

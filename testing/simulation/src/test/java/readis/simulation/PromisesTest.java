@@ -29,9 +29,39 @@ class PromisesTest {
     }
 
     @Test
+    @Law("SIM-3")
+    void oneSentinelSeesTheMasterDown() {
+        passing("sentinel a b | s1 s2 s3; partition s1 | a; wait 3s");
+    }
+
+    @Test
+    @Law("SIM-3")
+    void sentinelsFailOverTwice() {
+        passing("sentinel a b c | s1 s2 s3; drill failover a; drill failover a; wait 3s");
+    }
+
+    @Test
+    @Law("SIM-4")
+    void everyWriteIsSyncedBeforeItsReply() {
+        passing("standalone a; config appendonly yes; config appendfsync always; load; wait 1s; crash a");
+    }
+
+    @Test
     @Law("SIM-5")
     void aKeyMigratesAfterAFailoverInAnotherShard() {
         passing("cluster a b c | d e f; load keys 1; crash c; wait 3s; heal; wait 2s; migrate list0 b; expect OK; wait 1s");
+    }
+
+    @Test
+    @Law("SIM-8")
+    void theAofIsTurnedOnWhileRunning() {
+        passing("replication a b; a> CONFIG SET appendonly yes");
+    }
+
+    @Test
+    @Law("SIM-8")
+    void theLastWriteIsFollowedBySilence() {
+        passing("standalone a; config appendonly yes; a> SET k 1; a> SET k 2");
     }
 
     @Test
@@ -60,7 +90,37 @@ class PromisesTest {
 
     @Test
     @Law("SIM-11")
+    void aClusterMasterRestarts() {
+        passing("cluster a b c | d; load keys 1; wait 500ms; kill a; restart a; wait 2s");
+    }
+
+    @Test
+    @Law("SIM-11")
     void sentinelsChooseBetweenUnequalReplicas() {
         passing("sentinel a b c | s1 s2 s3; cut a b; a> SET k 1; wait 100ms; crash a; wait 5s");
+    }
+
+    @Test
+    @Law("SIM-11")
+    void aClusterReplicaRestartsWithoutItsMaster() {
+        passing("cluster a b c | d; crash a; crash d; restart d; wait 4s");
+    }
+
+    @Test
+    @Law("SIM-12")
+    void aMasterHandsOver() {
+        passing("replication a b c; drill failover c; expect OK; a> ROLE; expect slave");
+    }
+
+    @Test
+    @Law("SIM-12")
+    void aClusterReplacesAMaster() {
+        passing("cluster a b c | d; drill failover b; expect skipped; drill failover a; d> ROLE; expect master");
+    }
+
+    @Test
+    @Law("SIM-12")
+    void aKeyWithATtlMigrates() {
+        passing("cluster a b c | d; b> SET k 1 EX 100; expect OK; drill migrate k a; a> TTL k; expect 9");
     }
 }

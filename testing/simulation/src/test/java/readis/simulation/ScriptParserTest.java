@@ -37,6 +37,10 @@ class ScriptParserTest {
             wait                      => TIME is missing
             in 5ms delay a soon       => 'soon' is not a time
             in 5ms wait 1s            => unknown step 'wait'
+            drill                     => DRILL is missing
+            drill crash a             => unknown step 'crash'. Use a drill: failover, migrate
+            drill failover            => NODE is missing. The form is: failover NODE
+            drill migrate k a         => migrate needs a cluster
             crash a after 0           => '0' is not a number
             heal a                    => 'a' does not belong here
             a>PING                    => write a space after the prompt

@@ -1,0 +1,55 @@
+package readis.simulation;
+
+import java.util.OptionalLong;
+
+/// Checks that a cluster replica with old data does not stand for election (law SIM-11). Otherwise a failover could lose
+/// everything, by promoting a replica that has just restarted empty.
+final class DataAge {
+
+    /// A longer gap between two rounds means that the process was paused, perhaps with a vote request in its buffer.
+    private static final long LONGEST_SLEEP_MS = 150;
+
+    /// A vote request can wait this many node timeouts for its link to connect.
+    private static final long SLACK_TIMEOUTS = 2;
+
+    private final World world;
+    private final Node node;
+
+    /// For how long the process has run without a link, by its own clock; empty if it has never had one.
+    private OptionalLong age = OptionalLong.empty();
+    private long lastRound;
+
+    DataAge(World world, Node node) {
+        this.world = world;
+        this.node = node;
+    }
+
+    void roundEnded() {
+        long now = world.now() + node.clockSkew();
+        if (node.monitor.field("master_link_status").equals("up")) {
+            age = OptionalLong.of(0);
+        } else if (age.isPresent()) {
+            age = OptionalLong.of(age.getAsLong() + Math.min(now - lastRound, LONGEST_SLEEP_MS));
+        }
+        lastRound = now;
+    }
+
+    void stopping() {
+        age = OptionalLong.empty();
+    }
+
+    /// The node asks for votes in a new epoch, and no operator has told it to.
+    void requestedVotes() {
+        long factor = number("cluster-replica-validity-factor");
+        long bound = number("repl-ping-replica-period") * 1000
+                + number("cluster-node-timeout") * (1 + factor + SLACK_TIMEOUTS);
+        if (factor > 0 && (age.isEmpty() || age.getAsLong() > bound)) {
+            world.violate("selection: %s asked for votes although it has had no link to its master %s".formatted(node.name,
+                    age.isEmpty() ? "since it started" : "for " + age.getAsLong() + " ms"));
+        }
+    }
+
+    private long number(String setting) {
+        return Long.parseLong(node.inspector().setting(setting));
+    }
+}
