@@ -68,7 +68,15 @@ record Liveness(World world, Resharding resharding) {
         world.dataNodes().forEach(this::awaitFsync);
         if (world.violation().isEmpty()) {
             world.dataNodes().forEach(world.datasets::check);
-            world.nodes.forEach(node -> node.monitor.checkSockets());
+            world.nodes.forEach(this::checkSockets);
+        }
+    }
+
+    /// Law SIM-7. The connections that the faults left behind must close, though a delay may still hold back their ends.
+    private void checkSockets(Node node) {
+        int limit = 3 * world.nodes.size() + world.workload.connectionsPerNode();
+        if (!eventually(() -> node.server().openSockets().size() <= limit, RECOVERY_MS)) {
+            world.violate("buffer: " + node.name + " still has " + node.server().openSockets().size() + " open sockets");
         }
     }
 

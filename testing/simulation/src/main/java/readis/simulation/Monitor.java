@@ -213,14 +213,6 @@ final class Monitor {
         }
     }
 
-    /// After recovery, the connections that the faults left behind must be closed.
-    void checkSockets() {
-        int sockets = node.server().openSockets().size();
-        if (sockets > 3 * world.nodes.size() + world.workload.connectionsPerNode()) {
-            world.violate("buffer: " + node.name + " still has " + sockets + " open sockets");
-        }
-    }
-
     /// Replies may have left in the unfinished round, so its promotion counts.
     void stopping(boolean losesPower, boolean isInRound) {
         world.lineage.expectSafeHandover(shard, false);

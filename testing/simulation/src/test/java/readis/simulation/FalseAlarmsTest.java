@@ -3,7 +3,7 @@ package readis.simulation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Rare runs of correct servers that look like violations, shrunk from random runs.
+/// Rare runs of correct servers that look like violations.
 @Tag("ci")
 class FalseAlarmsTest {
 
@@ -69,6 +69,16 @@ class FalseAlarmsTest {
                 until +vote-for-leader
                 pause it
                 wait 604ms
+                """);
+    }
+
+    @Test
+    void theEndsOfClosedConnectionsAreStillInFlight() {
+        Replay.of("delayed-close", """
+                cluster a b c | d
+                delay b 9s
+                delay c 9s
+                wait 12s
                 """);
     }
 
