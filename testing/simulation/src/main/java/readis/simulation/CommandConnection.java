@@ -3,6 +3,7 @@ package readis.simulation;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -67,6 +68,18 @@ final class CommandConnection implements Wire.Connection {
         }
     }
 
+    /// Law SIM-12. The backlog only loses old bytes, so it held the offset when the request arrived if it still does.
+    private void checkResync(List<String> psync, String reply) {
+        Map<String, String> info = server.inspector().replication();
+        long next = Long.parseLong(psync.get(2));
+        if (reply.startsWith("FULLRESYNC") && psync.get(1).equals(info.get("master_replid"))
+                && "1".equals(info.get("repl_backlog_active")) && next <= server.inspector().offset() + 1
+                && next >= Long.parseLong(info.get("repl_backlog_first_byte_offset"))) {
+            world.violate("resync: %s gave %s a full resync, although its backlog holds offset %d"
+                    .formatted(server.name, client.name, next));
+        }
+    }
+
     /// A reply without a command is a Pub/Sub message.
     private void reply(Reply reply, Consumer<Runnable> onArrival) {
         List<String> command = unanswered.isEmpty() ? List.of("") : unanswered.remove();
@@ -75,6 +88,7 @@ final class CommandConnection implements Wire.Connection {
                 world.violate("protocol: " + server.name + " answered " + client.name + " with " + text);
             }
         } else if (command.getFirst().equalsIgnoreCase("PSYNC")) {
+            checkResync(command, Client.text(reply));
             link = Optional.of(new ReplicationLink(world, server, client, command, Client.text(reply)));
             server.monitor.replicas.add(link.get());
             onArrival.accept(link.get()::accepted);

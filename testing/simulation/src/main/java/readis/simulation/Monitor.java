@@ -27,6 +27,7 @@ final class Monitor {
     final Confirmations confirmations;
     final Isolation isolation;
     final DataAge dataAge;
+    final Coverage coverage;
 
     /// The replication links on which this node is or was the master.
     final List<ReplicationLink> replicas = new ArrayList<>();
@@ -57,6 +58,7 @@ final class Monitor {
         confirmations = new Confirmations(world, node);
         isolation = new Isolation(world, node);
         dataAge = new DataAge(world, node);
+        coverage = new Coverage(world, node);
         shard = node.name;
     }
 
@@ -159,7 +161,10 @@ final class Monitor {
             }
         }
         durability.roundEnded();
-        dataAge.roundEnded();
+        if (world.isCluster()) {
+            dataAge.roundEnded();
+            coverage.roundEnded();
+        }
         if (world.isTracing) {
             role = hasLogged || isDue ? describeRole() : role;
             show(role + ", offset " + offset);

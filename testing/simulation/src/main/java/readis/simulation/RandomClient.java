@@ -142,6 +142,7 @@ final class RandomClient {
                 Client.field(info, "role").equals("master"), new Position(Client.field(info, "master_replid"), offset),
                 sentAt, world.now(), value.isEmpty() ? List.of() : List.of(value.split(" ")));
         world.history.completed(operation);
+        node.monitor.coverage.served(operation);
         if (!token.isEmpty()) {
             node.monitor.acknowledged(operation);
             replies.stream().skip(1).forEach(wait -> node.monitor.confirmations.waited(operation, wait));

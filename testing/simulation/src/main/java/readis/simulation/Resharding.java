@@ -15,10 +15,11 @@ import readis.protocol.Reply;
 /// Moves slots as `redis-cli --cluster reshard` does, and repairs interrupted moves as `--cluster fix` does.
 final class Resharding {
 
+    static final int FIRST_SLOT_COLUMN = 8;
+
     private static final long AGREEMENT_MS = 2000;
     private static final long LONGEST_MOVE_MS = 30_000;
     private static final Pattern IMPORTING = Pattern.compile("\\[(\\d+)-<-");
-    private static final int FIRST_SLOT_COLUMN = 8;
 
     private final World world;
 

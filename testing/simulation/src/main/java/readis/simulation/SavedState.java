@@ -91,6 +91,12 @@ final class SavedState {
         return Resharding.slots(lines().stream());
     }
 
+    /// Whether this cluster node has marked an owner of slots as failed.
+    boolean knowsFailedOwner() {
+        return lines().stream().anyMatch(words -> words.get(2).equals("master,fail")
+                && words.size() > Resharding.FIRST_SLOT_COLUMN);
+    }
+
     /// How many masters with slots this cluster node knows.
     int voters() {
         return Set.copyOf(savedSlots().values()).size();

@@ -204,6 +204,13 @@ class BrokenPromisesTest {
 
     @Test
     @Rejects("SIM-11")
+    void aFailedOwnerCoversItsSlots() {
+        assertCaught("aShardHasNoMaster", "although it knew of a failed master",
+                PlantedBug.in("ClusterHealth").replace("!node.is(NodeFlag.FAIL)", "true"));
+    }
+
+    @Test
+    @Rejects("SIM-11")
     void theLaggingReplicaIsSelected() {
         assertCaught("sentinelsChooseBetweenUnequalReplicas", "selection: ",
                 PlantedBug.in("ReplicaSelection").replace("Comparator.reverseOrder()", "Comparator.naturalOrder()"));
@@ -214,6 +221,13 @@ class BrokenPromisesTest {
     void anEmptyReplicaStandsForElection() {
         assertCaught("aClusterReplicaRestartsWithoutItsMaster", "no link to its master since it started",
                 PlantedBug.in("ReplicaElection").replace("!manual.isReady() && isDataTooOld()", "false"));
+    }
+
+    @Test
+    @Rejects("SIM-12")
+    void everyResyncIsFull() {
+        assertCaught("aLinkBreaksBriefly", "although its backlog holds",
+                PlantedBug.in("readis.replication.SyncRequests").replace("replica.usesSync ||", "true ||"));
     }
 
     @Test

@@ -90,6 +90,12 @@ class PromisesTest {
 
     @Test
     @Law("SIM-11")
+    void aShardHasNoMaster() {
+        passing("cluster a b c | d; load keys 3; crash b; wait 4s");
+    }
+
+    @Test
+    @Law("SIM-11")
     void aClusterMasterRestarts() {
         passing("cluster a b c | d; load keys 1; wait 500ms; kill a; restart a; wait 2s");
     }
@@ -104,6 +110,12 @@ class PromisesTest {
     @Law("SIM-11")
     void aClusterReplicaRestartsWithoutItsMaster() {
         passing("cluster a b c | d; crash a; crash d; restart d; wait 4s");
+    }
+
+    @Test
+    @Law("SIM-12")
+    void aLinkBreaksBriefly() {
+        passing("replication a b; a> SET k 1; a> CLIENT KILL TYPE replica");
     }
 
     @Test
