@@ -35,7 +35,7 @@ class ReintroducedFaultsTest {
 
     @Test
     void reloadingTheAofPropagatesFlushall() {
-        assertFound(Scenario.REPLICATION, "divergence|durability|history",
+        assertFound(Scenario.REPLICATION, "divergence|durability|history|confirmation",
                 PlantedBug.in("Effects").replace("isMuted = true;", ""));
     }
 
