@@ -22,6 +22,7 @@ final class CommandConnection implements Wire.Connection {
     private final RespReader replies;
     private final Queue<List<String>> unanswered = new ArrayDeque<>();
     private Optional<ReplicationLink> link = Optional.empty();
+    private boolean wasInBacklog;
 
     CommandConnection(World world, Node client, Node server) {
         this.world = world;
@@ -56,6 +57,8 @@ final class CommandConnection implements Wire.Connection {
             world.sentinelElections.sent(client, server, command);
         } else if (command.getFirst().equals("RESTORE-ASKING")) {
             checkMigratedTtl(command.get(1), Long.parseLong(command.get(2)));
+        } else if (command.getFirst().equalsIgnoreCase("PSYNC")) {
+            wasInBacklog = isInBacklog(command);
         }
     }
 
@@ -68,15 +71,19 @@ final class CommandConnection implements Wire.Connection {
         }
     }
 
-    /// Law SIM-12. The backlog only loses old bytes, so it held the offset when the request arrived if it still does.
-    private void checkResync(List<String> psync, String reply) {
+    private boolean isInBacklog(List<String> psync) {
         Map<String, String> info = server.inspector().replication();
         long next = Long.parseLong(psync.get(2));
-        if (reply.startsWith("FULLRESYNC") && psync.get(1).equals(info.get("master_replid"))
-                && "1".equals(info.get("repl_backlog_active")) && next <= server.inspector().offset() + 1
-                && next >= Long.parseLong(info.get("repl_backlog_first_byte_offset"))) {
-            world.violate("resync: %s gave %s a full resync, although its backlog holds offset %d"
-                    .formatted(server.name, client.name, next));
+        return psync.get(1).equals(info.get("master_replid")) && "1".equals(info.get("repl_backlog_active"))
+                && next >= Long.parseLong(info.get("repl_backlog_first_byte_offset"))
+                && next <= server.inspector().offset() + 1;
+    }
+
+    /// Law SIM-12. If the backlog held the offset both at the request and at the reply, it did so when the master decided.
+    private void checkResync(List<String> psync, String reply) {
+        if (reply.startsWith("FULLRESYNC") && wasInBacklog && isInBacklog(psync)) {
+            world.violate("resync: %s gave %s a full resync, although its backlog holds offset %s"
+                    .formatted(server.name, client.name, psync.get(2)));
         }
     }
 

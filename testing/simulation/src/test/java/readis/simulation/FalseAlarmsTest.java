@@ -83,6 +83,24 @@ class FalseAlarmsTest {
     }
 
     @Test
+    void aChainedMasterCatchesUpAfterRefusingAPartialResync() {
+        Replay.of("replica-ahead", """
+                seed 31166
+                replication a b c d
+                wait 312ms
+                wait 184ms
+                b> PING
+                crash it
+                wait 119ms
+                restart it
+                wait 217ms
+                wait 1374ms
+                replica> PING
+                crash it
+                """);
+    }
+
+    @Test
     void aCandidateIsPausedBeforeItsRequestLeaves() {
         Replay.of("paused-candidate", """
                 seed 10040
