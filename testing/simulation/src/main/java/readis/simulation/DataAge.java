@@ -6,16 +6,14 @@ import java.util.OptionalLong;
 /// everything, by promoting a replica that has just restarted empty.
 final class DataAge {
 
-    /// A longer gap between two rounds means that the process was paused, perhaps with a vote request in its buffer.
-    private static final long LONGEST_SLEEP_MS = 150;
-
     /// A vote request can wait this many node timeouts for its link to connect.
     private static final long SLACK_TIMEOUTS = 2;
 
     private final World world;
     private final Node node;
 
-    /// For how long the process has run without a link, by its own clock; empty if it has never had one.
+    /// For how long the process has run without a link, by its own clock; empty if it has never had one. A pause does not
+    /// count, because a vote request may already have been in its buffer.
     private OptionalLong age = OptionalLong.empty();
     private long lastRound;
 
@@ -29,7 +27,7 @@ final class DataAge {
         if (node.monitor.field("master_link_status").equals("up")) {
             age = OptionalLong.of(0);
         } else if (age.isPresent()) {
-            age = OptionalLong.of(age.getAsLong() + Math.min(now - lastRound, LONGEST_SLEEP_MS));
+            age = OptionalLong.of(age.getAsLong() + Math.min(now - lastRound, Isolation.LONGEST_SLEEP_MS));
         }
         lastRound = now;
     }

@@ -12,7 +12,7 @@ final class Isolation {
     }
 
     /// A longer gap between two rounds means that the process was paused or blocked.
-    private static final long LONGEST_SLEEP_MS = 150;
+    static final long LONGEST_SLEEP_MS = 150;
 
     /// Covers the ticks that detect a timeout, and the rounding of times to seconds in gossip and in `min-replicas-max-lag`.
     private static final long SLACK_MS = 1100;

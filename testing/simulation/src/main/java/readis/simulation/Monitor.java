@@ -27,7 +27,7 @@ final class Monitor {
     final Confirmations confirmations;
     final Isolation isolation;
     final DataAge dataAge;
-    final Coverage coverage;
+    final SlotCoverage coverage;
 
     /// The replication links on which this node is or was the master.
     final List<ReplicationLink> replicas = new ArrayList<>();
@@ -58,7 +58,7 @@ final class Monitor {
         confirmations = new Confirmations(world, node);
         isolation = new Isolation(world, node);
         dataAge = new DataAge(world, node);
-        coverage = new Coverage(world, node);
+        coverage = new SlotCoverage(world, node);
         shard = node.name;
     }
 

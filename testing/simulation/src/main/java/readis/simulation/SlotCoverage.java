@@ -2,7 +2,7 @@ package readis.simulation;
 
 /// Checks that a cluster node refuses clients while it knows of a slot without a working owner (law SIM-11), as
 /// `cluster-require-full-coverage` and `cluster-allow-reads-when-down` demand.
-final class Coverage {
+final class SlotCoverage {
 
     private final World world;
     private final Node node;
@@ -10,7 +10,7 @@ final class Coverage {
     /// Since when `nodes.conf` has listed a failed owner.
     private long uncoveredSince = Long.MAX_VALUE;
 
-    Coverage(World world, Node node) {
+    SlotCoverage(World world, Node node) {
         this.world = world;
         this.node = node;
     }
