@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import readis.build.RedisPrograms;
 
 /// A real redis-server, started for a test: the judge of what Redis does.
@@ -25,6 +26,10 @@ public final class Oracle implements AutoCloseable {
 
     private static final int FIRST_PORT = 10_000;
     private static final int FIRST_PORT_OF_THE_SYSTEM = 32_768;
+
+    /// Steps through the ports by a prime, so that a test that asks for several before it binds them gets different ones.
+    private static final int STRIDE = 7919;
+    private static final AtomicLong CURSOR = new AtomicLong(ThreadLocalRandom.current().nextInt());
 
     private final Process process;
     private final int port;
@@ -104,7 +109,7 @@ public final class Oracle implements AutoCloseable {
     /// would look like this one's.
     public static int freePort() {
         while (true) {
-            int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, FIRST_PORT_OF_THE_SYSTEM);
+            int port = FIRST_PORT + Math.floorMod(CURSOR.addAndGet(STRIDE), FIRST_PORT_OF_THE_SYSTEM - FIRST_PORT);
             try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return port;
             } catch (BindException _) {
