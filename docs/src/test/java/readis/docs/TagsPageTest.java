@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.server.Oracle;
 import readis.server.TestServer;
 import readis.server.WireClient;
 import readis.server.modules.ModuleJars;
@@ -24,19 +24,13 @@ class TagsPageTest {
     @Test
     void theKeysOfATagAreShown() throws IOException {
         String jar = ModuleJars.naming(folder.resolve("tagging.jar"), Tagging.class).toString();
-        int port = freePort();
+        int port = Oracle.freePort();
         try (TestServer server = TestServer.start("--admin-port", String.valueOf(port), "--loadmodule", jar);
                 WireClient client = server.connect()) {
             client.call("SETTAG page:1 v tea cups");
             client.call("SETTAG page:2 v cups");
             assertThat(page(port, "/tags?tag=tea")).contains("\"page:1\"", "\"cursor\":\"0\"").doesNotContain("page:2");
             assertThat(page(port, "/tags?tag=cups")).contains("\"page:1\"", "\"page:2\"");
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
         }
     }
 

@@ -2,7 +2,6 @@ package readis.server.admin;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -17,13 +16,14 @@ import readis.persistence.Disk;
 import readis.persistence.FileDisk;
 import readis.protocol.Reply;
 import readis.protocol.Request;
+import readis.server.Oracle;
 import readis.server.TestServer;
 import readis.server.WireClient;
 
 /// A server with its admin pages, a client of the server, and one of the pages.
 final class AdminHarness implements AutoCloseable {
 
-    private final int port = freePort();
+    private final int port = Oracle.freePort();
     private final TestServer server;
     private final WireClient client;
     private final HttpClient browser = HttpClient.newHttpClient();
@@ -38,14 +38,6 @@ final class AdminHarness implements AutoCloseable {
         all.addAll(List.of(directives));
         server = TestServer.startOn(disk, all.toArray(String[]::new));
         client = server.connect();
-    }
-
-    static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
     }
 
     int port() {
