@@ -22,7 +22,7 @@ final class Listening implements TestExecutionListener {
     private static final int MOST_CHARACTERS = 1 << 18;
     /// The simulator reports a server's exception as text.
     private static final Pattern SIMULATED_STUB =
-            Pattern.compile("^exception: .*UnsupportedOperationException: (\\w+ task \\d+: .*?)(?: at \\[|\\n)");
+            Pattern.compile("(?m)^exception: .*UnsupportedOperationException: (\\w+ task \\d+: .*?)(?: at \\[|\\n)");
 
     private final Consumer<Outcome> results;
     private final Overheard log;
