@@ -1,10 +1,13 @@
 package readis.judge;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// The faults that one run of the [Nemesis] uses.
+/// The faults that one run of the [Nemesis] uses, and its random choices.
 ///
 /// Each run leaves some out (*swarm testing*), because one fault often repairs what another has prepared: a restart clears
 /// the stale state of a leader, and a healed network spreads the write that only a minority had.
@@ -46,12 +49,14 @@ final class Swarm {
         }
     }
 
+    private final RandomGenerator random;
     private final Set<Feature> features = EnumSet.noneOf(Feature.class);
 
     Swarm(RandomGenerator random, Set<Feature> required) {
+        this.random = random;
         features.addAll(required);
         for (Feature feature : Feature.values()) {
-            if (random.nextInt(100) < feature.percent) {
+            if (chance(feature.percent)) {
                 features.add(feature);
             }
         }
@@ -62,5 +67,33 @@ final class Swarm {
 
     boolean has(Feature feature) {
         return features.contains(feature);
+    }
+
+    boolean sometimes(Feature feature, int percent) {
+        return has(feature) && chance(percent);
+    }
+
+    boolean chance(int percent) {
+        return random.nextInt(100) < percent;
+    }
+
+    /// Both bounds are included.
+    int between(int least, int most) {
+        return random.nextInt(least, most + 1);
+    }
+
+    <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    @SafeVarargs
+    final <T> T oneOf(T... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    <T> List<T> shuffled(List<T> items) {
+        List<T> copy = new ArrayList<>(items);
+        Collections.shuffle(copy, random);
+        return copy;
     }
 }
