@@ -156,7 +156,9 @@ final class CardText {
         StringBuilder text = new StringBuilder();
         card.replays().stream().filter(page -> Replays.belongsTo(result, page))
                 .forEach(page -> text.append(" Replay: ").append(page.toAbsolutePath().normalize().toUri()).append('\n'));
-        result.failures().stream().filter(failure -> failure.stub().isEmpty())
+        // The checks of an exercise's own simulator are not those of the SIM laws, even where they have the same name.
+        boolean hasOwnSimulator = card.exercise().program("simulator").isPresent();
+        result.failures().stream().filter(failure -> failure.stub().isEmpty() && !hasOwnSimulator)
                 .flatMap(failure -> laws.violatedBy(failure).stream()).findFirst()
                 .ifPresent(law -> text.append(' ').append(wrapped(laws.line(law))).append('\n'));
         String read = result.task().read().isEmpty() ? "" : "Read: " + result.task().read() + "   ";

@@ -16,7 +16,11 @@ class CardTextTest {
     private final Course course = Course.here();
 
     private String card(String message, String law) {
-        Exercise exercise = course.exercise("02a").only(5);
+        return card("02a", message, law);
+    }
+
+    private String card(String id, String message, String law) {
+        Exercise exercise = course.exercise(id).only(5);
         Outcome failure = new Outcome("A.b", false, "", Abbreviation.of(message), List.of(), 0, "", law, 1);
         List<TaskResult> tasks = List.of(new TaskResult(exercise.task(5), List.of(failure), ""));
         return new CardText(new ScoreCard(exercise, tasks, List.of()), new LawTexts(course.root())).text();
@@ -31,6 +35,7 @@ class CardTextTest {
         assertThat(card("wrong", "STO-3")).contains("Law STO-3: ").doesNotContain("Law STO-1");
         assertThat(card("replays/1-crash.txt\nvote: b voted twice", "")).contains("Law SIM-3: ").doesNotContain("Law STO");
         assertThat(card("expect: 'master' is not in the reply", "")).doesNotContain("Law ");
+        assertThat(card("16b", "exception: n1 threw", "")).contains("n1 threw").doesNotContain("Law ");
     }
 
     @ParameterizedTest
