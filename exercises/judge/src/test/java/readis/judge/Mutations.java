@@ -4,7 +4,9 @@ import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.IfTree;
 import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.ParenthesizedTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
@@ -14,13 +16,16 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Makes every small change of four kinds to a solution: a call is deleted, a comparison becomes `true` or `false`, `min`
-/// or `max` becomes one of its arguments, and a comparison of terms or ballots gets a neighbouring operator.
+/// Makes every small change of four kinds to a solution: a call or an assignment is deleted, a comparison or another
+/// condition becomes `true` or `false`, `min` or `max` becomes one of its arguments, and a comparison of terms or ballots
+/// gets a neighbouring operator.
 final class Mutations extends TreeScanner<Void, Void> {
 
     private static final Pattern TERM = Pattern.compile("(?i)term|ballot");
+    private static final Set<Tree.Kind> CONNECTIVES = Set.of(Tree.Kind.CONDITIONAL_AND, Tree.Kind.CONDITIONAL_OR);
     private static final Map<Tree.Kind, List<String>> NEIGHBOURS = Map.of(
             Tree.Kind.LESS_THAN, List.of("<=", "!="), Tree.Kind.LESS_THAN_EQUAL, List.of("<", "=="),
             Tree.Kind.GREATER_THAN, List.of(">=", "!="), Tree.Kind.GREATER_THAN_EQUAL, List.of(">", "=="),
@@ -64,13 +69,30 @@ final class Mutations extends TreeScanner<Void, Void> {
                 NEIGHBOURS.get(tree.getKind()).forEach(operator ->
                         replace(tree, tree.getLeftOperand() + " " + operator + " " + tree.getRightOperand()));
             }
+        } else if (CONNECTIVES.contains(tree.getKind())) {
+            fixCondition(tree.getLeftOperand());
+            fixCondition(tree.getRightOperand());
         }
         return super.visitBinary(tree, null);
     }
 
     @Override
+    public Void visitIf(IfTree tree, Void unused) {
+        fixCondition(((ParenthesizedTree) tree.getCondition()).getExpression());
+        return super.visitIf(tree, null);
+    }
+
+    /// A binary expression is left to [#visitBinary].
+    private void fixCondition(ExpressionTree condition) {
+        if (!(condition instanceof BinaryTree)) {
+            replace(condition, "true");
+            replace(condition, "false");
+        }
+    }
+
+    @Override
     public Void visitExpressionStatement(ExpressionStatementTree tree, Void unused) {
-        if (tree.getExpression() instanceof MethodInvocationTree && !tree.toString().startsWith("host.show")) {
+        if (!tree.toString().startsWith("host.show")) {
             replace(tree, "{ }");
         }
         return super.visitExpressionStatement(tree, null);
