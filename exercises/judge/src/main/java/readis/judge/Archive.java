@@ -31,7 +31,7 @@ final class Archive {
         partition++;
     }
 
-    /// @param isReply whether the sender was handling a message from the receiver
+    /// @param isReply whether the sender has just had a message from the receiver
     void add(Packet packet, Network.Kind kind, boolean isReply) {
         List<Packet> alike = packets.computeIfAbsent(new Key(kind, isReply, partition), _ -> new ArrayList<>());
         if (alike.size() == (isReply ? KEPT_REPLIES : KEPT_REQUESTS)) {

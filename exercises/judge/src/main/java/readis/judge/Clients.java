@@ -75,7 +75,7 @@ final class Clients {
             history.sent(operation);
             waiting.put(command.id(), new Waiting(operation, check));
             trace(operation, () -> node.name() + "> " + command);
-            node.receive(Node.CLIENT, command::toString, protocol -> protocol.onCommand(command));
+            node.receive(Node.CLIENT, () -> command + " from a client", protocol -> protocol.onCommand(command));
         }
         return operation;
     }

@@ -41,6 +41,12 @@ final class Controls {
         step("connect " + names(nodes));
     }
 
+    /// Connects a leader, which is the first node, with its followers.
+    void lead(List<Node> nodes) {
+        runClocks(nodes.getFirst(), nodes);
+        connect(nodes);
+    }
+
     void restartCrashed() {
         if (!world.nodes.stream().allMatch(Node::isUp)) {
             step("restart all");
@@ -48,8 +54,8 @@ final class Controls {
     }
 
     void runClocks(Node node, List<Node> followers) {
-        List<Node> running = swarm.has(Feature.FOLLOWER_TIMERS) ? Stream.concat(Stream.of(node), followers.stream())
-                .distinct().toList() : List.of(node);
+        List<Node> running = swarm.sometimes(Feature.FOLLOWER_TIMERS, 80)
+                ? Stream.concat(Stream.of(node), followers.stream()).distinct().toList() : List.of(node);
         if (swarm.has(Feature.STOPPED_CLOCKS)
                 && world.nodes.stream().anyMatch(one -> (one.speed > 0) != running.contains(one))) {
             step("clocks only " + names(running));
@@ -73,10 +79,35 @@ final class Controls {
         step("write " + names(nodes) + " " + count);
     }
 
-    void writeToMajority(List<Node> majority) {
-        connect(majority);
-        write(List.of(groups.leader()), swarm.oneOf(1, 1, 3));
+    /// Returns whether the write was acknowledged.
+    boolean writeToMajority(List<Node> majority) {
+        lead(majority);
+        long before = acknowledgedWrites();
+        write(List.of(majority.getFirst()), swarm.oneOf(1, 1, 3));
         step("until ack or 300ms");
+        return acknowledgedWrites() > before;
+    }
+
+    /// If a minority acknowledges a write, the other nodes probably lack it, so they take over at once.
+    void writeToMinority(int count, int replayPercent) {
+        Node leader = groups.leader();
+        lead(groups.of(leader, swarm.chance(80) ? groups.half - 1 : swarm.between(0, groups.half - 1), List.of()));
+        long before = acknowledgedWrites();
+        write(List.of(leader), count);
+        step("wait " + swarm.oneOf(25, 80, 160) + "ms");
+        replayReplies(leader, replayPercent);
+        if (acknowledgedWrites() > before) {
+            connect(groups.others(groups.informed));
+            awaitLeader(groups.informed);
+        }
+    }
+
+    /// With [Feature#CRASHES], the power may fail again during the recovery.
+    void reboot(List<Node> nodes) {
+        if (swarm.sometimes(Feature.CRASHES, 25)) {
+            step("crash " + names(nodes) + " in recovery " + swarm.between(1, 6));
+        }
+        step("reboot " + names(nodes));
     }
 
     void replayReplies(Node node, int percent) {
@@ -96,9 +127,9 @@ final class Controls {
     void maybeReboot() {
         List<Node> unsynced = world.nodes.stream().filter(Node::hasUnsyncedData).toList();
         if (!unsynced.isEmpty() && swarm.sometimes(Feature.REBOOTS, 50)) {
-            step("reboot " + names(unsynced));
+            reboot(unsynced);
         } else if (swarm.sometimes(Feature.REBOOTS, 25)) {
-            step("reboot " + names(swarm.chance(50) ? groups.informed : List.of(swarm.pick(groups.informed))));
+            reboot(swarm.chance(50) ? groups.informed : List.of(swarm.pick(groups.informed)));
         }
         if (swarm.sometimes(Feature.CRASHES, 40)) {
             step("crash " + swarm.pick(world.nodes).name()

@@ -13,6 +13,10 @@ import java.util.stream.Collectors;
 record Expectations(World world) {
 
     static final long PROGRESS_MS = 5000;
+    static final String SILENT = """
+
+            No node has sent anything since then. Measure timeouts with host.now and host.after: a run takes almost no
+            time on the real clock.""";
 
     private static final long RETRY_MS = 100;
     private static final long SETTLE_MS = 2000;
@@ -63,10 +67,12 @@ record Expectations(World world) {
 
     private Node served(Operation.Type type, List<Node> nodes) {
         long start = world.now();
+        long sent = world.network.sentMessages;
         return tryToServe(type, nodes).orElseThrow(() -> new Violation("progress",
-                "%s have been up and connected since %s, but served no %s within %s".formatted(
+                "%s have been up and connected since %s, but served no %s within %s%s".formatted(
                         nodes.stream().map(Node::name).collect(Collectors.joining(" ")), Labels.time(start),
-                        type == Operation.Type.RANGE ? "read" : "write", Labels.time(PROGRESS_MS))));
+                        type == Operation.Type.RANGE ? "read" : "write", Labels.time(PROGRESS_MS),
+                        world.network.sentMessages == sent ? SILENT : "")));
     }
 
     /// Gives the nodes time to serve a write, but does not demand it.

@@ -51,6 +51,11 @@ final class Groups {
         return former.isEmpty() ? swarm.pick(all) : swarm.chance(70) ? former.getFirst() : swarm.pick(former);
     }
 
+    /// All nodes, the leader first.
+    List<Node> everyone() {
+        return of(leader(), all.size() - 1, List.of());
+    }
+
     /// A bare majority with the leader and as many informed nodes as possible.
     List<Node> sameMajority() {
         return majority(leader(), others(informed));

@@ -83,7 +83,7 @@ final class History {
     private void sawLength(Operation operation, long length) {
         Sighting floor = floors.get(operation);
         if (floor != null && length < floor.position()) {
-            throw violation("a read finds %s elements, but there were %s before it was sent: it is stale, or a write is lost"
+            throw violation("a read finds the length %s, but it was %s earlier: the read is stale, or a write is lost"
                     .formatted(length, floor.position()), floor.witness(), operation);
         }
         if (length > pushes.size()) {
@@ -114,7 +114,7 @@ final class History {
         }
         Sighting floor = floors.get(push);
         if (floor != null && now.position() <= floor.position()) {
-            throw violation("%s is at position %s, but there were %s elements before it was sent: a write is lost"
+            throw violation("%s is at position %s, but the length was %s before it was sent: a write is lost"
                     .formatted(element(push), now.position(), floor.position()), floor.witness(), push, now.witness());
         }
     }

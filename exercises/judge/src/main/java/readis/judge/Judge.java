@@ -64,8 +64,9 @@ public final class Judge {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-        throw new AssertionError("%s --html run.html\nShrunk from %s steps to %s, on %s nodes:\n%s".formatted(text,
-                found.steps(), script.steps().size(), script.size(),
+        int steps = script.steps().size();
+        String shrunk = steps < found.steps() ? ", shrunk from %s steps to %s".formatted(found.steps(), steps) : "";
+        throw new AssertionError("%s --html run.html\nThe script for %s nodes%s:\n%s".formatted(text, script.size(), shrunk,
                 String.join("; ", script.steps()).replaceAll("(.{80,}?;) ", "$1\n")));
     }
 }

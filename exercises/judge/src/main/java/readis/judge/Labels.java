@@ -27,6 +27,7 @@ final class Labels {
             case List<?> items when items.size() > MAX_ITEMS ->
                     "[%s, (%s more), %s]".formatted(of(items.getFirst()), items.size() - 2, of(items.getLast()));
             case List<?> items -> items.stream().map(Labels::of).collect(Collectors.joining(", ", "[", "]"));
+            case Reply.Null _ -> "(nil)";
             case Reply.Int(long number) -> String.valueOf(number);
             case Reply.Simple(Bytes text) -> text.toString();
             case Reply.Error(Bytes text) -> text.toString();

@@ -15,7 +15,7 @@ import readis.judge.Swarm.Feature;
 /// bare majority to another that shares as few nodes with it as possible, and then attacks what those nodes remember.
 /// It demands no progress until the faults have ended.
 ///
-/// This class disturbs each leader in turn, and [Takeovers] replaces it.
+/// This class disturbs each leader in turn, [Takeovers] replaces it, and [Overlap] tests the node that two majorities share.
 final class Nemesis {
 
     private static final int ELECTIONS = 10;
@@ -25,12 +25,14 @@ final class Nemesis {
     private final Groups groups;
     private final Controls controls;
     private final Takeovers takeovers;
+    private final Overlap overlap;
 
     private Nemesis(World world, Consumer<String> take, long seed, Set<Feature> required) {
         swarm = new Swarm(new SplittableRandom(~seed), required);
         groups = new Groups(world.nodes, swarm);
         controls = new Controls(world, take, swarm, groups);
         takeovers = new Takeovers(swarm, groups, controls);
+        overlap = new Overlap(swarm, groups, controls);
     }
 
     static Plan plan(long seed, Feature... required) {
@@ -39,35 +41,43 @@ final class Nemesis {
 
     private void run() {
         controls.awaitLeader(groups.all);
+        if (swarm.has(Feature.CLOCK_PROBES)) {
+            takeovers.findNeededClocks();
+        }
         // The first task of 16c must not need snapshots, so its runs write too little for a usual log to be compacted.
         int elections = swarm.has(Feature.REPEATS) && !swarm.has(Feature.SNAPSHOTS) ? FEW_ELECTIONS : ELECTIONS;
         for (int i = 0; i < elections; i++) {
             if (groups.leadsAgain() && swarm.sometimes(Feature.OLD_REPLIES, 60)) {
-                writeToMinority(1, 100);
+                controls.writeToMinority(1, 100);
             }
             for (int left = swarm.between(0, swarm.has(Feature.RETURNS) ? 1 : 3); left > 0; left--) {
                 disturbLeader();
             }
             if (swarm.sometimes(Feature.RETURNS, 60)) {
-                writeToMinority(swarm.oneOf(8, 20), 0);
+                controls.writeToMinority(swarm.oneOf(8, 20), 0);
+            }
+            if (swarm.sometimes(Feature.STALEMATES, 20)) {
+                takeovers.stalemate();
             }
             takeovers.replaceLeader();
+            if (swarm.sometimes(Feature.OVERLAPS, 35)) {
+                overlap.attack();
+            }
         }
         audit();
     }
 
     private void disturbLeader() {
         Node leader = groups.leader();
-        controls.runClocks(leader, groups.informed);
         if (swarm.sometimes(Feature.SNAPSHOTS, 25)) {
-            controls.connect(swarm.chance(60) ? groups.sameMajority() : groups.majority(leader, List.of()));
+            controls.lead(swarm.chance(60) ? groups.sameMajority() : groups.majority(leader, List.of()));
             step("bulk until " + swarm.pick(groups.informed).name() + " snapshots");
         } else if (swarm.sometimes(Feature.HEALING, 20)) {
-            controls.connect(groups.all);
+            controls.lead(groups.everyone());
             step("wait " + swarm.oneOf(20, 120, 250) + "ms");
         } else {
             switch (swarm.between(0, 4)) {
-                case 0, 1 -> writeToMinority(swarm.oneOf(1, 1, 1, 3, 10, 40), 70);
+                case 0, 1 -> controls.writeToMinority(swarm.oneOf(1, 1, 1, 3, 10, 40), 70);
                 case 2, 3 -> controls.writeToMajority(
                         swarm.chance(50) ? groups.sameMajority() : groups.majority(leader, groups.informed));
                 default -> replicatePartly();
@@ -79,24 +89,9 @@ final class Nemesis {
         controls.maybeReboot();
     }
 
-    /// If a minority acknowledges a write, the other nodes probably lack it, so they take over at once.
-    private void writeToMinority(int count, int replayPercent) {
-        Node leader = groups.leader();
-        int followers = swarm.chance(80) ? groups.half - 1 : swarm.between(0, groups.half - 1);
-        controls.connect(groups.of(leader, followers, List.of()));
-        long before = controls.acknowledgedWrites();
-        controls.write(List.of(leader), count);
-        step("wait " + swarm.oneOf(25, 80, 160) + "ms");
-        controls.replayReplies(leader, replayPercent);
-        if (controls.acknowledgedWrites() > before) {
-            controls.connect(groups.others(groups.informed));
-            controls.awaitLeader(groups.informed);
-        }
-    }
-
     private void replicatePartly() {
         Node leader = groups.leader();
-        controls.connect(groups.of(leader, swarm.between(1, 2 * groups.half), groups.informed));
+        controls.lead(groups.of(leader, swarm.between(1, 2 * groups.half), groups.informed));
         step("until " + leader.name() + " sends");
         step("until " + swarm.between(1, 6 * groups.half) + " messages or 50ms");
         controls.replayReplies(leader, 30);

@@ -80,7 +80,7 @@ final class Network {
         return lossPercent > 0 || jitterMillis > 0;
     }
 
-    /// @param isReply whether the sender is handling a message from the receiver
+    /// @param isReply whether the sender has just had a message from the receiver
     void send(int from, int to, Record message, boolean isReply) {
         Packet packet = new Packet(from, to, world.now(), Records.encode(message));
         sentMessages++;
@@ -161,6 +161,7 @@ final class Network {
         }
         receiver.receive(packet.from(), () -> label(packet) + " from " + Node.name(packet.from()), protocol -> {
             deliveredMessages++;
+            receiver.receivedMessages++;
             lastReceiver = packet.to();
             trace(Run.Kind.MESSAGE, packet);
             protocol.onMessage(packet.from(), Records.decode(packet.bytes()));

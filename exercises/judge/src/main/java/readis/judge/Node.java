@@ -20,6 +20,8 @@ final class Node {
     /// The sender of what is not a message.
     static final int CLIENT = -1;
 
+    /// A protocol that syncs in batches answers from a timer.
+    private static final long MAX_REPLY_DELAY_MS = 20;
     private static final long FLICKER_PERIOD_MS = 100;
     private static final int MAX_FLICKERS_PER_PERIOD = 10;
 
@@ -29,6 +31,8 @@ final class Node {
         OPERATIONS,
         /// Appends to a file. The last one is torn.
         APPENDS,
+        /// Renames, deletions and truncations, which is where a change of several files can be caught halfway.
+        CLEANUPS,
         /// Operations, once a snapshot has been saved or loaded.
         SNAPSHOT
     }
@@ -57,6 +61,8 @@ final class Node {
     private long clock;
     /// The node whose message is being handled.
     private int sender = CLIENT;
+    private int lastSender = CLIENT;
+    private long lastReceivedAt;
     private Trigger trigger = Trigger.OPERATIONS;
     /// How many more of the trigger's events there are before the power fails; 0 for no limit.
     private int countdown;
@@ -64,7 +70,8 @@ final class Node {
     private int flickerCount;
 
     long writtenBytes;
-    /// How many messages it has sent while it was not handling one.
+    long receivedMessages;
+    /// How many messages it has sent while it was neither handling one nor answering one.
     long unpromptedMessages;
     /// How often it has saved or loaded a snapshot.
     long snapshots;
@@ -139,6 +146,14 @@ final class Node {
         trigger = events;
     }
 
+    /// The power fails, returns, and fails again after so many operations.
+    void crashInRecovery(int operations) {
+        crash();
+        countdown = operations;
+        trigger = Trigger.OPERATIONS;
+        start();
+    }
+
     /// Of the bytes that were not synced, none, some or all survive.
     void crash() {
         crash(unsynced -> List.of(0, 0, random.nextInt(unsynced), unsynced).get(random.nextInt(4)));
@@ -175,6 +190,8 @@ final class Node {
     void receive(int from, Supplier<String> label, Consumer<Protocol> event) {
         Runnable handling = () -> {
             sender = from;
+            lastSender = from;
+            lastReceivedAt = now();
             world.watchdog.delivering(id, world.now(), label);
             run(() -> event.accept(protocol.orElseThrow()));
         };
@@ -212,8 +229,9 @@ final class Node {
     }
 
     void send(int to, Record message) {
-        world.network.send(id, to, message, to == sender);
-        if (sender == CLIENT) {
+        boolean isReply = to == lastSender && now() - lastReceivedAt <= MAX_REPLY_DELAY_MS;
+        world.network.send(id, to, message, isReply);
+        if (sender == CLIENT && !isReply) {
             unpromptedMessages++;
         }
     }
@@ -230,6 +248,13 @@ final class Node {
     void didAppend() {
         if (isDue(Trigger.APPENDS)) {
             crash(random::nextInt);
+            throw new PowerFailure();
+        }
+    }
+
+    void didCleanup() {
+        if (isDue(Trigger.CLEANUPS)) {
+            crash();
             throw new PowerFailure();
         }
     }

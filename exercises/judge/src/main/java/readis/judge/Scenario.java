@@ -25,8 +25,8 @@ enum Scenario {
     STALE_READS(4, 60, seed -> Nemesis.plan(seed, Feature.READS)),
     COMPACTION(5, 3, written(ScriptWriter::compaction)),
     SNAPSHOTS(5, 9, written(ScriptWriter::snapshots)),
-    TORN_SNAPSHOTS(5, 15, written(ScriptWriter::tornSnapshots)),
-    STALE_SNAPSHOTS(5, 60, seed -> Nemesis.plan(seed, Feature.REBOOTS, Feature.SNAPSHOTS)),
+    TORN_SNAPSHOTS(5, 30, written(ScriptWriter::tornSnapshots)),
+    STALE_SNAPSHOTS(5, 90, seed -> Nemesis.plan(seed, Feature.REBOOTS, Feature.SNAPSHOTS)),
 
     REPEATS(1, 90, seed -> Nemesis.plan(seed, Feature.REPEATS)),
     SILENT_CLIENTS(2, 6, written(ScriptWriter::silentClients)),

@@ -90,7 +90,7 @@ final class ScriptWriter {
         add("clients write");
         for (int round = 0; round < 4; round++) {
             add("expect progress", oneOf("crash leader", "wait 50ms"), "crash all in append " + random.nextInt(1, 5));
-            add("wait 1s", "crash all", "restart all");
+            add("wait 1s", oneOf("crash all", "crash all in recovery " + random.nextInt(1, 7)), "crash all", "restart all");
         }
         audit();
     }
@@ -143,12 +143,18 @@ final class ScriptWriter {
         randomFaults(this::networkFault, this::powerFault, this::timeFault);
     }
 
-    /// Followers miss more than a log may hold, and are then needed for a majority.
+    /// Followers miss a few writes, and later more than a log may hold. Then they are needed for a majority.
     void compaction() {
         String behind = followers(1, half);
+        add("expect progress", "isolate f1", "bulk 3", "heal");
+        // A node that forgets at a restart how much it has written would never compact.
+        for (int round = 0; round < 6; round++) {
+            add("bulk " + BEYOND_BUDGET / 6, "reboot all", "until all serves");
+        }
+        add("expect disk budget");
         add("expect progress", "crash " + behind, "bulk " + 2 * BEYOND_BUDGET, "expect disk budget", "crash all");
-        add("restart leader " + behind, "expect disk budget", "crash leader", "restart " + followers(half + 1, size - 1));
-        add("expect progress");
+        add("restart leader " + behind, "expect disk budget", "bulk " + BEYOND_BUDGET, "expect disk budget");
+        add("crash leader", "restart " + followers(half + 1, size - 1), "expect progress");
         audit();
     }
 
@@ -160,7 +166,7 @@ final class ScriptWriter {
             add("clients write and read", "crash f1 after " + random.nextInt(1, 12), "disturb 10% 100ms", pause());
             add("clients stop", "heal", "restart all");
         }
-        add("connect leader " + behind, "bulk " + BEYOND_BUDGET);
+        add("connect leader " + behind, "bulk 1", "wait 500ms", "write leader 1", "bulk " + BEYOND_BUDGET);
         loseLeaderAndReplay();
         add("crash all", "restart all");
         audit();
@@ -169,10 +175,10 @@ final class ScriptWriter {
     /// The followers of a bare majority lose power while they compact their logs, and then lose their leader.
     void tornSnapshots() {
         add("expect progress", "connect leader " + followers(1, half), "write leader 1");
-        int operations = random.nextInt(1, 7);
-        IntStream.rangeClosed(1, half).forEach(number -> add("crash f" + number + " after snapshot and " + operations));
+        String moment = oneOf(" after snapshot and " + random.nextInt(1, 7), " after cleanup " + random.nextInt(1, 5));
+        IntStream.rangeClosed(1, half).forEach(number -> add("crash f" + number + moment));
         add("bulk " + BEYOND_BUDGET, "crash leader", "heal", "restart " + followers(1, half), "expect progress");
-        add("bulk " + BEYOND_BUDGET, "crash all", "restart all");
+        add(oneOf("bulk " + BEYOND_BUDGET, "wait 100ms", "wait 100ms"), "crash all", "restart all");
         audit();
     }
 
@@ -183,6 +189,9 @@ final class ScriptWriter {
         add("once leader 20", "expect replies", "bulk " + BEYOND_BUDGET, "connect leader " + behind, "bulk 1", "wait 300ms");
         add(oneOf("wait 1ms", "reboot all"), "connect " + followers(1, half + 1), "until all serves", "expect progress");
         add("expect replies", "heal", "wait 70s", "reboot all", "until all serves", "expect progress", "expect replies");
+        if (size == 3) {
+            add("once small 3000", "expect replies");
+        }
     }
 
     /// Small commands would fill a table of all numbers, and large ones a table of all replies.

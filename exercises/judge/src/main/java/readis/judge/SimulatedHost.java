@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import readis.persistence.LosingDisk;
 import readis.protocol.Bytes;
@@ -19,6 +20,7 @@ final class SimulatedHost implements Host {
     /// These limits end a run in which messages or timers multiply.
     private static final int MAX_MESSAGES_PER_SECOND = 20_000;
     private static final int MAX_TIMERS = 20_000;
+    private static final Set<String> CLEANUPS = Set.of("rename", "delete", "truncate");
     private static final Command LENGTH = new Command(0, 0, true, Request.of("LLEN", History.KEY).words());
 
     private record Timer(long due, long order, Runnable action) {
@@ -60,7 +62,7 @@ final class SimulatedHost implements Host {
         sentThisSecond = second == world.now() / 1000 ? sentThisSecond + 1 : 1;
         second = world.now() / 1000;
         if (sentThisSecond > MAX_MESSAGES_PER_SECOND) {
-            throw new IllegalStateException("more than " + MAX_MESSAGES_PER_SECOND + " messages in one second");
+            throw new IllegalStateException("the judge allows a node " + MAX_MESSAGES_PER_SECOND + " messages per second");
         }
         node.didOperation(true);
     }
@@ -73,7 +75,7 @@ final class SimulatedHost implements Host {
     @Override
     public void after(long millis, Runnable action) {
         if (timers.size() >= MAX_TIMERS) {
-            throw new IllegalStateException("more than " + MAX_TIMERS + " timers at once");
+            throw new IllegalStateException("the judge allows a node " + MAX_TIMERS + " timers at once");
         }
         timers.add(new Timer(now() + Math.clamp(millis, 1, Integer.MAX_VALUE), order++, action));
     }
@@ -110,6 +112,8 @@ final class SimulatedHost implements Host {
                 () -> "disk: " + operation + " " + name + (bytes > 0 ? ", " + bytes + " bytes" : ""));
         if (bytes > 0) {
             node.didAppend();
+        } else if (CLEANUPS.contains(operation)) {
+            node.didCleanup();
         }
         node.didOperation(false);
     }

@@ -32,6 +32,8 @@ final class Steps {
             form("until COUNT messages or TIME",
                     (steps, words) -> steps.untilDelivered(count(words.get(1)), millis(words.getLast()))),
             form("until NODE sends", (steps, words) -> steps.untilSending(steps.nodes(words).getFirst())),
+            form("until NODE accepts or TIME",
+                    (steps, words) -> steps.untilAccepting(steps.nodes(words).getFirst(), millis(words.getLast()))),
             form("until NODES serves", (steps, words) -> steps.expectations.tryToWrite(steps.nodes(words))),
             form("clients write", (steps, _) -> steps.world.clients.load = List.of(Operation.Type.PUSH)),
             form("clients write and read", (steps, _) -> steps.world.clients.load =
@@ -61,6 +63,9 @@ final class Steps {
             form("crash NODE after COUNT", crashAfter(Node.Trigger.OPERATIONS)),
             form("crash NODE in append COUNT", crashAfter(Node.Trigger.APPENDS)),
             form("crash NODE after snapshot and COUNT", crashAfter(Node.Trigger.SNAPSHOT)),
+            form("crash NODE after cleanup COUNT", crashAfter(Node.Trigger.CLEANUPS)),
+            form("crash NODES in recovery COUNT",
+                    (steps, words) -> steps.nodes(words).forEach(node -> node.crashInRecovery(count(words.getLast())))),
             form("restart NODES", each(Node::start)),
             form("reboot NODES", each(Node::reboot)),
             form("flicker NODES", each(node -> node.flickers = true)),
@@ -174,6 +179,16 @@ final class Steps {
     private void untilSending(Node node) {
         long before = node.unpromptedMessages;
         world.runUntil(() -> node.unpromptedMessages > before, Expectations.PROGRESS_MS);
+    }
+
+    /// A node that does not lead usually redirects at once, so this ends with the message that makes it the leader.
+    private void untilAccepting(Node node, long millis) {
+        long deadline = world.now() + millis;
+        boolean hasReceived;
+        do {
+            long before = node.receivedMessages;
+            hasReceived = world.runUntil(() -> node.receivedMessages > before, deadline - world.now());
+        } while (hasReceived && world.clients.send(Operation.Type.PUSH, node).isRedirected);
     }
 
     private void runOnlyClocksOf(List<Node> nodes) {

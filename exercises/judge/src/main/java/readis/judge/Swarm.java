@@ -24,14 +24,24 @@ final class Swarm {
         RETURNS(35),
         /// An election ends after a few messages.
         SHORT_ELECTIONS(65),
+        /// A candidate is paused in the middle of an election, while the leader goes on.
+        PAUSES(50),
         /// Two nodes campaign at the same time, and messages that were held back arrive.
         DUELS(45),
         /// A replaced leader gets a majority again before it has learned of its successor.
         COMEBACKS(70),
+        /// After an acknowledged write, one follower that has it is disturbed and then joins the nodes that lack it.
+        OVERLAPS(70),
+        /// Two nodes take turns as the leader, and neither gets a write to a majority.
+        STALEMATES(50),
         /// Only the chosen candidate's clock runs, so it is the one that times out.
         STOPPED_CLOCKS(90),
-        /// The voters' clocks run again after an election, for protocols whose followers need timers.
-        FOLLOWER_TIMERS(40),
+        /// The run begins by finding out which of the next two features the protocol needs.
+        CLOCK_PROBES(70),
+        /// The clocks of the followers run too, for protocols that acknowledge or sync from a timer.
+        FOLLOWER_TIMERS(25),
+        /// The voters time out before an election, for protocols in which a node that has a leader refuses to vote.
+        VOTER_TIMEOUTS(5),
         /// Power failures between events, which lose all that was not synced.
         REBOOTS(0),
         /// Power failures in the middle of a method.
@@ -63,6 +73,11 @@ final class Swarm {
         if (has(Feature.REBOOTS) && random.nextBoolean()) {
             features.add(Feature.CRASHES);
         }
+    }
+
+    /// Adds a feature that the protocol has turned out to need.
+    void add(Feature feature) {
+        features.add(feature);
     }
 
     boolean has(Feature feature) {

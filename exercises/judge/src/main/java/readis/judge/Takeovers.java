@@ -9,6 +9,32 @@ import readis.judge.Swarm.Feature;
 record Takeovers(Swarm swarm, Groups groups, Controls controls) {
 
     private static final int CAMPAIGNS = 2;
+    private static final int TURNS = 3;
+
+    /// Tries a write and an election while only one clock runs. If the protocol needs more, it gets them from now on.
+    void findNeededClocks() {
+        if (!controls.writeToMajority(groups.everyone())) {
+            swarm.add(Feature.FOLLOWER_TIMERS);
+            controls.writeToMajority(groups.everyone());
+        }
+        step("wait 120ms");
+        Node candidate = groups.byPreference(List.of()).getFirst();
+        if (!campaign(groups.majority(candidate, List.of()))) {
+            swarm.add(Feature.VOTER_TIMEOUTS);
+        }
+    }
+
+    /// Each leader leaves entries that conflict with the other's, and old replies that seem to confirm them.
+    void stalemate() {
+        for (int turn = 0; turn < TURNS; turn++) {
+            controls.writeToMinority(swarm.oneOf(1, 3, 8, 40), turn == 0 ? 0 : 100);
+            Node rival = turn == 0 ? groups.byPreference(groups.informed).getFirst() : groups.formerLeader();
+            List<Node> voters = groups.majority(rival, groups.informed);
+            depose(rival);
+            campaignBriefly(voters);
+        }
+        controls.writeToMinority(1, 100);
+    }
 
     void replaceLeader() {
         if (swarm.sometimes(Feature.DUELS, 30)) {
@@ -33,83 +59,129 @@ record Takeovers(Swarm swarm, Groups groups, Controls controls) {
 
     private void elect(Node candidate) {
         List<Node> voters = groups.majority(candidate, swarm.chance(80) ? groups.informed : List.of(groups.leader()));
-        controls.runClocks(candidate, List.of());
-        if (groups.hasLed(candidate)) {
-            depose(candidate);
-        }
+        depose(candidate);
         if (swarm.sometimes(Feature.CRASHES, 30)) {
             step("crash " + swarm.pick(voters).name() + swarm.oneOf(" in append ", " after ") + swarm.oneOf(1, 1, 2, 3, 5));
         }
         if (swarm.sometimes(Feature.OLD_REPLIES, 25)) {
-            campaignWithOldReplies(candidate, voters);
+            campaignWithOldReplies(voters);
+        } else if (!candidate.equals(groups.leader()) && swarm.sometimes(Feature.PAUSES, 25)) {
+            campaignWithPause(voters);
         } else if (swarm.sometimes(Feature.SHORT_ELECTIONS, 50)) {
-            campaignBriefly(candidate, voters);
+            campaignBriefly(voters);
         } else {
-            campaign(candidate, voters);
+            campaign(voters);
         }
         controls.maybeReboot();
     }
 
     /// A node that still believes that it leads does not campaign.
     private void depose(Node former) {
-        if (!swarm.sometimes(Feature.REBOOTS, 25)) {
+        if (!groups.hasLed(former)) {
+            return;
+        }
+        if (swarm.sometimes(Feature.REBOOTS, 25)) {
+            step("reboot " + former.name());
+        } else {
             boolean catchesUp = swarm.chance(70);
-            List<Node> pair = catchesUp ? List.of(former, groups.leader())
+            List<Node> pair = catchesUp ? List.of(groups.leader(), former)
                     : groups.of(former, 1, groups.others(groups.informed));
             step("connect " + names(pair));
-            controls.runClocks(catchesUp ? groups.leader() : former, List.of());
+            controls.runClocks(pair.getFirst(), pair);
             step("wait " + (catchesUp ? 200 : 120) + "ms");
-            controls.runClocks(former, List.of());
-        } else {
-            step("reboot " + former.name());
+        }
+    }
+
+    private void nominate(List<Node> voters) {
+        timeOut(voters.subList(1, voters.size()));
+        awaitRequest(voters);
+    }
+
+    /// Connects the nodes, and lets time pass until the first of them asks for votes.
+    private void awaitRequest(List<Node> voters) {
+        controls.runClocks(voters.getFirst(), List.of());
+        controls.connect(voters);
+        step("until " + voters.getFirst().name() + " sends");
+        controls.runClocks(voters.getFirst(), voters);
+    }
+
+    private void timeOut(List<Node> voters) {
+        if (swarm.has(Feature.VOTER_TIMEOUTS) && swarm.has(Feature.STOPPED_CLOCKS)) {
+            step("isolate all");
+            for (Node voter : voters) {
+                controls.runClocks(voter, List.of());
+                step("until " + voter.name() + " sends");
+            }
         }
     }
 
     /// The candidate reaches only a minority, so it can win only by counting a reply that it should not count.
-    private void campaignWithOldReplies(Node candidate, List<Node> voters) {
-        controls.connect(groups.of(candidate, swarm.between(0, groups.half - 1), groups.informed));
-        for (int left = swarm.oneOf(1, 1, 2, 3); left > 0; left--) {
+    private void campaignWithOldReplies(List<Node> voters) {
+        Node candidate = voters.getFirst();
+        nominate(groups.of(candidate, swarm.between(0, groups.half - 1), groups.informed));
+        for (int left = swarm.oneOf(0, 0, 1, 2); left > 0; left--) {
             step("until " + candidate.name() + " sends");
         }
-        controls.replayReplies(candidate, 100);
+        for (int left = swarm.oneOf(1, 2); left > 0; left--) {
+            step("wait 15ms");
+            controls.replayReplies(candidate, 100);
+        }
         groups.setLeader(candidate);
         controls.writeToMajority(voters);
     }
 
-    /// After a request and a reply for each voter, most protocols have a leader that has not replicated anything.
-    private void campaignBriefly(Node candidate, List<Node> voters) {
+    /// The replies that wait for the candidate are out of date when it resumes.
+    private void campaignWithPause(List<Node> voters) {
+        Node candidate = voters.getFirst();
+        nominate(voters);
+        step("until " + swarm.oneOf(1, groups.half, swarm.between(1, 3 * groups.half)) + " messages or 50ms");
+        step("pause " + candidate.name());
+        step("wait 10ms");
+        controls.writeToMajority(groups.majority(groups.leader(), List.of(candidate)));
+        controls.lead(swarm.chance(70) ? voters : List.of(candidate));
+        step("resume " + candidate.name());
+        step("wait 15ms");
+        controls.replayReplies(candidate, 50);
+        groups.setLeader(candidate);
+        controls.writeToMajority(voters);
+    }
+
+    /// Stops as soon as there is a leader, before it has replicated anything, or at some point before or after that.
+    private void campaignBriefly(List<Node> voters) {
+        Node candidate = voters.getFirst();
         int half = groups.half;
-        controls.connect(voters);
-        step("until " + candidate.name() + " sends");
-        int messages = swarm.chance(55) ? 2 * half : swarm.oneOf(half, 3 * half, 4 * half, swarm.between(1, 8 * half - 1));
-        step("until " + messages + " messages or 50ms");
+        nominate(voters);
+        step(swarm.chance(60) ? "until " + candidate.name() + " accepts or 2s" : "until "
+                + swarm.oneOf(half, 2 * half, 2 * half, 4 * half, swarm.between(1, 8 * half)) + " messages or 50ms");
         groups.setLeader(candidate);
         controls.maybeRead();
     }
 
     /// The candidate may be unable to win, or the protocol may choose another node. Then all voters may try.
-    private void campaign(Node candidate, List<Node> voters) {
-        controls.connect(voters);
+    /// Returns whether the candidate's timeouts were enough to get a leader.
+    private boolean campaign(List<Node> voters) {
         long before = controls.acknowledgedWrites();
-        for (int i = 0; i < CAMPAIGNS && controls.acknowledgedWrites() == before; i++) {
-            step("until " + candidate.name() + " sends");
+        timeOut(voters.subList(1, voters.size()));
+        for (int i = 0; i < CAMPAIGNS; i++) {
+            awaitRequest(voters);
             step("wait 25ms");
             controls.write(voters, 1);
             step("until ack or 100ms");
+            if (controls.acknowledgedWrites() > before) {
+                groups.setLeader(controls.serving());
+                return true;
+            }
         }
-        if (controls.acknowledgedWrites() == before) {
-            controls.awaitLeader(voters);
-        } else {
-            groups.setLeader(controls.serving());
-        }
+        controls.awaitLeader(voters);
+        return false;
     }
 
     /// Two nodes with the same data time out while they are cut off. Then their requests arrive, and both get a write.
     private void duel() {
-        controls.runClocks(groups.leader(), List.of());
-        controls.connect(groups.all);
+        controls.lead(groups.everyone());
         step("wait 120ms");
         List<Node> rivals = groups.byPreference(List.of()).subList(0, 2);
+        timeOut(groups.others(rivals));
         step("isolate all");
         for (Node rival : rivals) {
             controls.runClocks(rival, List.of());
@@ -130,7 +202,6 @@ record Takeovers(Swarm swarm, Groups groups, Controls controls) {
         }
         for (Node rival : rivals) {
             groups.setLeader(rival);
-            controls.runClocks(rival, List.of());
             controls.writeToMajority(groups.majority(rival, rivals));
         }
     }
@@ -138,7 +209,7 @@ record Takeovers(Swarm swarm, Groups groups, Controls controls) {
     /// Its majority has a node in common with its successor's, and that node must refuse it.
     private void bringBackFormerLeader() {
         Node former = groups.formerLeader();
-        List<Node> successors = groups.informed;
+        List<Node> successors = groups.of(groups.leader(), groups.informed.size() - 1, groups.others(groups.informed));
         if (swarm.sometimes(Feature.SNAPSHOTS, 50)) {
             controls.runClocks(groups.leader(), successors);
             step("bulk until " + names(successors) + " snapshots");
@@ -147,13 +218,11 @@ record Takeovers(Swarm swarm, Groups groups, Controls controls) {
         if (swarm.sometimes(Feature.REBOOTS, 80)) {
             step("reboot " + names(majority.stream().skip(1).toList()));
         }
-        controls.runClocks(former, majority);
-        controls.connect(swarm.chance(75) ? majority : majority.subList(0, groups.half));
+        controls.lead(swarm.chance(75) ? majority : majority.subList(0, groups.half));
         controls.write(List.of(former), 1);
         controls.replayReplies(former, 30);
         step("until ack or 200ms");
         if (swarm.chance(70)) {
-            controls.runClocks(groups.leader(), successors);
             controls.writeToMajority(successors);
         }
     }

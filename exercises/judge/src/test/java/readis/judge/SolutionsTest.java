@@ -19,6 +19,20 @@ class SolutionsTest {
 
     private static final int QUICK_RUNS = 30;
     private static final int FRESH_RUNS = 120;
+    private static final List<String> STALE_REPLY = List.of(
+            "message.term() < ballot.term()", "message.term() < ballot.term() && !(message instanceof Message.Appended)",
+            "Math.max(follower.matchIndex, reply.index())",
+            "Math.max(follower.matchIndex, Math.min(reply.index(), log.lastIndex()))");
+    /// Correct changes: a node that has a leader ignores candidates, and acknowledgements are sent from a timer.
+    private static final List<String> RUNNING_CLOCKS = List.of(
+            "Message message = (Message) received;", """
+            Message message = (Message) received;
+            if (message instanceof Message.VoteRequest && role instanceof Role.Follower(OptionalInt id) && id.isPresent()) {
+                return;
+            }""",
+            "host.send(leader, new Message.Appended(ballot.term(), true, matchIndex, append.round()));",
+            "host.after(2, () -> host.send(leader,"
+                    + " new Message.Appended(append.term(), true, matchIndex, append.round())));");
 
     /// @param task the first task that it must lose
     /// @param edits pairs of a text and its replacement
@@ -55,11 +69,18 @@ class SolutionsTest {
                 new Mutant("does not sync its own vote", 3, "paxos", "acceptor.sync(); // before the own vote counts", ""),
                 new Mutant("reads before it has recovered", 4, "paxos", "learner.applied() >= inherited", "true"),
                 new Mutant("drops its promise when it compacts", 5, "paxos", "records.add(new Promised(promised));", ""),
-                new Mutant("accepts an append reply from an older term", 2, "raft",
-                        "message.term() < ballot.term()",
-                        "message.term() < ballot.term() && !(message instanceof Message.Appended)",
-                        "Math.max(follower.matchIndex, reply.index())",
-                        "Math.max(follower.matchIndex, Math.min(reply.index(), log.lastIndex()))"));
+                new Mutant("appends to a half-written draft", 5, "paxos", "folder.delete(DRAFT);", ""),
+                new Mutant("installs an older snapshot", 5, "paxos", "snapshot.slot() > applied", "true"),
+                new Mutant("never fills a gap in its log", 5, "paxos", "learner.applied() < accept.chosen()", "false"),
+                new Mutant("accepts an append reply from an older term", 2, "raft", STALE_REPLY),
+                new Mutant("does so too, and needs running clocks", 2, "raft",
+                        Stream.concat(STALE_REPLY.stream(), RUNNING_CLOCKS.stream()).toList()),
+                new Mutant("saves a term only with a vote", 3, "raft",
+                        "save(new State(term, NO_VOTE));", "state = new State(term, NO_VOTE);"),
+                new Mutant("rewrites its log in place when it recovers", 3, "raft", "folder.truncate(name, end);",
+                        "folder.truncate(name, 0); folder.sync(name); folder.append(name, file.slice(0, end));"),
+                new Mutant("forgets the size of its log when it restarts", 5, "raft",
+                        "appendedBytes += Records.encode(entry).length();", ""));
     }
 
     @Tag("ci")

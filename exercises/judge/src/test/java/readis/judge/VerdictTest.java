@@ -109,6 +109,13 @@ class VerdictTest {
     }
 
     @Test
+    void nodesThatNeverTimeOutAreRemindedOfTheClock() {
+        assertThat(run("expect progress", _ -> new Silent()).violation()).get(STRING).endsWith(Expectations.SILENT);
+        assertThat(run("crash n0; expect progress", host -> new Wasteful(host).start()).violation()).get(STRING)
+                .endsWith("served no write within 5.000 s");
+    }
+
+    @Test
     void aSnapshotInTheShrunkRunIsMentioned() {
         assertThat(explain("write n0 1; write n1 1", host -> {
             host.loadSnapshot(host.saveSnapshot());
