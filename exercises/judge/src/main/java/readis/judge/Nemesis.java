@@ -31,7 +31,7 @@ final class Nemesis {
         swarm = new Swarm(new SplittableRandom(~seed), required);
         groups = new Groups(world.nodes, swarm);
         controls = new Controls(world, take, swarm, groups);
-        takeovers = new Takeovers(swarm, groups, controls);
+        takeovers = new Takeovers(swarm, groups, controls, new Campaigns(swarm, groups, controls));
         overlap = new Overlap(swarm, groups, controls);
     }
 

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
+import readis.judge.PowerPlan.Trigger;
 import readis.persistence.LosingDisk;
 import readis.protocol.Bytes;
 import readis.simulation.Run;
@@ -22,20 +23,6 @@ final class Node {
 
     /// A protocol that syncs in batches answers from a timer.
     private static final long MAX_REPLY_DELAY_MS = 20;
-    private static final long FLICKER_PERIOD_MS = 100;
-    private static final int MAX_FLICKERS_PER_PERIOD = 10;
-
-    /// What counts down to a planned power failure.
-    enum Trigger {
-        /// Messages, replies and disk operations.
-        OPERATIONS,
-        /// Appends to a file. The last one is torn.
-        APPENDS,
-        /// Renames, deletions and truncations, which is where a change of several files can be caught halfway.
-        CLEANUPS,
-        /// Operations, once a snapshot has been saved or loaded.
-        SNAPSHOT
-    }
 
     /// Unwinds the protocol's code from the middle of a method.
     private static final class PowerFailure extends Error {
@@ -51,6 +38,7 @@ final class Node {
     final int id;
     final SplittableRandom random;
     final Engine engine = new Engine();
+    final PowerPlan power = new PowerPlan();
     private final Function<Host, Protocol> factory;
     /// What has arrived during a pause.
     private final Deque<Runnable> backlog = new ArrayDeque<>();
@@ -63,11 +51,6 @@ final class Node {
     private int sender = CLIENT;
     private int lastSender = CLIENT;
     private long lastReceivedAt;
-    private Trigger trigger = Trigger.OPERATIONS;
-    /// How many more of the trigger's events there are before the power fails; 0 for no limit.
-    private int countdown;
-    private long flickerPeriod;
-    private int flickerCount;
 
     long writtenBytes;
     long receivedMessages;
@@ -76,8 +59,6 @@ final class Node {
     /// How often it has saved or loaded a snapshot.
     long snapshots;
     boolean isPaused;
-    /// Whether the power fails, and returns at once, whenever this node has answered a message.
-    boolean flickers;
     /// The rate of the clock, in percent.
     int speed = NORMAL_SPEED;
 
@@ -102,7 +83,7 @@ final class Node {
     }
 
     boolean isHealthy() {
-        return isUp() && !isPaused && !flickers && speed == NORMAL_SPEED && countdown == 0;
+        return isUp() && !isPaused && speed == NORMAL_SPEED && power.isSteady();
     }
 
     long now() {
@@ -142,15 +123,13 @@ final class Node {
     }
 
     void crashAfter(int count, Trigger events) {
-        countdown = isUp() ? count : 0;
-        trigger = events;
+        power.failAfter(isUp() ? count : 0, events);
     }
 
     /// The power fails, returns, and fails again after so many operations.
     void crashInRecovery(int operations) {
         crash();
-        countdown = operations;
-        trigger = Trigger.OPERATIONS;
+        power.failAfter(operations, Trigger.OPERATIONS);
         start();
     }
 
@@ -174,16 +153,16 @@ final class Node {
             protocol = Optional.empty();
             backlog.clear();
             isPaused = false;
-            countdown = 0;
+            power.cancelCountdown();
             world.clients.disconnect(this);
         }
     }
 
     void heal() {
         isPaused = false;
-        flickers = false;
+        power.flickers = false;
         speed = NORMAL_SPEED;
-        countdown = 0;
+        power.cancelCountdown();
     }
 
     /// After a pause, a real process may find its clients' requests before the messages that arrived earlier.
@@ -240,46 +219,33 @@ final class Node {
     void didSnapshot(String verb) {
         snapshots++;
         world.lastSnapshot = Optional.of(name() + " " + verb + " one at " + Labels.time(world.now()));
-        if (trigger == Trigger.SNAPSHOT) {
-            trigger = Trigger.OPERATIONS;
-        }
+        power.didSnapshot();
     }
 
     void didAppend() {
-        if (isDue(Trigger.APPENDS)) {
+        if (power.failsAt(Trigger.APPENDS)) {
             crash(random::nextInt);
             throw new PowerFailure();
         }
     }
 
     void didCleanup() {
-        if (isDue(Trigger.CLEANUPS)) {
+        if (power.failsAt(Trigger.CLEANUPS)) {
             crash();
             throw new PowerFailure();
         }
-    }
-
-    private boolean isDue(Trigger event) {
-        return trigger == event && countdown > 0 && --countdown == 0;
     }
 
     /// Called after each message, reply and disk operation.
     void didOperation(boolean isSend) {
-        if (isDue(Trigger.OPERATIONS) || (flickers && isSend && sender != CLIENT && mayFlicker())) {
+        if (power.failsAt(Trigger.OPERATIONS) || (isSend && sender != CLIENT && power.flickersAt(world.now()))) {
             crash();
             throw new PowerFailure();
         }
     }
 
-    /// Without a limit, a protocol that sends messages when it starts would restart its peers in a growing avalanche.
-    private boolean mayFlicker() {
-        flickerCount = flickerPeriod == world.now() / FLICKER_PERIOD_MS ? flickerCount + 1 : 1;
-        flickerPeriod = world.now() / FLICKER_PERIOD_MS;
-        return flickerCount <= MAX_FLICKERS_PER_PERIOD;
-    }
-
     private void run(Runnable code) {
-        boolean wasFlickering = flickers && sender != CLIENT;
+        boolean wasFlickering = power.flickers && sender != CLIENT;
         world.calls++;
         try {
             code.run();

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import readis.judge.PowerPlan.Trigger;
 import readis.judge.RepeatingClients.Kind;
 import readis.simulation.Run;
 
@@ -60,15 +61,15 @@ final class Steps {
             form("replay replies to NODES", each(node -> node.world.network.replay(node, true))),
             form("replay requests to NODES", each(node -> node.world.network.replay(node, false))),
             form("crash NODES", each(Node::crash)),
-            form("crash NODE after COUNT", crashAfter(Node.Trigger.OPERATIONS)),
-            form("crash NODE in append COUNT", crashAfter(Node.Trigger.APPENDS)),
-            form("crash NODE after snapshot and COUNT", crashAfter(Node.Trigger.SNAPSHOT)),
-            form("crash NODE after cleanup COUNT", crashAfter(Node.Trigger.CLEANUPS)),
+            form("crash NODE after COUNT", crashAfter(Trigger.OPERATIONS)),
+            form("crash NODE in append COUNT", crashAfter(Trigger.APPENDS)),
+            form("crash NODE after snapshot and COUNT", crashAfter(Trigger.SNAPSHOT)),
+            form("crash NODE after cleanup COUNT", crashAfter(Trigger.CLEANUPS)),
             form("crash NODES in recovery COUNT",
                     (steps, words) -> steps.nodes(words).forEach(node -> node.crashInRecovery(count(words.getLast())))),
             form("restart NODES", each(Node::start)),
             form("reboot NODES", each(Node::reboot)),
-            form("flicker NODES", each(node -> node.flickers = true)),
+            form("flicker NODES", each(node -> node.power.flickers = true)),
             form("pause NODE", each(node -> node.isPaused = node.isUp())),
             form("resume NODE", each(node -> node.isPaused = false)),
             form("clock NODE COUNT%",
@@ -107,7 +108,7 @@ final class Steps {
         return (steps, words) -> steps.nodes(words).forEach(action);
     }
 
-    private static BiConsumer<Steps, List<String>> crashAfter(Node.Trigger trigger) {
+    private static BiConsumer<Steps, List<String>> crashAfter(Trigger trigger) {
         return (steps, words) -> steps.nodes(words.get(1)).forEach(node -> node.crashAfter(count(words.getLast()), trigger));
     }
 

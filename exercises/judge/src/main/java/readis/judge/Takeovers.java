@@ -6,9 +6,8 @@ import java.util.List;
 import readis.judge.Swarm.Feature;
 
 /// The ways in which the [Nemesis] passes the leadership on.
-record Takeovers(Swarm swarm, Groups groups, Controls controls) {
+record Takeovers(Swarm swarm, Groups groups, Controls controls, Campaigns campaigns) {
 
-    private static final int CAMPAIGNS = 2;
     private static final int TURNS = 3;
 
     /// Tries a write and an election while only one clock runs. If the protocol needs more, it gets them from now on.
@@ -19,7 +18,7 @@ record Takeovers(Swarm swarm, Groups groups, Controls controls) {
         }
         step("wait 120ms");
         Node candidate = groups.byPreference(List.of()).getFirst();
-        if (!campaign(groups.majority(candidate, List.of()))) {
+        if (!campaigns.complete(groups.majority(candidate, List.of()))) {
             swarm.add(Feature.VOTER_TIMEOUTS);
         }
     }
@@ -31,7 +30,7 @@ record Takeovers(Swarm swarm, Groups groups, Controls controls) {
             Node rival = turn == 0 ? groups.byPreference(groups.informed).getFirst() : groups.formerLeader();
             List<Node> voters = groups.majority(rival, groups.informed);
             depose(rival);
-            campaignBriefly(voters);
+            campaigns.brief(voters);
         }
         controls.writeToMinority(1, 100);
     }
@@ -64,13 +63,13 @@ record Takeovers(Swarm swarm, Groups groups, Controls controls) {
             step("crash " + swarm.pick(voters).name() + swarm.oneOf(" in append ", " after ") + swarm.oneOf(1, 1, 2, 3, 5));
         }
         if (swarm.sometimes(Feature.OLD_REPLIES, 25)) {
-            campaignWithOldReplies(voters);
+            campaigns.withOldReplies(voters);
         } else if (!candidate.equals(groups.leader()) && swarm.sometimes(Feature.PAUSES, 25)) {
-            campaignWithPause(voters);
+            campaigns.withPause(voters);
         } else if (swarm.sometimes(Feature.SHORT_ELECTIONS, 50)) {
-            campaignBriefly(voters);
+            campaigns.brief(voters);
         } else {
-            campaign(voters);
+            campaigns.complete(voters);
         }
         controls.maybeReboot();
     }
@@ -92,96 +91,12 @@ record Takeovers(Swarm swarm, Groups groups, Controls controls) {
         }
     }
 
-    private void nominate(List<Node> voters) {
-        timeOut(voters.subList(1, voters.size()));
-        awaitRequest(voters);
-    }
-
-    /// Connects the nodes, and lets time pass until the first of them asks for votes.
-    private void awaitRequest(List<Node> voters) {
-        controls.runClocks(voters.getFirst(), List.of());
-        controls.connect(voters);
-        step("until " + voters.getFirst().name() + " sends");
-        controls.runClocks(voters.getFirst(), voters);
-    }
-
-    private void timeOut(List<Node> voters) {
-        if (swarm.has(Feature.VOTER_TIMEOUTS) && swarm.has(Feature.STOPPED_CLOCKS)) {
-            step("isolate all");
-            for (Node voter : voters) {
-                controls.runClocks(voter, List.of());
-                step("until " + voter.name() + " sends");
-            }
-        }
-    }
-
-    /// The candidate reaches only a minority, so it can win only by counting a reply that it should not count.
-    private void campaignWithOldReplies(List<Node> voters) {
-        Node candidate = voters.getFirst();
-        nominate(groups.of(candidate, swarm.between(0, groups.half - 1), groups.informed));
-        for (int left = swarm.oneOf(0, 0, 1, 2); left > 0; left--) {
-            step("until " + candidate.name() + " sends");
-        }
-        for (int left = swarm.oneOf(1, 2); left > 0; left--) {
-            step("wait 15ms");
-            controls.replayReplies(candidate, 100);
-        }
-        groups.setLeader(candidate);
-        controls.writeToMajority(voters);
-    }
-
-    /// The replies that wait for the candidate are out of date when it resumes.
-    private void campaignWithPause(List<Node> voters) {
-        Node candidate = voters.getFirst();
-        nominate(voters);
-        step("until " + swarm.oneOf(1, groups.half, swarm.between(1, 3 * groups.half)) + " messages or 50ms");
-        step("pause " + candidate.name());
-        step("wait 10ms");
-        controls.writeToMajority(groups.majority(groups.leader(), List.of(candidate)));
-        controls.lead(swarm.chance(70) ? voters : List.of(candidate));
-        step("resume " + candidate.name());
-        step("wait 15ms");
-        controls.replayReplies(candidate, 50);
-        groups.setLeader(candidate);
-        controls.writeToMajority(voters);
-    }
-
-    /// Stops as soon as there is a leader, before it has replicated anything, or at some point before or after that.
-    private void campaignBriefly(List<Node> voters) {
-        Node candidate = voters.getFirst();
-        int half = groups.half;
-        nominate(voters);
-        step(swarm.chance(60) ? "until " + candidate.name() + " accepts or 2s" : "until "
-                + swarm.oneOf(half, 2 * half, 2 * half, 4 * half, swarm.between(1, 8 * half)) + " messages or 50ms");
-        groups.setLeader(candidate);
-        controls.maybeRead();
-    }
-
-    /// The candidate may be unable to win, or the protocol may choose another node. Then all voters may try.
-    /// Returns whether the candidate's timeouts were enough to get a leader.
-    private boolean campaign(List<Node> voters) {
-        long before = controls.acknowledgedWrites();
-        timeOut(voters.subList(1, voters.size()));
-        for (int i = 0; i < CAMPAIGNS; i++) {
-            awaitRequest(voters);
-            step("wait 25ms");
-            controls.write(voters, 1);
-            step("until ack or 100ms");
-            if (controls.acknowledgedWrites() > before) {
-                groups.setLeader(controls.serving());
-                return true;
-            }
-        }
-        controls.awaitLeader(voters);
-        return false;
-    }
-
     /// Two nodes with the same data time out while they are cut off. Then their requests arrive, and both get a write.
     private void duel() {
         controls.lead(groups.everyone());
         step("wait 120ms");
         List<Node> rivals = groups.byPreference(List.of()).subList(0, 2);
-        timeOut(groups.others(rivals));
+        campaigns.timeOut(groups.others(rivals));
         step("isolate all");
         for (Node rival : rivals) {
             controls.runClocks(rival, List.of());
