@@ -26,7 +26,26 @@ record Overlap(Swarm swarm, Groups groups, Controls controls) {
         if (swarm.sometimes(Feature.SNAPSHOTS, 60)) {
             compact(witness);
         }
-        disturb(witness, former);
+        if (swarm.sometimes(Feature.REBOOTS, 15)) {
+            rebootLeaderAfterWrite();
+            passOn(groups.leader(), majority);
+        } else {
+            disturb(witness, former);
+            passOn(witness, majority);
+        }
+    }
+
+    /// The leader can be the witness too. Its clock stops, so a sync that it has left to a timer does not happen.
+    private void rebootLeaderAfterWrite() {
+        String leader = groups.leader().name();
+        controls.step("clock " + leader + " 0%");
+        controls.write(List.of(groups.leader()), 1);
+        controls.step("until ack or 100ms");
+        controls.step("reboot " + leader);
+        controls.step("clock " + leader + " 100%");
+    }
+
+    private void passOn(Node witness, List<Node> majority) {
         controls.connect(Stream.concat(Stream.of(witness), groups.others(majority).stream()).toList());
         controls.awaitLeader(groups.informed);
     }

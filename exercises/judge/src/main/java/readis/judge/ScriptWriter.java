@@ -85,7 +85,7 @@ final class ScriptWriter {
         randomFaults(this::networkFault, this::powerFault, this::powerFault);
     }
 
-    /// All nodes lose power in the middle of a write, during an election or under load, and again and again.
+    /// All nodes lose power in the middle of a write or of their recovery, during an election or under load.
     void tornWrites() {
         add("clients write");
         for (int round = 0; round < 4; round++) {

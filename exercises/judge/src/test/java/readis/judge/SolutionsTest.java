@@ -67,6 +67,8 @@ class SolutionsTest {
                 new Mutant("proposes the first reported value", 2, "paxos", "one.ballot() > other.ballot()", "true"),
                 new Mutant("does not sync a promise", 3, "paxos", "acceptor.sync(); // before the promise is sent", ""),
                 new Mutant("does not sync its own vote", 3, "paxos", "acceptor.sync(); // before the own vote counts", ""),
+                new Mutant("syncs its own vote from a timer, but counts it at once", 3, "paxos",
+                        "acceptor.sync(); // before the own vote counts", "host.after(1, acceptor::sync);"),
                 new Mutant("reads before it has recovered", 4, "paxos", "learner.applied() >= inherited", "true"),
                 new Mutant("drops its promise when it compacts", 5, "paxos", "records.add(new Promised(promised));", ""),
                 new Mutant("appends to a half-written draft", 5, "paxos", "folder.delete(DRAFT);", ""),
