@@ -1,37 +1,32 @@
 package readis.judge;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /// The guarantees of progress and the budgets. Each first checks that the cluster is in a state to keep it, and otherwise
 /// demands nothing, so that a script stays fair when shrinking removes some of its steps.
-record Expectations(World world) {
+record Expectations(World world, Requests requests) {
 
     static final long PROGRESS_MS = 5000;
+    static final long STORED_BYTES = 150_000;
     static final String SILENT = """
 
             No node has sent anything since then. Measure timeouts with host.now and host.after: a run takes almost no
             time on the real clock.""";
 
-    private static final long RETRY_MS = 100;
     private static final long SETTLE_MS = 2000;
-    private static final long REPLY_MS = 200;
     private static final int MEASURED = 200;
     private static final long IDLE_MESSAGES_PER_SECOND = 100;
     private static final long SENT_BYTES_PER_WRITE = 4000;
     private static final long WRITTEN_BYTES_PER_WRITE = 8000;
     private static final long WRITTEN_BYTES_FOR_ALL_READS = 1000;
-    private static final long STORED_BYTES = 150_000;
     private static final long STORED_BYTES_WITH_SESSIONS = 200_000;
     private static final long MEMORY_BYTES = 1_000_000;
 
     /// A majority of healthy nodes that reach each other, and that no other running node can disturb; or else no nodes.
-    private List<Node> quorum() {
+    List<Node> quorum() {
         for (Node first : world.nodes) {
             List<Node> group = world.nodes.stream().filter(node -> isRunning(node) && canSend(first, node)).toList();
             boolean isClosed = group.stream().allMatch(member -> member.isHealthy() && world.nodes.stream()
@@ -59,7 +54,7 @@ record Expectations(World world) {
             return Optional.empty();
         }
         Node leader = served(Operation.Type.PUSH, quorum);
-        if (!isServedSoon(Operation.Type.RANGE, leader)) {
+        if (!requests.isServedSoon(Operation.Type.RANGE, leader)) {
             served(Operation.Type.RANGE, quorum);
         }
         return Optional.of(leader);
@@ -68,73 +63,11 @@ record Expectations(World world) {
     private Node served(Operation.Type type, List<Node> nodes) {
         long start = world.now();
         long sent = world.network.sentMessages;
-        return tryToServe(type, nodes).orElseThrow(() -> new Violation("progress",
+        return requests.tryToServe(type, nodes, PROGRESS_MS).orElseThrow(() -> new Violation("progress",
                 "%s have been up and connected since %s, but served no %s within %s%s".formatted(
                         nodes.stream().map(Node::name).collect(Collectors.joining(" ")), Labels.time(start),
                         type == Operation.Type.RANGE ? "read" : "write", Labels.time(PROGRESS_MS),
                         world.network.sentMessages == sent ? SILENT : "")));
-    }
-
-    /// Gives the nodes time to serve a write, but does not demand it.
-    void tryToWrite(List<Node> nodes) {
-        tryToServe(Operation.Type.PUSH, nodes);
-    }
-
-    /// Asks all of `nodes` again and again, until one of them serves the request or the time is up.
-    private Optional<Node> tryToServe(Operation.Type type, List<Node> nodes) {
-        long start = world.now();
-        List<Operation> attempts = new ArrayList<>();
-        while (world.now() - start < PROGRESS_MS) {
-            nodes.forEach(node -> attempts.add(world.clients.send(type, node)));
-            world.runUntil(() -> firstServed(attempts).isPresent(), RETRY_MS);
-            Optional<Operation> served = firstServed(attempts);
-            if (served.isPresent()) {
-                return Optional.of(world.nodes.get(served.get().node));
-            }
-            attempts.removeIf(Operation::isAnswered);
-        }
-        return Optional.empty();
-    }
-
-    private static Optional<Operation> firstServed(List<Operation> attempts) {
-        for (Operation attempt : attempts) {
-            if (attempt.isAcknowledged()) {
-                return Optional.of(attempt);
-            }
-        }
-        return Optional.empty();
-    }
-
-    private Operation ask(Operation.Type type, Node node) {
-        Operation operation = world.clients.send(type, node);
-        world.runUntil(operation::isAnswered, REPLY_MS);
-        return operation;
-    }
-
-    private boolean isServedSoon(Operation.Type type, Node node) {
-        return ask(type, node).isAcknowledged();
-    }
-
-    /// Sends large writes one after another, for as long as they are served.
-    void bulk(int count) {
-        for (int i = 0; i < count; i++) {
-            if (!isServedSoon(Operation.Type.BULK, world.nodes.get(world.clients.leader)) && progress().isEmpty()) {
-                return;
-            }
-        }
-    }
-
-    /// Sends large writes for as long as they are served, until each of the nodes has saved or loaded a snapshot.
-    void bulkUntilSnapshot(List<Node> nodes) {
-        Map<Node, Long> before = nodes.stream().distinct().collect(Collectors.toMap(node -> node, node -> node.snapshots));
-        BooleanSupplier isDone = () -> nodes.stream().allMatch(node -> node.snapshots > before.get(node));
-        for (long sent = 0; sent < STORED_BYTES && !isDone.getAsBoolean(); sent += Clients.BULK_BYTES) {
-            Operation write = world.clients.send(Operation.Type.BULK, world.nodes.get(world.clients.leader));
-            world.runUntil(() -> write.isAnswered() || isDone.getAsBoolean(), REPLY_MS);
-            if (!write.isAcknowledged()) {
-                return;
-            }
-        }
     }
 
     /// Stops the background load and lets the cluster calm down. Returns the node that serves writes then.
@@ -148,11 +81,11 @@ record Expectations(World world) {
 
     void redirects() {
         settle().ifPresent(_ -> quorum().forEach(node -> {
-            Operation first = ask(Operation.Type.PUSH, node);
+            Operation first = requests.ask(Operation.Type.PUSH, node);
             Operation last = first.redirectedTo.isEmpty() ? first
-                    : ask(Operation.Type.PUSH, world.nodes.get(first.redirectedTo.getAsInt()));
+                    : requests.ask(Operation.Type.PUSH, world.nodes.get(first.redirectedTo.getAsInt()));
             if (!last.isAcknowledged()) {
-                throw new Violation("redirect", "in a calm cluster, a node must serve a write within " + REPLY_MS
+                throw new Violation("redirect", "in a calm cluster, a node must serve a write within " + Requests.REPLY_MS
                         + " ms or name one that does\n- " + first + (last.equals(first) ? "" : "\n- " + last));
             }
         }));
@@ -191,10 +124,6 @@ record Expectations(World world) {
         progress().ifPresent(_ -> world.repeatingClients.expectReplies(quorum()));
     }
 
-    void keepBusy(RepeatingClients.Kind kind, int commands) {
-        progress().ifPresent(_ -> world.repeatingClients.keepBusy(kind, commands, quorum()));
-    }
-
     void sessionBudget() {
         settle().ifPresent(_ -> quorum().forEach(node -> {
             limit("bytes in the files of " + node.name(), STORED_BYTES_WITH_SESSIONS, node.storedBytes());
@@ -204,10 +133,10 @@ record Expectations(World world) {
 
     private void serveAll(Operation.Type type, Node leader) {
         for (int i = 0; i < MEASURED; i++) {
-            Operation operation = ask(type, leader);
+            Operation operation = requests.ask(type, leader);
             if (!operation.isAcknowledged()) {
                 throw new Violation("progress", "in a calm cluster, the node that served the last write must serve the next "
-                        + "command within " + REPLY_MS + " ms\n- " + operation);
+                        + "command within " + Requests.REPLY_MS + " ms\n- " + operation);
             }
         }
     }

@@ -35,7 +35,7 @@ final class Steps {
             form("until NODE sends", (steps, words) -> steps.untilSending(steps.nodes(words).getFirst())),
             form("until NODE accepts or TIME",
                     (steps, words) -> steps.untilAccepting(steps.nodes(words).getFirst(), millis(words.getLast()))),
-            form("until NODES serves", (steps, words) -> steps.expectations.tryToWrite(steps.nodes(words))),
+            form("until NODES serves", (steps, words) -> steps.load.tryToWrite(steps.nodes(words))),
             form("clients write", (steps, _) -> steps.world.clients.load = List.of(Operation.Type.PUSH)),
             form("clients write and read", (steps, _) -> steps.world.clients.load =
                     List.of(Operation.Type.PUSH, Operation.Type.PUSH, Operation.Type.LENGTH, Operation.Type.LENGTH,
@@ -43,13 +43,13 @@ final class Steps {
             form("clients stop", (steps, _) -> steps.world.clients.load = List.of()),
             form("write NODES COUNT", (steps, words) -> steps.send(Operation.Type.PUSH, words, count(words.getLast()))),
             form("read NODE", (steps, words) -> steps.send(Operation.Type.LENGTH, words, 1)),
-            form("bulk COUNT", (steps, words) -> steps.expectations.bulk(count(words.get(1)))),
-            form("bulk until NODES snapshots", (steps, words) -> steps.expectations.bulkUntilSnapshot(steps.nodes(words))),
+            form("bulk COUNT", (steps, words) -> steps.load.bulk(count(words.get(1)))),
+            form("bulk until NODES snapshots", (steps, words) -> steps.load.bulkUntilSnapshot(steps.nodes(words))),
             form("once NODES COUNT", (steps, words) -> IntStream.range(0, count(words.getLast()))
                     .forEach(_ -> steps.nodes(words).forEach(steps.world.repeatingClients::sendAny))),
-            form("once small COUNT", (steps, words) -> steps.expectations.keepBusy(Kind.INCR, count(words.getLast()))),
+            form("once small COUNT", (steps, words) -> steps.load.keepBusy(Kind.INCR, count(words.getLast()))),
             form("once large COUNT",
-                    (steps, words) -> steps.expectations.keepBusy(Kind.LARGE_GETSET, count(words.getLast()))),
+                    (steps, words) -> steps.load.keepBusy(Kind.LARGE_GETSET, count(words.getLast()))),
             form("connect GROUPS", Steps::connect),
             form("isolate NODE", (steps, words) -> steps.nodes(words.get(1)).forEach(steps::isolate)),
             form("cut NODE NODE", (steps, words) -> steps.nodes(words.get(1))
@@ -87,13 +87,16 @@ final class Steps {
 
     private final World world;
     private final Expectations expectations;
+    private final Load load;
     /// The nodes called `leader`, `f1`, `f2` and so on.
     private final List<Node> roles;
     private Node it;
 
     Steps(World world) {
         this.world = world;
-        expectations = new Expectations(world);
+        Requests requests = new Requests(world);
+        expectations = new Expectations(world, requests);
+        load = new Load(world, requests, expectations);
         roles = new ArrayList<>(world.nodes);
         it = roles.getFirst();
     }
