@@ -32,7 +32,7 @@ record ClassGrading(Grading grading, Path results, PrintStream out) {
 
     private ClassList list(Path folder, Optional<Path> roster) {
         try {
-            return ClassList.read(folder, new Roster(grading.exercise()), roster, results);
+            return ClassList.read(folder, new LooseJavaFiles(grading.exercise()), roster, results);
         } catch (IOException mistake) {
             throw new KitException(mistake.getMessage());
         }

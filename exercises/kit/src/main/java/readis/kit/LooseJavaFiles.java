@@ -20,7 +20,7 @@ import readis.report.ClassFolder;
 
 /// Groups the loose Java files in a class's folder that have a student's name before the class's: `ada_HashSlot.java`.
 /// Files whose names do not say whose they are stop the run.
-record Roster(Exercise exercise) implements ClassFolder.LooseFiles {
+record LooseJavaFiles(Exercise exercise) implements ClassFolder.LooseFiles {
 
     private static final String ADVICE = "Put each student's files into a folder of their own";
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import readis.report.ClassFolder;
 
 /// Loose files in a class's folder, named as course platforms export them.
-class RosterTest {
+class LooseJavaFilesTest {
 
     private final Exercise exercise = Course.here().exercise("09a");
     @TempDir
@@ -23,7 +23,7 @@ class RosterTest {
             String type = file.contains("Router") ? "SlotRouter" : "HashSlot";
             Sources.write(folder.resolve(file), "package readis.cluster; class " + type + " { }");
         }
-        return ClassFolder.students(folder, new Roster(exercise)).stream()
+        return ClassFolder.students(folder, new LooseJavaFiles(exercise)).stream()
                 .map(student -> student.name() + "=" + student.parts().size()).toList();
     }
 
