@@ -20,7 +20,8 @@ final class Gates implements AutoCloseable {
     /// How many inputs properties try here, when it is not the default; 0 for all.
     static final String TRIES = "gates.tries";
 
-    private static final int FEW_TRIES = 100;
+    static final int FEW_TRIES = 100;
+
     private static final String STARTER = "the starter";
 
     private final Course course;
@@ -59,9 +60,7 @@ final class Gates implements AutoCloseable {
 
     /// Tasks that `mutant` should lose and does not, or loses and should not.
     List<String> mutant(Mutant mutant) {
-        Sources right = course.sources(exercise);
-        Map<String, String> files = Starter.solution(course, exercise);
-        mutant.sources(right).forEach((type, text) -> files.put(right.folderOf(type) + "/" + Sources.file(type), text));
+        Map<String, String> files = Starter.wrongSolution(course, exercise, mutant);
         return wrongPoints("mutant " + mutant.name(), variant(mutant.name(), files), mutant.loses());
     }
 

@@ -23,33 +23,47 @@ import java.util.zip.ZipOutputStream;
 
 /// The jars in a handout's `lib` folder: the grader's own class path, with folders of classes turned into jars.
 ///
-/// The modules' tests are left out, because they solve the exercises in which students write tests. Those that an exercise
-/// needs are in a jar of its own. The others are then the same in every handout, so one can be unpacked over another.
+/// The modules' [tests][TestClasses] are left out, because they solve the exercises in which students write tests. Those
+/// that an exercise needs are in a jar of its own. The other jars are then the same in every handout, so one can be
+/// unpacked over another.
 final class HandoutJars {
+
+    /// Ends the name of an empty file that replaces a test, so that the class's name is as reserved as in the repository.
+    static final String WITHHELD = ".withheld";
 
     private static final String CLASS = ".class";
 
     private final Map<String, byte[]> shared = new LinkedHashMap<>();
-    private final Map<String, byte[]> testFiles = new HashMap<>();
+    private final Map<String, byte[]> testCode = new HashMap<>();
+    private final Set<String> tests;
     private final Set<String> harnesses;
 
     HandoutJars() {
-        Map<String, Map<String, byte[]>> tests = new TreeMap<>();
+        Map<String, Map<String, byte[]>> testJars = new TreeMap<>();
         for (Path entry : ClassPath.current().all()) {
             boolean hasTests = ClassPath.hasTests(entry.toString());
             String name = !Files.isDirectory(entry) ? entry.getFileName().toString()
                     : "readis-%s%s.jar".formatted(shared.size(), hasTests ? "-tests" : "");
             shared.put(name, Files.isDirectory(entry) ? zipped(entriesOf(entry)) : Sources.bytes(entry));
             if (hasTests) {
-                tests.put(name, unzipped(shared.get(name)));
+                testJars.put(name, unzipped(shared.get(name)));
             }
         }
-        tests.values().forEach(testFiles::putAll);
+        testJars.values().forEach(entries -> classesIn(entries)
+                .forEach(type -> testCode.put(type, entries.get(type + CLASS))));
+        tests = TestClasses.among(testCode);
         harnesses = needed(_ -> false);
-        tests.forEach((name, entries) -> {
-            entries.keySet().removeIf(file -> file.endsWith(CLASS) && !harnesses.contains(file.replace(CLASS, "")));
+        testJars.forEach((name, entries) -> {
+            classesIn(entries).stream().filter(type -> !harnesses.contains(type)).forEach(type -> {
+                entries.remove(type + CLASS);
+                entries.put(ClassFiles.outermost(type) + WITHHELD, new byte[0]);
+            });
             shared.put(name, zipped(entries));
         });
+    }
+
+    private static List<String> classesIn(Map<String, byte[]> entries) {
+        return entries.keySet().stream().filter(file -> file.endsWith(CLASS)).map(file -> file.replace(CLASS, "")).toList();
     }
 
     /// By file name.
@@ -64,18 +78,16 @@ final class HandoutJars {
         // ClassPath recognizes Readis's jars by this entry.
         Map<String, byte[]> entries = new TreeMap<>(Map.of("readis/", new byte[0]));
         needed(isNeeded).stream().filter(name -> !harnesses.contains(name))
-                .forEach(name -> entries.put(name + CLASS, testFiles.get(name + CLASS)));
+                .forEach(name -> entries.put(name + CLASS, testCode.get(name)));
         return zipped(entries);
     }
 
     private Set<String> needed(Predicate<String> isNeeded) {
-        List<String> roots = testFiles.keySet().stream().filter(file -> file.endsWith(CLASS))
-                .map(file -> file.replace(CLASS, "")).filter(name -> {
-                    String simple = ClassFiles.outermost(name).replaceFirst(".*/", "");
-                    return !simple.matches(".*(Test|Properties)") || isNeeded.test(simple);
-                }).toList();
-        return ClassFiles.reachable(roots, name -> Optional.ofNullable(testFiles.get(name + CLASS)), ClassFiles::mentioned)
-                .keySet();
+        List<String> roots = testCode.keySet().stream().filter(name -> {
+            String outermost = ClassFiles.outermost(name);
+            return !tests.contains(outermost) || isNeeded.test(outermost.replaceFirst(".*/", ""));
+        }).toList();
+        return ClassFiles.reachable(roots, name -> Optional.ofNullable(testCode.get(name)), ClassFiles::mentioned).keySet();
     }
 
     private static Map<String, byte[]> unzipped(byte[] jar) {

@@ -11,6 +11,7 @@ final class HandoutPom {
 
     private static final Pattern JUNIT = Pattern.compile("junit-(?:jupiter|platform)[a-z-]*-(\\d[\\w.]*)\\.jar$");
     private static final Pattern FINAL_NAME = Pattern.compile("<finalName>(.*)</finalName>");
+    private static final Pattern TIMEOUT = Pattern.compile("<surefire\\.timeout>(.*)</surefire\\.timeout>");
 
     private static final String HEAD = """
             <?xml version="1.0" encoding="UTF-8"?>
@@ -25,6 +26,12 @@ final class HandoutPom {
                 <maven.compiler.release>25</maven.compiler.release>
                 <maven.compiler.parameters>true</maven.compiler.parameters>
                 <toolchain.phase>validate</toolchain.phase>
+                <!-- Seeds all randomness in tests. -Dseed=N overrides it. -->
+                <seed>1</seed>
+                <!-- Timeout in seconds, to stop infinite loops. -->
+                <surefire.timeout>%3$s</surefire.timeout>
+                <!-- Maven warns about every systemPath that names the project's folder directly. -->
+                <lib>${project.basedir}/../../lib</lib>
               </properties>
 
               <dependencies>
@@ -46,7 +53,7 @@ final class HandoutPom {
                   <artifactId>%s</artifactId>
                   <version>1</version>
                   <scope>system</scope>
-                  <systemPath>${project.basedir}/../../lib/%s</systemPath>
+                  <systemPath>${lib}/%s</systemPath>
                 </dependency>
             """;
 
@@ -92,12 +99,18 @@ final class HandoutPom {
                         <include>**/*Test.java</include>
                         <include>**/*Properties.java</include>
                       </includes>
+                      <excludedGroups>long | ci</excludedGroups>
+                      <failIfNoTests>true</failIfNoTests>
                       <trimStackTrace>true</trimStackTrace>
-                      <argLine>-Dreadis.seed=1 --enable-native-access=ALL-UNNAMED</argLine>
+                      <!-- Options meant for other programs could conflict with those below. -->
+                      <excludedEnvironmentVariables>
+                        JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS
+                      </excludedEnvironmentVariables>
+                      <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED</argLine>
                       <systemPropertyVariables>
+                        <readis.seed>${seed}</readis.seed>
                         <org.slf4j.simpleLogger.defaultLogLevel>off</org.slf4j.simpleLogger.defaultLogLevel>
                       </systemPropertyVariables>
-                      <forkedProcessTimeoutInSeconds>300</forkedProcessTimeoutInSeconds>
                     </configuration>
                   </plugin>
                 </plugins>
@@ -122,11 +135,17 @@ final class HandoutPom {
 
     /// @param jars the names of all jars in the handout's folder `lib`
     static String text(Exercise exercise, List<String> jars) {
-        StringBuilder text = new StringBuilder(HEAD.formatted(exercise.id(), versionOfJunit(jars)));
+        String original = Sources.read(exercise.folder().resolve("pom.xml"));
+        StringBuilder text = new StringBuilder(
+                HEAD.formatted(exercise.id(), versionOfJunit(jars), setting(TIMEOUT, original, "300")));
         jars.stream().filter(jar -> !JUNIT.matcher(jar).find())
                 .forEach(jar -> text.append(JAR.formatted(jar.replaceFirst("\\.jar$", ""), jar)));
-        Matcher name = FINAL_NAME.matcher(Sources.read(exercise.folder().resolve("pom.xml")));
-        return text.append(TAIL.formatted(name.find() ? name.group(1) : "exercise-" + exercise.id())).toString();
+        return text.append(TAIL.formatted(setting(FINAL_NAME, original, "exercise-" + exercise.id()))).toString();
+    }
+
+    private static String setting(Pattern element, String pom, String otherwise) {
+        Matcher found = element.matcher(pom);
+        return found.find() ? found.group(1) : otherwise;
     }
 
     private static String versionOfJunit(List<String> jars) {

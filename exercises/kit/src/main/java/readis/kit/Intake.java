@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import readis.report.Student;
 import readis.report.SubmittedFiles;
 
@@ -175,6 +176,7 @@ final class Intake {
     }
 
     private static boolean isOnClassPath(String type) {
-        return ClassLoader.getSystemResource(type.replace('.', '/') + ".class") != null;
+        return Stream.of(".class", HandoutJars.WITHHELD)
+                .anyMatch(ending -> ClassLoader.getSystemResource(type.replace('.', '/') + ending) != null);
     }
 }

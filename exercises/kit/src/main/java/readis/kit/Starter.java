@@ -75,6 +75,14 @@ final class Starter {
         return files;
     }
 
+    /// The files of the solution, with the edits of `mutant`.
+    static Map<String, String> wrongSolution(Course course, Exercise exercise, Mutant mutant) {
+        Sources right = course.sources(exercise);
+        Map<String, String> files = solution(course, exercise);
+        mutant.sources(right).forEach((type, text) -> files.put(right.folderOf(type) + "/" + Sources.file(type), text));
+        return files;
+    }
+
     /// The methods that the student writes or repairs, as `Dict.rehash`: those of the solution that the starter lacks.
     static List<String> solvedMethods(Course course, Exercise exercise) {
         Map<String, String> starter = files(course, exercise);
@@ -88,7 +96,8 @@ final class Starter {
     private String source(String type) {
         Map<String, String> messages = new HashMap<>();
         Set<String> removed = new HashSet<>();
-        for (ExerciseTask task : exercise.tasks()) {
+        // Not the tasks of `exercise`, which may be only the one that is being graded.
+        for (ExerciseTask task : Manifest.read(exercise.folder()).tasks()) {
             task.blank().stream().map(Method::parse).filter(method -> method.file().equals(type))
                     .forEach(method -> messages.put(method.path(), task.stubMessage(exercise.id())));
             task.remove().stream().map(Method::parse).filter(method -> method.file().equals(type))

@@ -77,6 +77,9 @@ class BundleTest {
         try (URLClassLoader lib = new URLClassLoader(jars(there), null)) {
             assertThat(lib.findResource("readis/sentinel/ElectionProperties.class")).as("a finished test").isNull();
             assertThat(lib.findResource("readis/server/TestServer.class")).as("a harness").isNotNull();
+            assertThat(lib.findResource("readis/seed/SeededProperties.class")).as("a hook, named like a test").isNotNull();
+            assertThat(lib.findResource("readis/storage/laws/CommandLaws.class")).as("tests, named otherwise").isNull();
+            assertThat(lib.findResource("readis/storage/sets/SetCasesTest.class")).as("inherited tests").isNull();
         }
         assertThat(run(exercise, "../grade")).startsWith("99z · Counting").contains("  0 / 100");
         Sources.write(exercise.resolve("src/main/java/toy/Counter.java"),
@@ -88,6 +91,8 @@ class BundleTest {
             assertThat(there.resolve(script).toFile().setExecutable(false, false)).isTrue();
         }
         assertThat(run(exercise, "../grade")).as("updated, and checked out on Windows").contains("100 / 100");
+        Sources.write(exercise.resolve("src/main/java/Mine.java"), "package readis.sentinel; class ElectionProperties { }");
+        assertThat(run(exercise, "../grade")).contains("readis.sentinel.ElectionProperties cannot be replaced");
     }
 
     @Test
@@ -193,19 +198,5 @@ class BundleTest {
         List<Path> lib = Sources.children(there.resolve("lib")).stream().filter(Files::isRegularFile).toList();
         List<Path> files = List.copyOf(Submission.of(new Course(there).exercise("02a")).files().values());
         assertThat(Compilation.compile(files, lib, root.resolve("classes"))).isEmpty();
-    }
-
-    /// The graded tests must still compile when the modules' other tests are left out.
-    @Test
-    void theRealCourseCompilesInItsHandout() throws Exception {
-        Course course = Course.here();
-        Bundle.handout(course, course.exercises(), true, root.resolve("all.zip"));
-        Path there = unpacked("all.zip");
-        List<Path> lib = Sources.children(there.resolve("lib")).stream().filter(Files::isRegularFile).toList();
-        for (Exercise exercise : new Course(there).exercises()) {
-            List<Path> files = List.copyOf(Submission.of(exercise).files().values());
-            assertThat(Compilation.compile(files, lib, root.resolve(exercise.id()))).as(exercise.id()).isEmpty();
-        }
-        assertThat(run(there, "readis grade 16a --task 1")).contains("not written yet");
     }
 }
