@@ -19,15 +19,16 @@ common_flags='-XX:+UseCompactObjectHeaders
 # the variables that it reads itself, so their settings are repeated at its end. They may be meant for an older Java.
 jvm_variables="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
 g1=-XX:+UseG1GC serial=-XX:+UseSerialGC checker_heap='-Xms32m -Xmx256m' megabytes=200 aot=-XX:AOTMode=auto repeated=
-tenuring=-XX:MaxTenuringThreshold=1 pause=-XX:MaxGCPauseMillis=10 free_heap='-XX:MinHeapFreeRatio=5 -XX:MaxHeapFreeRatio=10'
+tenuring=-XX:MaxTenuringThreshold=1 min_free=-XX:MinHeapFreeRatio=5 max_free=-XX:MaxHeapFreeRatio=10
 for option in $jvm_variables ${READIS_JAVA_OPTS:-}; do
     size=${option#-Xmx} && size=${size#-XX:MaxHeapSize=}
     case $size in
         -XX:+Use[EGPSZ]*GC) g1='' serial='' ;;
         -Xms* | -XX:InitialHeapSize=* | -XX:MinHeapSize=*) checker_heap= ;;
         -XX:InitialTenuringThreshold=*) tenuring= ;;
-        -XX:GCPauseIntervalMillis=*) pause= ;;
-        -Xminf* | -Xmaxf* | -XX:M??HeapFreeRatio=*) free_heap= ;;
+        -Xminf* | -XX:MinHeapFreeRatio=*) min_free='' max_free='' ;;
+        -Xmaxf0 | -Xmaxf0.0* | -XX:MaxHeapFreeRatio=[0-4]) min_free=${min_free:+-XX:MinHeapFreeRatio=0} max_free='' ;;
+        -Xmaxf* | -XX:MaxHeapFreeRatio=*) max_free= ;;
         -Xshare:* | -XX:Shared*File=* | -XX:DumpLoadedClassList=* | -XX:ArchiveClassesAtExit=*) aot= ;;
         "$option" | *[!0-9]*?) ;;
         *[mM]) checker_heap='' megabytes=${size%?} ;;
@@ -56,10 +57,10 @@ heap_sizes=
 [ "$megabytes" -lt 64 ] || heap_sizes='-Xms64m -XX:NewSize=8m -XX:MaxNewSize=28m'
 [ "$megabytes" -lt 200 ] || heap_sizes='-Xms128m -XX:NewSize=8m -XX:MaxNewSize=72m'
 server_flags="$common_flags $g1 -XX:G1HeapRegionSize=2m $heap_sizes
-    -XX:SurvivorRatio=4 $tenuring $pause
+    -XX:SurvivorRatio=4 $tenuring -XX:MaxGCPauseMillis=10
     -XX:+ExplicitGCInvokesConcurrent -XX:-G1UseAdaptiveIHOP -XX:GCTimeRatio=1
     -XX:G1MixedGCCountTarget=48 -XX:G1HeapWastePercent=2 -XX:G1RSetUpdatingPauseTimePercent=60
-    $free_heap -XX:MaxRAMPercentage=75"
+    $min_free $max_free -XX:MaxRAMPercentage=75"
 
 # Linux only: other JVMs refuse to start with the first flag, and do not implement the second.
 # - Huge pages: keys are scattered over the heap, and the TLB holds only a few thousand page translations.
@@ -68,8 +69,8 @@ system=$(uname -s)
 [ "$system" != Linux ] || server_flags="$server_flags -XX:+UseTransparentHugePages -XX:TrimNativeHeapInterval=5000"
 server_flags="$server_flags $repeated"
 
-# A client is too short-lived to benefit from the C2 compiler.
-client_flags="$common_flags $serial -XX:TieredStopAtLevel=1 $repeated"
+# A client is too short-lived to benefit from the C2 compiler. It gets the user's options too, and so needs the same minimum.
+client_flags="$common_flags $serial $min_free -XX:TieredStopAtLevel=1 $repeated"
 
 # Java decodes arguments and file names with the locale's charset: under LANG=C or a missing locale, it cannot open a folder
 # named `größe`. LANGUAGE would still translate the system's error texts. Not every macOS has C.UTF-8.
