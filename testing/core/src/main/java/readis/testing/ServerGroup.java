@@ -43,11 +43,15 @@ final class ServerGroup {
         jump(() -> clock.set(time));
     }
 
-    private void jump(Runnable change) {
+    private synchronized void jump(Runnable change) {
         try {
             servers.forEach(EmbeddedServer::expectJump);
             change.run();
         } finally {
+            if (clock.isRunning()) {
+                clock.oneMillisecondAhead(() -> servers.forEach(EmbeddedServer::catchUp));
+            }
+            // Also after that, because servers cache the time, and a new deadline must not include the extra millisecond.
             servers.forEach(EmbeddedServer::catchUp);
         }
         awaitReplicas();

@@ -3,7 +3,6 @@ package readis.testing;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -12,10 +11,17 @@ final class TestClock implements InstantSource {
 
     private Duration offset = Duration.ZERO;
     private Optional<Instant> frozenAt = Optional.empty();
+    private boolean isAhead;
 
     @Override
     public synchronized Instant instant() {
         return base().plus(offset);
+    }
+
+    /// The time by which servers expire keys. It differs from [#instant] only within [#oneMillisecondAhead].
+    @Override
+    public synchronized long millis() {
+        return instant().toEpochMilli() + (isAhead ? 1 : 0);
     }
 
     private Instant base() {
@@ -28,22 +34,27 @@ final class TestClock implements InstantSource {
         }
         checkRange(instant().plus(duration));
         offset = offset.plus(duration);
-        finishMillisecond();
     }
 
     synchronized void set(Instant time) {
         checkRange(time);
         offset = Duration.between(base(), time);
-        finishMillisecond();
     }
 
-    /// A key lives through the millisecond of its deadline. A real sleep overshoots that millisecond, so a running clock
-    /// does too; otherwise a jump by exactly the TTL would expire the key only sometimes.
-    private void finishMillisecond() {
-        if (frozenAt.isEmpty()) {
-            Instant now = instant();
-            offset = offset.plus(Duration.between(now, now.truncatedTo(ChronoUnit.MILLIS).plusMillis(1)));
+    /// A key lives through the millisecond of its deadline, so on a running clock a jump by exactly the TTL would expire it
+    /// only sometimes. Servers therefore `expire` keys as of the next millisecond. The time itself does not move, or the
+    /// milliseconds of many jumps would add up.
+    void oneMillisecondAhead(Runnable expire) {
+        setAhead(true);
+        try {
+            expire.run();
+        } finally {
+            setAhead(false);
         }
+    }
+
+    private synchronized void setAhead(boolean wanted) {
+        isAhead = wanted;
     }
 
     /// Redis keeps times as microseconds since 1970 in 64 bits.
@@ -53,6 +64,10 @@ final class TestClock implements InstantSource {
         }
     }
 
+    synchronized boolean isRunning() {
+        return frozenAt.isEmpty();
+    }
+
     synchronized void freeze() {
         frozenAt = Optional.of(base());
     }
@@ -60,7 +75,7 @@ final class TestClock implements InstantSource {
     synchronized void unfreeze() {
         Instant time = instant();
         frozenAt = Optional.empty();
-        offset = Duration.between(base(), time);
+        set(time);
     }
 
     /// Returns to the system time.

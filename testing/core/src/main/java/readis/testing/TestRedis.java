@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -110,8 +111,8 @@ public final class TestRedis implements AutoCloseable {
     /// Advances the clock. On return, expired keys and fields are deleted, their events are sent, and blocked clients that
     /// timed out have their replies.
     ///
-    /// A running clock overshoots by up to 1 ms, as a sleep does, so advancing by exactly a key's TTL expires it. A
-    /// [frozen][#freezeTime] clock moves exactly, and as in Redis the key lives through the millisecond of its deadline.
+    /// On a running clock, advancing by exactly a key's TTL expires it, as a sleep does. On a [frozen][#freezeTime] one, the
+    /// key lives through the millisecond of its deadline, as in Redis.
     ///
     /// The replicas of a server and the nodes of a cluster share a clock; the same then holds for all of them.
     ///
@@ -139,7 +140,8 @@ public final class TestRedis implements AutoCloseable {
 
     /// The server's clock in UTC, to share with the application under test.
     public Clock clock() {
-        return group.clock().withZone(ZoneOffset.UTC);
+        InstantSource time = group.clock()::instant;
+        return time.withZone(ZoneOffset.UTC);
     }
 
     /// Runs a command without a client, to seed or inspect data: `call("HSET", "user:1", "age", 36)`.

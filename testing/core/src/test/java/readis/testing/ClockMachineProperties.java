@@ -13,7 +13,6 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.lifecycle.AfterContainer;
 
 /// A frozen clock against a model of the time and of one key's deadline.
@@ -70,15 +69,31 @@ class ClockMachineProperties {
         assertThat(REDIS.clock().instant()).isBefore(START.plusSeconds(3600));
     }
 
-    /// Uses the clock alone, because a round trip to a server often takes the millisecond in question.
-    @Property(tries = 100)
-    void aRunningClockPassesTheDeadlineToWhichItJumps(@ForAll @IntRange(max = 100_000) int ttl) {
-        TestClock clock = new TestClock();
-        long deadline = clock.millis() + ttl;
-        clock.advance(Duration.ofMillis(ttl));
-        assertThat(clock.millis()).isGreaterThan(deadline);
-        clock.set(Instant.ofEpochMilli(deadline));
-        assertThat(clock.millis()).isGreaterThan(deadline);
+    /// Without a replica, because a round trip to it often takes the millisecond in question.
+    @Example
+    void aRunningClockExpiresAKeyAtItsDeadline() {
+        try (TestRedis redis = TestRedis.start()) {
+            for (int i = 0; i < 500; i++) {
+                redis.call("SET", "k", "v", "EX", 60);
+                redis.advance(Duration.ofSeconds(60));
+                assertThat(redis.call("GET", "k")).isNull();
+                redis.call("SET", "k", "v", "EX", 60);
+                redis.setTime(Instant.ofEpochMilli((Long) redis.call("PEXPIRETIME", "k")));
+                assertThat(redis.call("GET", "k")).isNull();
+            }
+        }
+    }
+
+    @Example
+    void aRunningClockGainsOnlyWhatItIsAdvancedBy() {
+        REDIS.reset();
+        for (int i = 0; i < 50; i++) {
+            REDIS.call("SET", "k", "v", "PX", 1);
+            REDIS.advance(Duration.ofMillis(1));
+        }
+        Instant before = Instant.now();
+        Instant time = REDIS.clock().instant();
+        assertThat(time.minusMillis(50)).isBetween(before, Instant.now());
     }
 
     @Provide
