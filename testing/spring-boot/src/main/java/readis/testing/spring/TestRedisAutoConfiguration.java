@@ -52,11 +52,15 @@ public class TestRedisAutoConfiguration {
     /// Has the highest priority, so that it precedes the resolution of placeholders in bean definitions.
     static final class EnvironmentOverride implements BeanFactoryPostProcessor, PriorityOrdered {
 
+        /// Kept here, because libraries such as Jasypt replace the environment's sources with wrappers.
+        private TestRedisProperties properties;
+
         @Override
         public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
             ConfigurableEnvironment environment = beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME,
                     ConfigurableEnvironment.class);
-            environment.getPropertySources().addFirst(new TestRedisProperties(beans, environment));
+            properties = new TestRedisProperties(beans, environment);
+            environment.getPropertySources().addFirst(properties);
         }
 
         @Override
@@ -67,8 +71,8 @@ public class TestRedisAutoConfiguration {
 
     /// @param redis makes Spring close the server after the beans that use it
     @Bean
-    TestDeployment testRedisDeployment(ConfigurableEnvironment environment, TestRedis redis) {
-        return ((TestRedisProperties) environment.getPropertySources().get(TestRedisProperties.NAME)).deployment();
+    TestDeployment testRedisDeployment(EnvironmentOverride override, TestRedis redis) {
+        return override.properties.deployment();
     }
 
     @Bean

@@ -21,9 +21,6 @@ import readis.testing.TestSentinel;
 /// becomes empty. The server is a bean, which the test may declare, so it is looked up when a property is first read.
 final class TestRedisProperties extends PropertySource<BeanFactory> {
 
-    /// The name of this source in the environment.
-    static final String NAME = "testRedis";
-
     /// The name of the SSL bundle with the test server's certificates.
     static final String SSL_BUNDLE = "readis-testing";
 
@@ -36,7 +33,7 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
 
     /// @param application the environment, before this source is added to it
     TestRedisProperties(BeanFactory beans, Environment application) {
-        super(NAME, beans);
+        super("testRedis", beans);
         PREFIXES.forEach(prefix -> define(prefix, application));
         values.put("spring.redis.ssl", TestRedisProperties::usesTls);
         values.keySet().stream().filter(key -> key.endsWith(".nodes")).toList()

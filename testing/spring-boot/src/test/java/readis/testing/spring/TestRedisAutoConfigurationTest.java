@@ -7,9 +7,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertySource;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import readis.testing.TestRedis;
 
@@ -46,6 +50,23 @@ class TestRedisAutoConfigurationTest {
     @ValueSource(strings = {"url=rediss://user:secret@redis.example:6380", "ssl.enabled=true", "ssl.bundle=production"})
     void theTlsPropertiesOfProductionAreOverridden(String property) {
         application.withPropertyValues("spring.data.redis." + property).run(context ->
+                assertThat(context.getBean(StringRedisTemplate.class).opsForValue().increment("visits")).isOne());
+    }
+
+    /// Jasypt's starter does this, to decrypt their values.
+    @Test
+    void aLibraryMayWrapThePropertySources() {
+        BeanFactoryPostProcessor wrapper = beans -> {
+            MutablePropertySources sources = beans.getBean(ConfigurableEnvironment.class).getPropertySources();
+            PropertySource<?> wrapped = sources.get("testRedis");
+            sources.replace(wrapped.getName(), new PropertySource<Object>(wrapped.getName(), wrapped) {
+                @Override
+                public Object getProperty(String key) {
+                    return wrapped.getProperty(key);
+                }
+            });
+        };
+        application.withBean(BeanFactoryPostProcessor.class, () -> wrapper).run(context ->
                 assertThat(context.getBean(StringRedisTemplate.class).opsForValue().increment("visits")).isOne());
     }
 
