@@ -6,7 +6,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -102,8 +101,7 @@ final class ClientCheck implements BeanPostProcessor, SmartInitializingSingleton
             throw new IllegalStateException("The bean '" + bean + "' connects through sentinels or to a cluster, and the"
                     + " test has none. Declare a bean TestRedis.builder().sentinels(1).start(), or TestCluster.start(3).");
         }
-        Set<String> allowed = allowedAddresses();
-        List<String> foreign = addresses.stream().filter(address -> !allowed.contains(normalized(address))).toList();
+        List<String> foreign = addresses.stream().filter(address -> !isAllowed(address)).toList();
         if (!foreign.isEmpty()) {
             throw new IllegalStateException("The bean '" + bean + "' would connect to " + String.join(", ", foreign)
                     + ", which is not the test's Redis. " + advice
@@ -111,21 +109,15 @@ final class ClientCheck implements BeanPostProcessor, SmartInitializingSingleton
         }
     }
 
-    private Set<String> allowedAddresses() {
+    private boolean isAllowed(String address) {
         Stream<TestRedis> servers = Stream.concat(beans.getBeanProvider(TestRedis.class).stream(),
                 beans.getBeanProvider(TestCluster.class).stream().flatMap(cluster -> cluster.nodes().stream()));
-        return Stream.concat(servers.flatMap(ClientCheck::addresses), listed(ALLOWED_SERVERS).stream())
-                .map(ClientCheck::normalized).collect(Collectors.toSet());
+        return listed(ALLOWED_SERVERS).stream().map(ClientCheck::normalized).anyMatch(normalized(address)::equals)
+                || servers.anyMatch(server -> ServerAddresses.leadsTo(address, server));
     }
 
     private List<String> listed(String property) {
         return Binder.get(environment).bind(property, Bindable.listOf(String.class)).orElse(List.of());
-    }
-
-    private static Stream<String> addresses(TestRedis redis) {
-        return Stream.concat(
-                Stream.concat(Stream.of(redis), redis.replicas().stream()).map(node -> node.host() + ":" + node.port()),
-                redis.sentinels().stream().map(sentinel -> sentinel.host() + ":" + sentinel.port()));
     }
 
     private static String normalized(String address) {

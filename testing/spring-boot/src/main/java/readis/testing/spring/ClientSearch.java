@@ -31,11 +31,12 @@ final class ClientSearch {
         this.readers = readers;
     }
 
-    /// Leaves out what opens no connection of its own: mocks, and Spring's proxies for other objects that are checked.
+    /// Leaves out what opens no connection of its own: mocks, and proxies and wrappers for other objects that are checked.
     List<Object> clientsIn(Object bean) {
         Set<Object> reachable = Collections.newSetFromMap(new IdentityHashMap<>());
         collect(bean, reachable);
-        return reachable.stream().filter(found -> isClient(found.getClass()) && !isProxy(found) && !isMock(found)).toList();
+        return reachable.stream().filter(found -> isClient(found.getClass()) && !isProxy(found) && !isWrapper(found))
+                .filter(found -> !isMock(found)).toList();
     }
 
     private void collect(Object object, Set<Object> reachable) {
@@ -91,6 +92,12 @@ final class ClientSearch {
                 && !field.getDeclaringClass().getName().contains("$MockitoMock$")).isEmpty();
         return HAS_MOCKITO && !hasState && Mockito.mockingDetails(client).isMock()
                 && !Mockito.mockingDetails(client).isSpy();
+    }
+
+    /// Redisson's connection factory connects through a client or a configuration in its fields. The search reaches that.
+    private boolean isWrapper(Object client) {
+        return !AddressReader.fieldValues(client, field -> isClient(field.getType())
+                && field.getDeclaringClass().getName().startsWith("org.redisson.spring.")).isEmpty();
     }
 
     /// Whether it stands for a fixed target, which the search has reached, or for a bean: a scoped or a `@Lazy` one.

@@ -1,9 +1,11 @@
 package readis.testing.spring;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.redisson.api.RedissonClient;
 import org.redisson.api.RedissonReactiveClient;
@@ -16,8 +18,12 @@ import org.redisson.config.ReplicatedServersConfig;
 import org.redisson.config.SentinelServersConfig;
 import org.redisson.config.SingleServerConfig;
 
-/// Reads the addresses of Redisson's clients, of its connection factory and of its configuration.
+/// Reads the addresses of Redisson's clients and of its configuration.
 final class RedissonAddresses implements AddressReader {
+
+    /// The types of the fields that lead from a client to its configuration. Some are internal, so they are only named.
+    private static final Set<String> WAY_TO_CONFIG = Set.of(Config.class.getName(),
+            "org.redisson.connection.ConnectionManager", "org.redisson.connection.ServiceManager");
 
     @Override
     public boolean isClient(Class<?> type) {
@@ -27,24 +33,33 @@ final class RedissonAddresses implements AddressReader {
 
     @Override
     public Optional<List<String>> addresses(Object client) {
-        return switch (client) {
-            case Config config -> in(config);
-            case RedissonClient blocking -> in(blocking.getConfig());
-            case RedissonReactiveClient reactive -> in(reactive.getConfig());
-            case RedissonRxClient rx -> in(rx.getConfig());
-            default -> AddressReader.fieldValues(client, field -> isClient(field.getType())
-                            && field.getDeclaringClass().getName().startsWith("org.redisson."))
-                    .stream().findFirst().flatMap(this::addresses);
-        };
+        return mode(client).flatMap(RedissonAddresses::urls)
+                .map(urls -> urls.stream().filter(Objects::nonNull).map(RedissonAddresses::address).toList());
     }
 
     /// A configuration has one field per mode, of which one is set.
-    private static Optional<List<String>> in(Config config) {
-        return Stream.ofNullable(config)
-                .flatMap(set -> AddressReader.fieldValues(set, field -> BaseConfig.class.isAssignableFrom(field.getType()))
-                        .stream())
-                .findFirst().flatMap(RedissonAddresses::urls)
-                .map(urls -> urls.stream().filter(Objects::nonNull).map(RedissonAddresses::hostAndPort).toList());
+    private static Optional<Object> mode(Object client) {
+        return configInFields(client).or(() -> configFromGetter(client)).flatMap(config -> AddressReader
+                .fieldValues(config, field -> BaseConfig.class.isAssignableFrom(field.getType())).stream().findFirst());
+    }
+
+    /// Preferred to the getter, whose call a spy would record.
+    private static Optional<Config> configInFields(Object object) {
+        if (object instanceof Config config) {
+            return Optional.of(config);
+        }
+        return AddressReader.fieldValues(object, field -> WAY_TO_CONFIG.contains(field.getType().getName())
+                        && field.getDeclaringClass().getName().startsWith("org.redisson."))
+                .stream().max(Comparator.comparing(Config.class::isInstance)).flatMap(RedissonAddresses::configInFields);
+    }
+
+    private static Optional<Config> configFromGetter(Object client) {
+        return Optional.ofNullable(switch (client) {
+            case RedissonClient blocking -> blocking.getConfig();
+            case RedissonReactiveClient reactive -> reactive.getConfig();
+            case RedissonRxClient rx -> rx.getConfig();
+            default -> null;
+        });
     }
 
     private static Optional<Collection<String>> urls(Object mode) {
@@ -59,8 +74,9 @@ final class RedissonAddresses implements AddressReader {
         };
     }
 
-    /// Also keeps a password out of error messages.
-    private static String hostAndPort(String url) {
-        return url.replaceFirst("^[^/]*://(.*@)?", "");
+    /// Like Redisson, ignores what follows the port. Also keeps a password out of error messages.
+    private static String address(String url) {
+        String rest = url.replaceFirst("^[^/]*://(.*@)?", "");
+        return url.contains("+uds://") ? rest : rest.replaceFirst("[/?#].*", "");
     }
 }

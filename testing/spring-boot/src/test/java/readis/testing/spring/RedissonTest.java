@@ -2,11 +2,13 @@ package readis.testing.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.verifyNoInteractions;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,11 +84,38 @@ class RedissonTest {
     @Test
     void aMockIsLeftAlone() {
         RedissonClient mock = mock(RedissonClient.class);
-        new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(TestRedisAutoConfiguration.class))
-                .withBean(RedissonClient.class, () -> mock).run(context -> {
-                    assertThat(context).hasNotFailed();
-                    verifyNoInteractions(mock);
-                });
+        application.withBean(RedissonClient.class, () -> mock).run(context -> {
+            assertThat(context).hasSingleBean(RedissonConnectionFactory.class);
+            verifyNoInteractions(mock);
+        });
+    }
+
+    @Test
+    void aSpyIsCheckedWithoutBeingCalled() {
+        Config config = new Config();
+        config.useSingleServer().setAddress(developers.uri());
+        RedissonClient own = Redisson.create(config);
+        try {
+            for (Object spy : List.of(spy(own), spy(own.reactive()), spy(own.rxJava()))) {
+                ApplicationContextRunner runner = new ApplicationContextRunner()
+                        .withConfiguration(AutoConfigurations.of(TestRedisAutoConfiguration.class))
+                        .withBean("client", Object.class, () -> spy, bean -> bean.setDestroyMethodName(""));
+                assertRefused(runner);
+                runner.withPropertyValues("readis.testing.allowed-servers=localhost:" + developers.port())
+                        .run(context -> assertThat(context).hasNotFailed());
+                verifyNoInteractions(spy);
+            }
+        } finally {
+            own.shutdown();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"redis://127.0.0.1:PORT/", "redis://localhost:PORT/0", "valkey://127.0.0.1:PORT?a=b",
+        "redis://[::ffff:127.0.0.1]:PORT"})
+    void everySpellingOfTheTestServersAddressPasses(String url) {
+        assertWritesToTheTestServer(application.withPropertyValues("spring.redis.redisson.config="
+                + "singleServerConfig: {address: '" + url.replace("PORT", "${spring.data.redis.port}") + "'}"));
     }
 
     @Test
