@@ -25,6 +25,7 @@ final class DirectClient {
 
     private final EmbeddedServer server;
     private final Session session = new Session(ID, true);
+    private volatile int database;
 
     DirectClient(EmbeddedServer server) {
         this.server = server;
@@ -55,11 +56,17 @@ final class DirectClient {
         };
     }
 
-    /// Discards an open transaction and watched keys, and selects database 0.
+    /// Selects a database, now and after each [#reset].
+    void useDatabase(int index) {
+        call("SELECT", index);
+        database = index;
+    }
+
+    /// Discards an open transaction and watched keys, and undoes SELECT.
     void reset() {
         ask("MULTI");
         ask("DISCARD");
-        ask("SELECT", 0);
+        ask("SELECT", database);
     }
 
     /// @throws IllegalStateException if the reply is or contains an error

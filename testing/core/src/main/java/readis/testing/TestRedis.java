@@ -157,6 +157,14 @@ public final class TestRedis implements AutoCloseable {
         return DirectClient.value(reply(words));
     }
 
+    /// Makes [#call] use another database than 0, here and on the replicas. Unlike SELECT, this outlasts [#reset].
+    ///
+    /// @throws IllegalStateException if the server has no such database
+    public void useDatabase(int index) {
+        client.useDatabase(index);
+        replicaSet.openReplicas().forEach(replica -> replica.useDatabase(index));
+    }
+
     /// The servers that began as replicas of this one: see [TestRedisBuilder#replicas].
     public List<TestRedis> replicas() {
         return replicaSet.replicas();

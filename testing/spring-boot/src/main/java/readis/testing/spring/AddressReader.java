@@ -20,6 +20,9 @@ interface AddressReader {
     /// Each as `host:port`, or as the path of a Unix socket. Empty if this reader cannot determine them.
     Optional<List<String>> addresses(Object client);
 
+    /// The database that the client selects. Empty if this reader cannot determine it.
+    Optional<Integer> database(Object client);
+
     /// The values of the readable instance fields of `object` that are `wanted` and not null.
     static List<Object> fieldValues(Object object, Predicate<Field> wanted) {
         List<Object> values = new ArrayList<>();

@@ -6,7 +6,8 @@ import org.springframework.boot.ssl.SslBundle;
 import readis.testing.TestRedis;
 
 /// How Spring Boot 3 reaches a test server: directly, through its sentinels or as a cluster, and with TLS if it uses that.
-record Boot3ConnectionDetails(TestRedis redis, List<TestRedis> clusterNodes) implements RedisConnectionDetails {
+record Boot3ConnectionDetails(TestRedis redis, List<TestRedis> clusterNodes, int database)
+        implements RedisConnectionDetails {
 
     @Override
     public String getPassword() {
@@ -17,13 +18,14 @@ record Boot3ConnectionDetails(TestRedis redis, List<TestRedis> clusterNodes) imp
     @Override
     public Standalone getStandalone() {
         return redis.certificates()
-                .map(files -> Standalone.of(redis.host(), redis.port(), TestRedisAutoConfiguration.sslBundle(files)))
-                .orElseGet(() -> Standalone.of(redis.host(), redis.port()));
+                .map(files -> Standalone.of(redis.host(), redis.port(), database,
+                        TestRedisAutoConfiguration.sslBundle(files)))
+                .orElseGet(() -> Standalone.of(redis.host(), redis.port(), database));
     }
 
     @Override
     public Sentinel getSentinel() {
-        return redis.sentinels().isEmpty() ? null : new Sentinels(redis);
+        return redis.sentinels().isEmpty() ? null : new Sentinels(redis, database);
     }
 
     @Override
@@ -44,7 +46,7 @@ record Boot3ConnectionDetails(TestRedis redis, List<TestRedis> clusterNodes) imp
         }
     }
 
-    private record Sentinels(TestRedis redis) implements Sentinel {
+    private record Sentinels(TestRedis redis, int database) implements Sentinel {
 
         @Override
         public SslBundle getSslBundle() {
@@ -63,7 +65,7 @@ record Boot3ConnectionDetails(TestRedis redis, List<TestRedis> clusterNodes) imp
 
         @Override
         public int getDatabase() {
-            return 0;
+            return database;
         }
 
         @Override

@@ -7,7 +7,8 @@ import readis.testing.TestRedis;
 import readis.testing.TestSentinel;
 
 /// How Spring Boot 4 reaches a test server: directly, through its sentinels or as a cluster, and with TLS if it uses that.
-record Boot4ConnectionDetails(TestRedis redis, List<TestRedis> clusterNodes) implements DataRedisConnectionDetails {
+record Boot4ConnectionDetails(TestRedis redis, List<TestRedis> clusterNodes, int database)
+        implements DataRedisConnectionDetails {
 
     @Override
     public String getPassword() {
@@ -21,12 +22,12 @@ record Boot4ConnectionDetails(TestRedis redis, List<TestRedis> clusterNodes) imp
 
     @Override
     public Standalone getStandalone() {
-        return Standalone.of(redis.host(), redis.port());
+        return Standalone.of(redis.host(), redis.port(), database);
     }
 
     @Override
     public Sentinel getSentinel() {
-        return redis.sentinels().isEmpty() ? null : new Sentinels(redis.sentinels());
+        return redis.sentinels().isEmpty() ? null : new Sentinels(redis.sentinels(), database);
     }
 
     @Override
@@ -35,7 +36,7 @@ record Boot4ConnectionDetails(TestRedis redis, List<TestRedis> clusterNodes) imp
         return nodes.isEmpty() ? null : () -> nodes;
     }
 
-    private record Sentinels(List<TestSentinel> all) implements Sentinel {
+    private record Sentinels(List<TestSentinel> all, int database) implements Sentinel {
 
         @Override
         public String getMaster() {
@@ -49,7 +50,7 @@ record Boot4ConnectionDetails(TestRedis redis, List<TestRedis> clusterNodes) imp
 
         @Override
         public int getDatabase() {
-            return 0;
+            return database;
         }
 
         @Override

@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -38,6 +39,7 @@ final class ClientCheck implements BeanPostProcessor, SmartInitializingSingleton
     /// Other beans may hold the clients of allowed beans.
     private final Set<Object> allowedClients =
             Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
+    private final Set<Integer> databases = ConcurrentHashMap.newKeySet();
 
     ClientCheck(ConfigurableListableBeanFactory beans, Environment environment) {
         this.beans = beans;
@@ -83,7 +85,13 @@ final class ClientCheck implements BeanPostProcessor, SmartInitializingSingleton
             Optional<List<String>> addresses = readers.stream().flatMap(reader -> reader.addresses(client).stream())
                     .findFirst();
             addresses.ifPresentOrElse(known -> checkAddresses(known, name, advice), () -> checkUnknown(client, name));
+            readers.forEach(reader -> reader.database(client).ifPresent(databases::add));
         }
+    }
+
+    /// Whether there have been clients, and all of them use database 0.
+    boolean hasSeenOnlyDatabaseZero() {
+        return databases.equals(Set.of(0));
     }
 
     private void checkUnknown(Object client, String bean) {

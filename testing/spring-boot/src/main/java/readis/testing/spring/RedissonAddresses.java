@@ -37,6 +37,12 @@ final class RedissonAddresses implements AddressReader {
                 .map(urls -> urls.stream().filter(Objects::nonNull).map(RedissonAddresses::address).toList());
     }
 
+    @Override
+    public Optional<Integer> database(Object client) {
+        return mode(client).map(mode -> (Integer) AddressReader
+                .fieldValues(mode, field -> field.getName().equals("database")).stream().findFirst().orElse(0));
+    }
+
     /// A configuration has one field per mode, of which one is set.
     private static Optional<Object> mode(Object client) {
         return configInFields(client).or(() -> configFromGetter(client)).flatMap(config -> AddressReader

@@ -30,7 +30,8 @@ final class ServerAddresses {
                 .anyMatch(sentinel -> address.endsWith(":" + sentinel.port()) && isBound(host, List.of(sentinel.host())));
     }
 
-    private static String setting(TestRedis redis, String name) {
+    /// The value of a setting of `redis`.
+    static String setting(TestRedis redis, String name) {
         return String.valueOf(((Map<?, ?>) redis.call("CONFIG", "GET", name)).get(name));
     }
 

@@ -18,11 +18,20 @@ final class SpringDataAddresses implements AddressReader {
                 || ReactiveRedisConnectionFactory.class.isAssignableFrom(type);
     }
 
-    /// Both factories have a general configuration, and a standalone one that applies in its absence.
     @Override
     public Optional<List<String>> addresses(Object client) {
-        return configuration(client, RedisConfiguration.class)
-                .or(() -> configuration(client, RedisStandaloneConfiguration.class)).flatMap(SpringDataAddresses::in);
+        return configuration(client).flatMap(SpringDataAddresses::in);
+    }
+
+    @Override
+    public Optional<Integer> database(Object client) {
+        return configuration(client).map(found -> RedisConfiguration.getDatabaseOrElse(found, () -> 0));
+    }
+
+    /// Both factories have a general configuration, and a standalone one that applies in its absence.
+    private static Optional<RedisConfiguration> configuration(Object factory) {
+        return configuration(factory, RedisConfiguration.class)
+                .or(() -> configuration(factory, RedisStandaloneConfiguration.class));
     }
 
     /// A field of another class proves nothing about where that class connects.

@@ -11,17 +11,18 @@ import readis.testing.TestRedis;
 ///
 /// @param server the master, or a cluster's first node
 /// @param clusterNodes empty unless the application uses the test's cluster
-record TestDeployment(TestRedis server, List<TestRedis> clusterNodes) {
+/// @param database that of Spring Boot's connection factory
+record TestDeployment(TestRedis server, List<TestRedis> clusterNodes, int database) {
 
     /// A test that declares a separate [TestRedis] beside its cluster has two deployments. Then the application's own
     /// properties choose.
     ///
     /// @param wantsCluster whether they name cluster nodes
-    static TestDeployment in(BeanFactory beans, boolean wantsCluster) {
+    static TestDeployment in(BeanFactory beans, boolean wantsCluster, WantedDatabases databases) {
         TestRedis redis = beans.getBean(TestRedis.class);
         return cluster(beans).map(TestCluster::nodes).filter(nodes -> wantsCluster || nodes.contains(redis))
-                .map(nodes -> new TestDeployment(nodes.getFirst(), nodes))
-                .orElseGet(() -> new TestDeployment(redis, List.of()));
+                .map(nodes -> new TestDeployment(nodes.getFirst(), nodes, 0))
+                .orElseGet(() -> new TestDeployment(redis, List.of(), databases.primary(redis)));
     }
 
     /// The first cluster that the test declares.

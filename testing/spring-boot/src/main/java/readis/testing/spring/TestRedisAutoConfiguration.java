@@ -5,6 +5,7 @@ import java.util.function.Function;
 import org.redisson.spring.starter.RedissonAutoConfigurationCustomizer;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -37,11 +38,15 @@ import readis.testing.TestRedis;
     "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration"})
 public class TestRedisAutoConfiguration {
 
+    private static final int DEFAULT_DATABASES = 16;
+
     /// Closed with the application context. Beside a cluster it is a node of that, so that there is one data set.
     @Bean(destroyMethod = "close")
     @ConditionalOnMissingBean
-    TestRedis testRedis(BeanFactory beans) {
-        return TestDeployment.cluster(beans).map(cluster -> cluster.nodes().getFirst()).orElseGet(TestRedis::start);
+    TestRedis testRedis(BeanFactory beans, EnvironmentOverride override) {
+        int databases = Math.max(DEFAULT_DATABASES, override.properties.databases().count());
+        return TestDeployment.cluster(beans).map(cluster -> cluster.nodes().getFirst())
+                .orElseGet(() -> TestRedis.builder().config("databases", String.valueOf(databases)).start());
     }
 
     @Bean
@@ -73,6 +78,26 @@ public class TestRedisAutoConfiguration {
     @Bean
     TestDeployment testRedisDeployment(EnvironmentOverride override, TestRedis redis) {
         return override.properties.deployment();
+    }
+
+    /// Selects the database before other beans can seed it. Of several servers, only the deployment knows which is meant.
+    @Bean
+    static BeanPostProcessor testRedisDatabase(ConfigurableListableBeanFactory beans, EnvironmentOverride override) {
+        return overriding(TestRedis.class, redis -> {
+            if (beans.getBeanNamesForType(TestRedis.class, true, false).length == 1) {
+                redis.useDatabase(override.properties.databases().primary(redis));
+            }
+        });
+    }
+
+    /// An application's own factory, or Redisson's YAML, may ignore the `database` property.
+    @Bean
+    SmartInitializingSingleton testRedisUnusedDatabase(ClientCheck check, ObjectProvider<TestDeployment> deployment) {
+        return () -> {
+            if (check.hasSeenOnlyDatabaseZero()) {
+                deployment.getObject().server().useDatabase(0);
+            }
+        };
     }
 
     @Bean
@@ -131,7 +156,7 @@ public class TestRedisAutoConfiguration {
 
         @Bean
         RedisConnectionDetails testRedisConnectionDetails(TestDeployment deployment) {
-            return new Boot3ConnectionDetails(deployment.server(), deployment.clusterNodes());
+            return new Boot3ConnectionDetails(deployment.server(), deployment.clusterNodes(), deployment.database());
         }
 
         @Bean
@@ -153,7 +178,7 @@ public class TestRedisAutoConfiguration {
 
         @Bean
         DataRedisConnectionDetails testDataRedisConnectionDetails(TestDeployment deployment) {
-            return new Boot4ConnectionDetails(deployment.server(), deployment.clusterNodes());
+            return new Boot4ConnectionDetails(deployment.server(), deployment.clusterNodes(), deployment.database());
         }
 
         @Bean

@@ -29,11 +29,13 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
 
     private final Map<String, Function<TestRedis, String>> values = new HashMap<>();
     private final Set<String> setByApplication;
-    private volatile TestRedis server;
+    private final WantedDatabases databases;
+    private volatile TestDeployment deployment;
 
     /// @param application the environment, before this source is added to it
     TestRedisProperties(BeanFactory beans, Environment application) {
         super("testRedis", beans);
+        databases = new WantedDatabases(application, PREFIXES);
         PREFIXES.forEach(prefix -> define(prefix, application));
         values.put("spring.redis.ssl", TestRedisProperties::usesTls);
         values.keySet().stream().filter(key -> key.endsWith(".nodes")).toList()
@@ -46,8 +48,15 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
     private void define(String prefix, Environment application) {
         values.put(prefix + "host", TestRedis::host);
         values.put(prefix + "port", redis -> String.valueOf(redis.port()));
-        values.put(prefix + "url", TestRedis::uri);
-        values.put(prefix + "database", redis -> "0");
+        values.put(prefix + "url", redis -> {
+            int database = databases.of(prefix + "url", redis);
+            return database == 0 ? redis.uri() : redis.uri() + "/" + database;
+        });
+        // Database 0 is not introduced, because it would replace the default of a placeholder.
+        values.put(prefix + "database", redis -> {
+            int database = databases.of(prefix + "database", redis);
+            return database != 0 || isSet(prefix + "database") ? String.valueOf(database) : "";
+        });
         values.put(prefix + "password", redis -> redis.password().orElse(""));
         values.put(prefix + "sentinel.master", redis -> redis.sentinels().stream().map(TestSentinel::masterName)
                 .findFirst().orElse(""));
@@ -55,7 +64,7 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
                 .map(sentinel -> sentinel.host() + ":" + sentinel.port()).collect(Collectors.joining(",")));
         values.put(prefix + "cluster.nodes", redis -> clusterNodes());
         // Without replicas, a policy that reads only from them would fail every read.
-        String readFrom = application.getProperty(prefix + "lettuce.read-from", "");
+        String readFrom = application.resolvePlaceholders("${" + prefix + "lettuce.read-from:}");
         values.put(prefix + "lettuce.read-from", redis -> readFrom.isEmpty() || hasReplicas(redis) ? readFrom : "upstream");
         values.put(prefix + "ssl.bundle", redis -> redis.certificates().isPresent() ? SSL_BUNDLE : "");
         values.put(prefix + "ssl.enabled", TestRedisProperties::usesTls);
@@ -92,7 +101,7 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
         if (!values.containsKey(key)) {
             return null;
         }
-        boolean isSet = setByApplication.contains(key);
+        boolean isSet = isSet(key);
         // A URL takes precedence over the other properties, so none is introduced.
         if (key.endsWith(".url") && !isSet) {
             return null;
@@ -100,22 +109,32 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
         return server().map(values.get(key)).filter(value -> isSet || !value.isEmpty()).orElse(null);
     }
 
+    private boolean isSet(String key) {
+        return setByApplication.contains(key);
+    }
+
+    WantedDatabases databases() {
+        return databases;
+    }
+
     TestDeployment deployment() {
-        return TestDeployment.in(getSource(),
-                PREFIXES.stream().anyMatch(prefix -> setByApplication.contains(prefix + "cluster.nodes")));
+        if (deployment == null) {
+            boolean wantsCluster = PREFIXES.stream().anyMatch(prefix -> isSet(prefix + "cluster.nodes"));
+            deployment = TestDeployment.in(getSource(), wantsCluster, databases);
+            deployment.server().useDatabase(deployment.database());
+        }
+        return deployment;
     }
 
     /// Empty while the server's own bean is being created: it may be configured from the application's properties.
     private Optional<TestRedis> server() {
         try {
-            if (server == null) {
-                server = deployment().server();
-            }
+            return Optional.of(deployment().server());
         } catch (BeanCreationException failed) {
             if (!failed.contains(BeanCurrentlyInCreationException.class)) {
                 throw failed;
             }
+            return Optional.empty();
         }
-        return Optional.ofNullable(server);
     }
 }

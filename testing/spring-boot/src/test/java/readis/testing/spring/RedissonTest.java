@@ -62,6 +62,14 @@ class RedissonTest {
         assertWritesToTheTestServer(application);
     }
 
+    @Test
+    void theTestSeesTheDatabaseThatRedissonUses() {
+        ApplicationContextRunner runner = application.withPropertyValues("spring.data.redis.database=1");
+        assertWritesToTheTestServer(runner);
+        assertWritesToTheTestServer(runner.withPropertyValues("spring.redis.redisson.config="
+                + "singleServerConfig: {address: 'redis://${spring.data.redis.host}:${spring.data.redis.port}'}"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"singleServerConfig: {address: 'URL'}", "clusterServersConfig: {nodeAddresses: ['URL']}",
         "sentinelServersConfig: {masterName: m, sentinelAddresses: ['URL']}",

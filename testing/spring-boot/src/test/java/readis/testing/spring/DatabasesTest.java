@@ -1,0 +1,99 @@
+package readis.testing.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
+import org.springframework.boot.autoconfigure.data.redis.RedisProperties;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import readis.testing.TestCluster;
+import readis.testing.TestRedis;
+import redis.clients.jedis.Jedis;
+
+/// Applications that use another database than 0.
+@Tag("ci")
+class DatabasesTest {
+
+    private final ApplicationContextRunner application = new ApplicationContextRunner()
+            .withConfiguration(AutoConfigurations.of(RedisAutoConfiguration.class, TestRedisAutoConfiguration.class));
+    private final ApplicationContextRunner inDatabaseOne = application.withPropertyValues("spring.data.redis.database=1");
+
+    private static void assertUses(int database, ApplicationContext context) {
+        TestRedis redis = context.getBean(TestRedis.class);
+        redis.reset();
+        context.getBean(StringRedisTemplate.class).opsForValue().set("session", "ann");
+        assertThat(redis.call("GET", "session")).isEqualTo("ann");
+        assertThat(context.getBean(LettuceConnectionFactory.class).getDatabase()).isEqualTo(database);
+        assertThat(context.getBean(RedisProperties.class).getDatabase()).isEqualTo(database);
+    }
+
+    @Test
+    void flushingOneDatabaseLeavesTheOther() {
+        inDatabaseOne.run(context -> {
+            TestRedis redis = context.getBean(TestRedis.class);
+            try (Jedis second = new Jedis(redis.host(), redis.port())) {
+                second.set("queue", "job");
+                context.getBean(LettuceConnectionFactory.class).getConnection().serverCommands().flushDb();
+                assertThat(second.get("queue")).isEqualTo("job");
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"database=1, 1", "database=${REDIS_DATABASE_OF_SHOP:2}, 2", "database=20, 20", "database=${unset}, 0",
+        "url=redis://ann:a/1@redis.example:6379/4, 4", "url=redis://redis.example:6379, 0", "url=${unset}, 0"})
+    void theFactoryThePropertyAndTheTestAgree(String property, int database) {
+        application.withPropertyValues("spring.data.redis." + property).run(context -> assertUses(database, context));
+    }
+
+    @Test
+    void sentinelsAndReplicasUseItToo() {
+        inDatabaseOne.withBean(TestRedis.class, () -> TestRedis.builder().replicas(1).sentinels(1).start()).run(context -> {
+            assertUses(1, context);
+            TestRedis redis = context.getBean(TestRedis.class);
+            redis.call("SET", "seeded", "yes");
+            assertThat(redis.replicas().getFirst().call("GET", "session")).isEqualTo("ann");
+        });
+    }
+
+    @Test
+    void aDatabaseThatTheServerLacksBecomesZero() {
+        inDatabaseOne.withBean(TestCluster.class, () -> TestCluster.start(1)).run(context -> assertUses(0, context));
+        inDatabaseOne.withBean(TestRedis.class, () -> TestRedis.builder().config("databases 1").start())
+                .run(context -> assertUses(0, context));
+    }
+
+    static class Seeder {
+
+        @Bean
+        Object seed(TestRedis redis) {
+            return redis.call("SET", "seeded", "yes");
+        }
+    }
+
+    @Test
+    void anotherBeanSeedsTheDatabaseOfTheApplication() {
+        inDatabaseOne.withUserConfiguration(Seeder.class)
+                .run(context -> assertThat(context.getBean(StringRedisTemplate.class).hasKey("seeded")).isTrue());
+    }
+
+    @Test
+    void theDefaultOfAPlaceholderIsKept() {
+        application.run(context ->
+                assertThat(context.getEnvironment().resolvePlaceholders("${spring.redis.database:2}")).isEqualTo("2"));
+    }
+
+    @Test
+    void aPolicyThatOnlyProductionCanResolveIsNoError() {
+        application.withPropertyValues("spring.data.redis.lettuce.read-from=${unset}")
+                .run(context -> assertUses(0, context));
+    }
+}
