@@ -74,7 +74,7 @@ final class IntervalCommands {
 
     private static Range byLex(Request request) {
         LexInterval interval = LexInterval.parse(request.word(2), request.word(3));
-        return set -> interval.ranksToRead(set, 0, -1, false);
+        return interval::ranksToCount;
     }
 
     private static Range byRank(Request request) {

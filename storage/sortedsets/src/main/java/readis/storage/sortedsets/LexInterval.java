@@ -12,6 +12,7 @@ import readis.protocol.command.CommandException;
 record LexInterval(Bound min, Bound max) implements Interval {
 
     private static final Reply.Error INVALID = Reply.error("ERR min or max not valid string range item");
+    private static final int FIRST_BATCH = 16;
 
     /// One end of an interval.
     private sealed interface Bound {
@@ -48,9 +49,21 @@ record LexInterval(Bound min, Bound max) implements Interval {
         return new LexInterval(Bound.parse(min), Bound.parse(max));
     }
 
-    /// The members in the interval, for a command that only reads. Like Redis, it searches a skip list whatever the scores.
+    /// The members in the interval, for a command that only reads. Like Redis, it searches a skip list for the start,
+    /// whatever the scores.
     Ranks ranksToRead(SortedSet set, long offset, long count, boolean reverse) {
-        return set.isFlat() ? ranksIn(set, offset, count, reverse) : set.ranks(this).limited(offset, count, reverse);
+        if (set.isFlat() || set.hasOneScore()) {
+            return ranksIn(set, offset, count, reverse);
+        }
+        return walk(set, searchStart(set, reverse), offset, count, reverse);
+    }
+
+    /// The ranks that ZLEXCOUNT counts. Like Redis, it searches a skip list for both ends, whatever the scores.
+    Ranks ranksToCount(SortedSet set) {
+        if (set.isFlat()) {
+            return ranksIn(set, 0, -1, false);
+        }
+        return ranksToRead(set, 0, 1, false).count() == 0 ? new Ranks(0, 0) : set.ranks(this);
     }
 
     /// The members in the interval, with the offset and count of LIMIT. A write needs the same result in both encodings.
@@ -62,30 +75,57 @@ record LexInterval(Bound min, Bound max) implements Interval {
         if (set.hasOneScore()) {
             return set.ranks(this).limited(offset, count, reverse);
         }
-        List<Bytes> members = members(set, set.ranks(), reverse);
-        Predicate<Bytes> isEarly = member -> reverse ? isBefore(member, 0) : isAfter(member, 0);
-        Predicate<Bytes> isPast = member -> reverse ? isAfter(member, 0) : isBefore(member, 0);
-        int first = (int) members.stream().takeWhile(isEarly).count();
-        if (isPast.test(members.getFirst()) || isEarly.test(members.getLast()) || isPast.test(members.get(first))
-                || offset < 0 || offset >= members.size() - first) {
-            return new Ranks(0, 0);
-        }
-        int from = first + (int) offset;
-        long taken = members.stream().skip(from).takeWhile(isPast.negate()).limit(count < 0 ? set.size() : count).count();
-        Ranks ranks = new Ranks(from, from + (int) taken);
-        return reverse ? ranks.fromTheEnd(set.size()) : ranks;
+        int start = countWhile(set, 0, set.size(), reverse, member -> isPast(member, !reverse));
+        return walk(set, start, offset, count, reverse);
     }
 
     /// Cuts `ranks` at the first member that is before the interval.
     Ranks whileInside(SortedSet set, Ranks ranks) {
-        long inside = members(set, ranks, false).stream().takeWhile(member -> !isAfter(member, 0)).count();
-        return new Ranks(ranks.from(), ranks.from() + (int) inside);
+        int inside = countWhile(set, ranks.from(), ranks.count(), false, member -> !isAfter(member, 0));
+        return new Ranks(ranks.from(), ranks.from() + inside);
     }
 
-    private static List<Bytes> members(SortedSet set, Ranks ranks, boolean reverse) {
-        List<Bytes> members = new ArrayList<>(ranks.count());
-        set.forEach(ranks, reverse, (member, _) -> members.add(member));
-        return members;
+    /// The number of members that a search skips, in the given direction.
+    private int searchStart(SortedSet set, boolean reverse) {
+        return reverse ? set.size() - set.ranks(new LexInterval(new Bound.Lowest(), max)).to() : set.ranks(this).from();
+    }
+
+    /// Skips `start` and `offset` members in the given direction, and stops at the first one that is past the interval. As
+    /// in Redis, the result is empty if the set seems to begin after the interval or to end before it.
+    private Ranks walk(SortedSet set, int start, long offset, long count, boolean reverse) {
+        Predicate<Bytes> isInside = member -> !isPast(member, reverse);
+        if (countWhile(set, 0, 1, false, member -> !isPast(member, false)) == 0
+                || countWhile(set, 0, 1, true, member -> !isPast(member, true)) == 0
+                || countWhile(set, start, 1, reverse, isInside) == 0 || offset < 0 || offset >= set.size() - start) {
+            return new Ranks(0, 0);
+        }
+        int from = start + (int) offset;
+        Ranks ranks = new Ranks(from, from + countWhile(set, from, count < 0 ? set.size() : count, reverse, isInside));
+        return reverse ? ranks.fromTheEnd(set.size()) : ranks;
+    }
+
+    /// Whether a walk in this direction has left the interval at `member`.
+    private boolean isPast(Bytes member, boolean reverse) {
+        return reverse ? isAfter(member, 0) : isBefore(member, 0);
+    }
+
+    /// Skips `from` members in the given direction, and counts up to `limit` consecutive ones that are `wanted`. A visit
+    /// cannot be stopped, so it reads batches that double in size.
+    private static int countWhile(SortedSet set, int from, long limit, boolean reverse, Predicate<Bytes> wanted) {
+        int most = (int) Math.min(limit, set.size() - from);
+        int counted = 0;
+        while (counted < most) {
+            Ranks batch = new Ranks(from + counted, from + (int) Math.min(most, 2L * counted + FIRST_BATCH));
+            List<Bytes> members = new ArrayList<>(batch.count());
+            set.forEach(reverse ? batch.fromTheEnd(set.size()) : batch, reverse, (member, _) -> members.add(member));
+            for (Bytes member : members) {
+                if (!wanted.test(member)) {
+                    return counted;
+                }
+                counted++;
+            }
+        }
+        return counted;
     }
 
     @Override

@@ -104,4 +104,30 @@ class RangeCommandsTest {
         assertThat(talk.ask("ZRANGESTORE z s 0 1")).isEqualTo(Errors.WRONG_TYPE);
         assertThat(talk.ask("ZCOUNT s 0 1")).isEqualTo(Errors.WRONG_TYPE);
     }
+
+    /// Where the search starts depends on the random levels, but the end does not.
+    @Test
+    void aRangeOverDifferentScoresStopsAtTheFirstMemberPastItsEnd() {
+        for (int i = 0; i <= 2000; i++) {
+            talk.ask("ZADD mixed " + i + " " + (i % 10 == 9 ? "c" : "a") + i);
+            talk.ask("ZADD mirrored " + -i + " " + (i % 10 == 9 ? "a" : "c") + i);
+        }
+        assertThat(members("ZRANGEBYLEX mixed [a (b")).isEqualTo("a0 a1 a2 a3 a4 a5 a6 a7 a8");
+        assertThat(members("ZRANGE mixed [a (b BYLEX LIMIT 17 5")).isEqualTo("a17 a18");
+        assertThat(members("ZRANGEBYLEX mixed [a (b LIMIT 9 5")).isEmpty();
+        assertThat(members("ZREVRANGEBYLEX mirrored + [b")).isEqualTo("c0 c1 c2 c3 c4 c5 c6 c7 c8");
+        assertThat(members("ZRANGE mirrored + [b BYLEX REV LIMIT 17 5")).isEqualTo("c17 c18");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"z, m", "m, a"})
+    void aRangeIsEmptyIfTheSetBeginsAfterItOrEndsBeforeIt(String first, String last) {
+        talk.ask("ZADD mixed -inf " + first + " inf " + last);
+        for (int i = 0; i < 2000; i++) {
+            talk.ask("ZADD mixed " + i + " m" + i);
+        }
+        assertThat(members("ZRANGEBYLEX mixed [m (n")).isEmpty();
+        assertThat(members("ZREVRANGEBYLEX mixed (n [m")).isEmpty();
+        assertThat(talk.ask("ZLEXCOUNT mixed [m (n")).isEqualTo(Reply.integer(0));
+    }
 }
