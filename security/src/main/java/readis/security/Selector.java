@@ -3,11 +3,10 @@ package readis.security;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import readis.protocol.Bytes;
 import readis.protocol.InlineWords;
 import readis.protocol.Request;
-import readis.protocol.command.Argument;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandTable;
 import readis.protocol.command.KeySpec;
@@ -82,16 +81,16 @@ record Selector(CommandRules commands, KeyRules keys, ChannelRules channels) {
         return channel < 0 ? Optional.empty() : Optional.of(new Denial(Denial.Reason.CHANNEL, channel));
     }
 
-    /// A request that does not fit its key specifications has no keys; the command will reject it. The exception is a
-    /// request that only omits optional keys, such as `PFMERGE dest`: it runs, so its other keys are checked.
+    /// A request that does not fit its key specifications has no keys; the command will reject it. The exception is
+    /// PFMERGE without sources: it runs, so its destination is checked.
     private int firstDeniedKey(Command command, Request request) {
-        if (command.keyPositions(request).isEmpty() && !endsWithOptionalKeys(command)) {
+        if (command.keyPositions(request).isEmpty() && !command.fullName().equals("pfmerge")) {
             return -1;
         }
         for (KeySpec spec : command.keys()) {
             if (!spec.isNoKeyIn(request)) {
                 KeyAccess wanted = KeyAccess.of(spec.flagsIn().apply(request));
-                for (int position : positions(spec, request)) {
+                for (int position : positions(command, spec, request)) {
                     if (!keys.allow(request.word(position), wanted)) {
                         return position;
                     }
@@ -101,20 +100,25 @@ record Selector(CommandRules commands, KeyRules keys, ChannelRules channels) {
         return -1;
     }
 
-    /// GEORADIUS accepts STORE twice and writes the last key, but its specification finds the first. So all are checked.
-    private static List<Integer> positions(KeySpec spec, Request request) {
-        if (spec.begin() instanceof KeySpec.Begin.Keyword(String keyword, int from) && from > 0
-                && spec.find() instanceof KeySpec.Find.Range range && range.last() == 0) {
-            return IntStream.range(from + 1, request.size()).filter(i -> request.word(i - 1).equalsIgnoreCase(keyword))
-                    .boxed().toList();
+    /// GEORADIUS accepts several destinations and writes the last, but its specifications find the first. Both are checked.
+    private static List<Integer> positions(Command command, KeySpec spec, Request request) {
+        List<Integer> found = spec.positions(request).orElse(List.of());
+        boolean isGeoradius = command.fullName().equals("georadius") || command.fullName().equals("georadiusbymember");
+        if (isGeoradius && spec.begin() instanceof KeySpec.Begin.Keyword(String _, int firstOption)) {
+            return Stream.concat(found.stream(), lastDestination(request, firstOption).stream()).toList();
         }
-        return spec.positions(request).orElse(List.of());
+        return found;
     }
 
-    private static boolean endsWithOptionalKeys(Command command) {
-        List<Argument> arguments = command.arguments();
-        return !arguments.isEmpty() && arguments.getLast().optional() && arguments.getLast().token().isEmpty()
-                && arguments.getLast().type() == Argument.Type.KEY;
+    /// Skips each destination, because a key may be named `store` (Redis: `georadiusGetKeys`).
+    private static Optional<Integer> lastDestination(Request request, int firstOption) {
+        Optional<Integer> last = Optional.empty();
+        for (int i = firstOption; i + 1 < request.size(); i++) {
+            if (request.word(i).equalsIgnoreCase("STORE") || request.word(i).equalsIgnoreCase("STOREDIST")) {
+                last = Optional.of(++i);
+            }
+        }
+        return last;
     }
 
     /// The rule text.

@@ -186,14 +186,25 @@ class SecurityTest {
         assertThat(alice.mayRun(merge, Request.of("PFMERGE", "b"))).isFalse();
     }
 
-    @Test
-    void aRepeatedKeywordDoesNotHideItsKey() {
-        KeySpec store = new KeySpec(new KeySpec.Begin.Keyword("STORE", 1), new KeySpec.Find.Range(0, 1, 0),
+    @ParameterizedTest
+    @CsvSource({"STORE a ASC, true", "STORE store ASC, true", "STOREDIST storedist ASC, true", "STORE a store a, true",
+        "STORE store STORE a, true", "STORE a STORE b STORE a, true", "STORE b, false", "STORE a store b, false",
+        "STORE b STORE a, false", "STOREDIST a STOREDIST b, false", "STORE store STORE b, false",
+        "STORE a STOREDIST a STORE b ASC, false"})
+    void theDestinationThatGeoradiusWritesIsChecked(String options, boolean isAllowed) {
+        User alice = harness.alice(List.of("+@all", "~geo", "~a", "~store", "~storedist"));
+        for (String search : List.of("georadius geo 1 1 5 km", "georadiusbymember geo store 5 km")) {
+            String[] words = search.split(" ", -1);
+            Command command = Command.named(words[0]).syntax("key [word]...")
+                    .keys(KeySpec.at(1, "RO access"), keyAfter("STORE", words.length), keyAfter("STOREDIST", words.length))
+                    .runs((_, _) -> Reply.OK);
+            assertThat(alice.mayRun(command, Request.of((search + " " + options).split(" ", -1)))).isEqualTo(isAllowed);
+        }
+    }
+
+    private static KeySpec keyAfter(String keyword, int from) {
+        return new KeySpec(new KeySpec.Begin.Keyword(keyword, from), new KeySpec.Find.Range(0, 1, 0),
                 List.of("OW", "update"));
-        Command search = Command.named("search").syntax("[STORE key]").keys(store).runs((_, _) -> Reply.OK);
-        User alice = harness.alice(List.of("+@all", "~a"));
-        assertThat(alice.mayRun(search, Request.of("SEARCH", "STORE", "a", "store", "a"))).isTrue();
-        assertThat(alice.mayRun(search, Request.of("SEARCH", "STORE", "a", "store", "b"))).isFalse();
     }
 
     @Test
