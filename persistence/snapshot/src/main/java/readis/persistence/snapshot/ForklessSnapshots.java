@@ -121,8 +121,17 @@ public final class ForklessSnapshots implements Snapshots {
 
     /// Returns whether `key` can change now without a long pause. If not, the caller should call [#sliceAwaited] and ask
     /// again.
+    ///
+    /// @param spareHeap how many more bytes may be buffered to avoid that pause
+    public boolean prepareChange(Contents contents, Bytes key, LongSupplier spareHeap) {
+        return draft.isEmpty() || draft.get().snapshot.prepareChange(contents, key, spareHeap);
+    }
+
+    /// @deprecated use [#prepareChange(Contents, Bytes, LongSupplier)]; this assumes that the heap is full
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public boolean prepareChange(Contents contents, Bytes key) {
-        return draft.isEmpty() || draft.get().snapshot.prepareChange(contents, key);
+        return prepareChange(contents, key, () -> 0);
     }
 
     /// Encodes awaited values for a millisecond. This ignores back-pressure, so that no client waits for a slow target.

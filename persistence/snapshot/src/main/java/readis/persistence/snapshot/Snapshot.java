@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import readis.persistence.Sink;
 import readis.persistence.SnapshotFormat;
 import readis.persistence.SnapshotFormat.Pieces;
@@ -221,7 +222,9 @@ public final class Snapshot implements ChangeGuard {
 
     /// Returns whether `key` should change now. If not, its value is queued ahead of the scan, and the caller avoids a long
     /// pause by asking again after some [steps][#step].
-    boolean prepareChange(Contents contents, Bytes key) {
+    ///
+    /// @param spareHeap how many more bytes the snapshot may buffer
+    boolean prepareChange(Contents contents, Bytes key, LongSupplier spareHeap) {
         Part part = byContents.get(contents);
         if (part == null || over || contents.value(key).filter(Snapshot::isSlowToSave).isEmpty()) {
             return true;
@@ -231,15 +234,21 @@ public final class Snapshot implements ChangeGuard {
             awaited.add(entry);
         }
         if (awaited.contains(entry)) {
-            return isCheaperToCopy(contents.value(key).orElseThrow().weight());
+            long weight = contents.value(key).orElseThrow().weight();
+            return isCheaperToCopy(weight) && !hasRoomToWait(weight, spareHeap.getAsLong());
         }
         return pieces.isOver() || !unfinished.equals(Optional.of(entry));
     }
 
-    /// An awaited value follows the unfinished entry, which is encoded without back-pressure meanwhile. That must end once
-    /// the bytes that have not been taken outweigh a copy of the value.
+    /// An awaited value follows the unfinished entry, which is encoded without back-pressure meanwhile. A copy of the
+    /// value takes less memory once the bytes that have not been taken outweigh it.
     private boolean isCheaperToCopy(long weight) {
         return !pieces.isOver() && weight < unfinishedWeight && weight <= sink.size();
+    }
+
+    /// A copy stops all clients, so it is avoided while both values fit into the heap, encoded.
+    private boolean hasRoomToWait(long weight, long spareHeap) {
+        return Math.max(0, unfinishedWeight - sink.length()) + weight <= spareHeap;
     }
 
     private static boolean isSlowToSave(Value value) {

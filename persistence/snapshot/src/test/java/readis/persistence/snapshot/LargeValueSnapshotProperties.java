@@ -17,6 +17,7 @@ import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
 import readis.persistence.Archive;
 import readis.protocol.Bytes;
+import readis.storage.Contents;
 import readis.storage.Conversation;
 import readis.storage.Value;
 import readis.storage.strings.StringValue;
@@ -92,7 +93,7 @@ class LargeValueSnapshotProperties {
         assertThat(snapshot.written()).isZero();
     }
 
-    /// The target takes nothing, as a slow replica would, while a much larger list is partly written.
+    /// The target takes nothing, as a slow replica would, while a much larger list is partly written. The heap is full.
     @Property
     @Law("PER-45")
     void waitingBuffersLittleMoreThanTheAwaitedValue(@ForAll("slowKeys") String key) {
@@ -118,6 +119,26 @@ class LargeValueSnapshotProperties {
         assertThat(Archive.load(snapshot.take().bytes(), List.of()).contents()).isEqualTo(moment);
     }
 
+    /// A copy would stop all clients. It shows as a value that is still unwritten when the change is allowed.
+    @Property
+    @Law("PER-45")
+    void whileTheHeapHasRoomTheAwaitedValueIsNotCopied(@ForAll("slowKeys") String key) {
+        Conversation client = filled();
+        for (int i = 0; i < 1000; i++) {
+            client.ask("RPUSH list " + FILLER);
+        }
+        Snapshot snapshot = begin(client);
+        client.ask("RPOP list");
+        snapshot.step();
+
+        Contents contents = client.keyspace().databases().getFirst().contents();
+        while (!snapshot.prepareChange(contents, Bytes.of(key), () -> 3_000_000 - snapshot.written())) {
+            snapshot.step();
+        }
+
+        assertThat(snapshot.hasUrgentWork()).isFalse();
+    }
+
     private static void take(Turn turn, Conversation client, Snapshot snapshot) {
         prepare(turn.announced(), client, snapshot);
         for (int i = 0; i < turn.steps(); i++) {
@@ -127,7 +148,7 @@ class LargeValueSnapshotProperties {
     }
 
     private static boolean prepare(String key, Conversation client, Snapshot snapshot) {
-        return snapshot.prepareChange(client.keyspace().databases().getFirst().contents(), Bytes.of(key));
+        return snapshot.prepareChange(client.keyspace().databases().getFirst().contents(), Bytes.of(key), () -> 0);
     }
 
     private static Snapshot begin(Conversation client) {

@@ -50,6 +50,11 @@ public final class JvmMetrics implements ProcessMetrics {
     }
 
     @Override
+    public long heapUsed() {
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+
+    @Override
     public OptionalLong systemMemory() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
                 ? OptionalLong.of(system.getTotalMemorySize()) : OptionalLong.empty();
@@ -84,9 +89,8 @@ public final class JvmMetrics implements ProcessMetrics {
 
     @Override
     public List<Subsystem> monitors(LatencyMonitor latency, LongSupplier usedMemory, List<Expendable> expendables) {
-        Runtime runtime = Runtime.getRuntime();
         return List.of(new ProcessReport(), new CollectorPauses(latency),
                 new CollectorControl(OldGeneration.ofProcess(), usedMemory),
-                new HeapGuard(heapLimit(), () -> runtime.totalMemory() - runtime.freeMemory(), expendables));
+                new HeapGuard(heapLimit(), this::heapUsed, expendables));
     }
 }

@@ -5,6 +5,7 @@ import static readis.protocol.command.CommandFlag.WRITE;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import readis.persistence.snapshot.ForklessSnapshots;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
@@ -37,13 +38,24 @@ public final class SnapshotGate implements Gate {
     private final Keyspace keyspace;
     private final Transactions transactions;
     private final Clients clients;
+    private final LongSupplier spareHeap;
     private final List<Waiter> waiters = new ArrayList<>();
 
-    public SnapshotGate(ForklessSnapshots snapshots, Keyspace keyspace, Transactions transactions, Clients clients) {
+    /// @param spareHeap how many more bytes a snapshot may buffer while a writer waits
+    public SnapshotGate(ForklessSnapshots snapshots, Keyspace keyspace, Transactions transactions, Clients clients,
+            LongSupplier spareHeap) {
         this.snapshots = snapshots;
         this.keyspace = keyspace;
         this.transactions = transactions;
         this.clients = clients;
+        this.spareHeap = spareHeap;
+    }
+
+    /// @deprecated pass the spare heap; this assumes that there is none
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public SnapshotGate(ForklessSnapshots snapshots, Keyspace keyspace, Transactions transactions, Clients clients) {
+        this(snapshots, keyspace, transactions, clients, () -> 0);
     }
 
     /// False while the gate would pass every command.
@@ -56,7 +68,7 @@ public final class SnapshotGate implements Gate {
     public Verdict check(Session session, Command command, Request request) {
         Contents contents = keyspace.of(session).contents();
         for (Bytes key : keysWritten(session, command, request)) {
-            if (!snapshots.prepareChange(contents, key)) {
+            if (!snapshots.prepareChange(contents, key, spareHeap)) {
                 return clients.find(session.id()).filter(client -> client.connection() != ClientConnection.NONE)
                         .map(client -> postpone(new Waiter(client, contents, key))).orElse(Verdict.PASS);
             }
@@ -114,7 +126,7 @@ public final class SnapshotGate implements Gate {
         List<Waiter> due = List.copyOf(waiters);
         waiters.clear();
         for (Waiter waiter : due) {
-            if (snapshots.prepareChange(waiter.contents(), waiter.key())) {
+            if (snapshots.prepareChange(waiter.contents(), waiter.key(), spareHeap)) {
                 clients.find(waiter.client().id()).ifPresent(client -> client.connection().resume());
             } else {
                 waiters.add(waiter);
