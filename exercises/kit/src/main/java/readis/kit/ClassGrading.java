@@ -16,9 +16,10 @@ import readis.report.Student;
 record ClassGrading(Grading grading, Path results, PrintStream out) {
 
     /// Returns whether every submission has a score and a student.
-    boolean grade(Path folder, Optional<Path> roster, int jobs) throws IOException {
+    boolean grade(Path folder, Optional<Path> roster, Optional<String> column, int jobs) throws IOException {
         List<String> columns = grading.exercise().tasks().stream().map(task -> "task_" + task.number()).toList();
-        return new ClassRun(columns, grading.seed(), results, out::print).run(list(folder, roster), jobs, this::marks);
+        return new ClassRun(columns, grading.seed(), results, out::print)
+                .run(list(folder, roster, column), jobs, this::marks);
     }
 
     /// Call it first, so that a run that fails leaves no earlier sheet behind.
@@ -30,9 +31,9 @@ record ClassGrading(Grading grading, Path results, PrintStream out) {
         }
     }
 
-    private ClassList list(Path folder, Optional<Path> roster) {
+    private ClassList list(Path folder, Optional<Path> roster, Optional<String> column) {
         try {
-            return ClassList.read(folder, new LooseJavaFiles(grading.exercise()), roster, results);
+            return ClassList.read(folder, new LooseJavaFiles(grading.exercise()), roster, column, results);
         } catch (IOException mistake) {
             throw new KitException(mistake.getMessage());
         }

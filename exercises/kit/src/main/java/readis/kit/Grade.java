@@ -30,7 +30,7 @@ public final class Grade implements Callable<Integer> {
     /// The options that choose what to do, each with the other options that it takes.
     private static final Map<String, List<String>> MODES = Map.of(
             "--all", List.of("--seed", "--min", "--overlay", "--submission", "--results", "--handout"),
-            "--class", List.of("--seed", "--overlay", "--results", "--jobs", "--roster"),
+            "--class", List.of("--seed", "--overlay", "--results", "--jobs", "--roster", "--column"),
             "--watch", List.of("--seed", "--task", "--overlay"),
             "--gradescope", List.of("--seed", "--overlay"),
             "--handout", List.of("--all", "--update"),
@@ -79,6 +79,10 @@ public final class Grade implements Callable<Integer> {
     @Option(names = "--roster", paramLabel = "CSV",
             description = "with --class, a gradebook: each of its students gets one row under their ID")
     private Path roster;
+
+    @Option(names = "--column", paramLabel = "HEADING",
+            description = "with --roster, write a copy of it with the marks in this column, for the course platform")
+    private String column;
 
     @Option(names = "--jobs", paramLabel = "N", description = "with --class, grade this many students at once (default: 1)")
     private Integer jobs;
@@ -149,6 +153,9 @@ public final class Grade implements Callable<Integer> {
         if ((roster != null && students == null) || (update && handout == null)) {
             throw new KitException(update ? "--update needs --handout" : "--roster needs --class");
         }
+        if (column != null && roster == null) {
+            throw new KitException("--column needs --roster");
+        }
         if (course == null) {
             course = handedIn == null && students == null ? Course.here() : Course.ofGrader();
         }
@@ -184,8 +191,8 @@ public final class Grade implements Callable<Integer> {
         }
         if (students != null) {
             ClassGrading.deleteSheet(results(exercise));
-            return new ClassGrading(grading(exercise), results(exercise), out)
-                    .grade(students, Optional.ofNullable(roster), jobs == null ? 1 : jobs) ? 0 : 1;
+            return new ClassGrading(grading(exercise), results(exercise), out).grade(students,
+                    Optional.ofNullable(roster), Optional.ofNullable(column), jobs == null ? 1 : jobs) ? 0 : 1;
         }
         if (pack != null) {
             return new Pack(grading(exercise), out).write(pack) ? 0 : 1;

@@ -76,7 +76,10 @@ class GradeTest {
     void looseFilesAreGradedTogether() {
         Sources.write(outside.resolve("ada_Counter.java"), ANSWER.replace("return 2;", "return Two.TWO;"));
         Sources.write(outside.resolve("ada_Two.java"), "package toy; class Two { static final int TWO = 2; }");
-        assertThat(toy.run("--class", outside)).containsPattern("1/1] ada +100 / 100");
+        Sources.write(root.resolve("roster.csv"), "ID,Lab\nada,\nbob,\n");
+        assertThat(toy.run("--class", outside, "--roster", root.resolve("roster.csv"), "--column", "Lab", "--results", root))
+                .containsPattern("1/2] ada +100 / 100");
+        assertThat(root.resolve("upload/roster.csv")).hasContent("ID,Lab\nada,100\nbob,\n");
     }
 
     @Test

@@ -6,6 +6,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// A file or folder in the folder of a class's submissions, and the student that it is named after.
@@ -21,16 +23,15 @@ public record ClassEntry(Path path, String encodedStudent) {
     public static List<ClassEntry> list(Path folder) {
         try (Stream<Path> children = Files.list(folder)) {
             List<Path> all = children.filter(child -> !encodedName(child).matches(SYSTEM_FILES)).sorted().toList();
-            return all.stream().map(path -> new ClassEntry(path, encodedStudent(path, all))).toList();
+            Map<String, Integer> counts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+            all.forEach(path -> counts.merge(stem(path), 1, Integer::sum));
+            // The name keeps its `.zip` if two submissions would otherwise have the same.
+            return all.stream()
+                    .map(path -> new ClassEntry(path, counts.get(stem(path)) == 1 ? stem(path) : encodedName(path)))
+                    .toList();
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
-    }
-
-    /// The file name without `.zip`, unless that would give two submissions the same name.
-    private static String encodedStudent(Path path, List<Path> all) {
-        boolean isUnique = all.stream().map(ClassEntry::stem).filter(stem(path)::equalsIgnoreCase).count() == 1;
-        return isUnique ? stem(path) : encodedName(path);
     }
 
     private static String stem(Path path) {
@@ -41,11 +42,16 @@ public record ClassEntry(Path path, String encodedStudent) {
         return file.toUri().getRawPath().replaceFirst(".*/([^/]+)/?$", "$1");
     }
 
+    /// @deprecated Use [Student#name]; a student may have several entries.
+    @Deprecated
     public String student() {
-        return URI.create("/" + encodedStudent).getPath().substring(1);
+        return FileNames.decode(encodedStudent);
     }
 
     /// The folder of this student's card, below the existing folder `cards`.
+    ///
+    /// @deprecated [ClassRun] chooses the folder, which a roster changes.
+    @Deprecated
     public Path cardIn(Path cards) {
         return Path.of(URI.create(cards.toUri() + encodedStudent));
     }

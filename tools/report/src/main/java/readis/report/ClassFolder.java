@@ -16,7 +16,7 @@ import readis.report.Student.Part;
 /// Assigns the entries of a class's folder to students.
 ///
 /// A folder or zip is one student's. A course platform exports several entries per student, with an [ExportName] each.
-/// Every entry belongs to exactly one student, or is named in a note.
+/// Every entry that a student handed in belongs to exactly one student, or is named in a note.
 public final class ClassFolder {
 
     /// Groups those files that a grader can assign by their content.
@@ -25,6 +25,9 @@ public final class ClassFolder {
         /// Returns the groups by the student's encoded name. A file that is in none counts as one student.
         Map<String, List<Path>> group(List<Path> files);
     }
+
+    /// The list of submissions that Brightspace adds to its export.
+    private static final String BRIGHTSPACE_INDEX = "index.html";
 
     private final List<ClassEntry> entries;
     private final Map<String, Student> students = new TreeMap<>();
@@ -65,12 +68,16 @@ public final class ClassFolder {
             ExportName.parse(ClassEntry.encodedName(entry.path())).ifPresent(name ->
                     groups.computeIfAbsent(name.owner(), _ -> new ArrayList<>()).add(new Exported(entry, name)));
         }
-        if (onlyResembleCanvas(groups.values().stream().flatMap(List::stream).toList())) {
+        List<Exported> exported = groups.values().stream().flatMap(List::stream).toList();
+        if (onlyResembleCanvas(exported)) {
             return;
         }
         for (List<Exported> group : groups.values()) {
             group.forEach(file -> entries.remove(file.entry()));
             add(student(group));
+        }
+        if (exported.stream().anyMatch(file -> file.name().platform() == ExportName.Platform.BRIGHTSPACE)) {
+            entries.removeIf(entry -> entry.encodedStudent().equals(BRIGHTSPACE_INDEX));
         }
     }
 

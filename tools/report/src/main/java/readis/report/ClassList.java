@@ -5,8 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import readis.report.Gradebook.Member;
 
 /// The rows that the sheet of a class will have: one per submission, or with a roster one per member and one per
 /// submission that matches no student.
@@ -14,78 +12,82 @@ public final class ClassList {
 
     /// @param encodedId the first column and the folder of the card, encoded as in a URI
     /// @param name the student's name in the roster
-    /// @param work empty if the student has no submission
+    /// @param line where the student's row starts in the roster
+    /// @param work empty if the student has no submission; the same for all members of a team
     /// @param problem why this member has no submission, or this submission no member
-    record Row(String encodedId, String name, Optional<Student> work, Optional<String> problem) {
+    record Row(String encodedId, String name, Optional<Long> line, Optional<Student> work, Optional<String> problem) {
+
+        /// A row that is not from a roster.
+        static Row of(String encodedId, Optional<Student> work, Optional<String> problem) {
+            return new Row(encodedId, "", Optional.empty(), work, problem);
+        }
 
         String id() {
             return FileNames.decode(encodedId);
         }
     }
 
-    private final List<Row> rows = new ArrayList<>();
-    private final Optional<String> idColumn;
+    private final List<Row> rows;
+    private final Optional<Matching> matching;
+    private final Optional<Upload> upload;
 
-    private ClassList(Optional<String> idColumn) {
-        this.idColumn = idColumn;
+    private ClassList(List<Row> rows, Optional<Matching> matching, Optional<Upload> upload) {
+        this.rows = rows;
+        this.matching = matching;
+        this.upload = upload;
+    }
+
+    /// As the other `read`, for a run that writes no file for the course platform.
+    public static ClassList read(Path folder, ClassFolder.LooseFiles looseFiles, Optional<Path> roster, Path results)
+            throws IOException {
+        return read(folder, looseFiles, roster, Optional.empty(), results);
     }
 
     /// Finds the students in `folder`, and matches them with the roster if there is one.
     ///
+    /// @param column the heading of the roster's column for the marks, which are written into a copy of the roster
     /// @param results where the cards will go
     /// @throws IOException with a message for the instructor
-    public static ClassList read(Path folder, ClassFolder.LooseFiles looseFiles, Optional<Path> roster, Path results)
-            throws IOException {
+    public static ClassList read(Path folder, ClassFolder.LooseFiles looseFiles, Optional<Path> roster,
+            Optional<String> column, Path results) throws IOException {
         List<Student> students = ClassFolder.students(folder, looseFiles);
         if (results.toAbsolutePath().normalize().startsWith(folder.toAbsolutePath().normalize())) {
             throw new IOException("the results would be inside %s. Choose another folder with --results".formatted(folder));
         }
-        if (roster.isPresent()) {
-            Path file = roster.get().toAbsolutePath().normalize();
-            return matched(Gradebook.read(roster.get()), students.stream().filter(student ->
-                    !student.parts().getFirst().path().toAbsolutePath().normalize().equals(file)).toList());
+        if (roster.isEmpty()) {
+            return new ClassList(students.stream().map(student -> Row.of(student.encodedName(), Optional.of(student),
+                    Optional.empty())).toList(), Optional.empty(), Optional.empty());
         }
-        ClassList list = new ClassList(Optional.empty());
-        students.forEach(student ->
-                list.rows.add(new Row(student.encodedName(), "", Optional.of(student), Optional.empty())));
-        return list;
+        Path file = roster.get().toAbsolutePath().normalize();
+        Gradebook gradebook = Gradebook.read(roster.get());
+        Matching matching = new Matching(gradebook, students.stream().filter(student ->
+                !student.parts().getFirst().path().toAbsolutePath().normalize().equals(file)).toList());
+        return new ClassList(rows(gradebook, matching), Optional.of(matching), column.isEmpty() ? Optional.empty()
+                : Optional.of(Upload.prepare(roster.get(), gradebook, column.get(), matching::isUsed, results)));
     }
 
-    private static ClassList matched(Gradebook gradebook, List<Student> students) {
-        ClassList list = new ClassList(Optional.of(gradebook.idColumn()));
-        Matching matching = new Matching(gradebook.members(), students);
-        List<Student> unmatched = new ArrayList<>(students);
-        for (Member member : gradebook.members()) {
+    private static List<Row> rows(Gradebook gradebook, Matching matching) {
+        List<Row> rows = new ArrayList<>();
+        for (Table.Row member : gradebook.table().rows()) {
             Optional<Student> work = matching.submissionOf(member);
-            work.ifPresent(unmatched::remove);
-            list.rows.add(new Row(FileNames.encode(member.id()), member.name(), work,
-                    work.isPresent() ? Optional.empty() : Optional.of(whyMissing(matching.fitting(member)))));
+            rows.add(new Row(FileNames.encode(gradebook.id(member)), gradebook.name(member), Optional.of(member.line()),
+                    work, work.isPresent() ? Optional.empty() : Optional.of(matching.whyMissing(member))));
         }
-        unmatched.forEach(student -> list.rows.add(new Row("unmatched%20" + student.encodedName(), "", Optional.of(student),
-                Optional.of(whyUnmatched(matching.candidates(student))))));
-        return list;
-    }
-
-    private static String whyMissing(List<Student> fitting) {
-        return fitting.isEmpty() ? "No submission was found." : "No submission is certainly this student's. See the row of "
-                + fitting.stream().map(Student::name).collect(Collectors.joining(" and of ")) + ".";
-    }
-
-    private static String whyUnmatched(List<Member> candidates) {
-        return switch (candidates.size()) {
-            case 0 -> "It fits no student in the roster.";
-            case 1 -> "It is one of several submissions that fit " + candidates.getFirst().id() + ".";
-            default -> "It fits several students: " + candidates.stream().map(Member::id).collect(Collectors.joining(", "))
-                    + ".";
-        };
+        matching.unmatched().forEach(student -> rows.add(Row.of("unmatched%20" + student.encodedName(),
+                Optional.of(student), Optional.of(matching.whyUnmatched(student)))));
+        return rows;
     }
 
     List<Row> rows() {
         return rows;
     }
 
-    /// The roster's column that the IDs come from; empty without a roster.
-    Optional<String> idColumn() {
-        return idColumn;
+    /// Empty without a roster.
+    Optional<Matching> matching() {
+        return matching;
+    }
+
+    Optional<Upload> upload() {
+        return upload;
     }
 }

@@ -6,44 +6,56 @@ import java.util.regex.Pattern;
 
 /// The name that a course platform gives to an exported file or folder. All parts are encoded as in a URI.
 ///
-///     Canvas      lovelaceada_LATE_1042_77001_HashSlot-1.java          lovelaceada_1042_text.html
-///     Moodle      Ada Lovelace_1042_assignsubmission_file/             Ada Lovelace_1042_assignsubmission_onlinetext/
-///     Blackboard  Lab 9_ada_attempt_2026-03-01-17-45-09_HashSlot.java  Lab 9_ada_attempt_2026-03-01-17-45-09.txt
+///     Canvas       lovelaceada_LATE_1042_77001_HashSlot-1.java          lovelaceada_1042_text.html
+///     Moodle       Ada Lovelace_1042_assignsubmission_file/             Ada Lovelace_1042_assignsubmission_onlinetext/
+///     Blackboard   Lab 9_ada_attempt_2026-03-01-17-45-09_HashSlot.java  Lab 9_ada_attempt_2026-03-01-17-45-09.txt
+///     Brightspace  1042-9034 - Ada Lovelace - Mar 1, 2026 545 PM/       1042-9034 - Ada Lovelace - ... PM - HashSlot.java
 ///
-/// @param person the student's name; on Blackboard, the assignment's title and the username
-/// @param number the platform's number of the student; empty on Blackboard
-/// @param attempt the time of a Blackboard attempt
+/// @param person the student's or the team's name; on Blackboard, the assignment's title and the username
+/// @param number the platform's number of the student or the team; empty on Blackboard and for Moodle's default group
+/// @param attempt the time of the attempt, as text that sorts by time; empty if there is none or it cannot be read
 /// @param label the name of the student's row if there is no roster
 /// @param file what the student called the file; empty for a Moodle folder and for what the platform wrote itself
 record ExportName(Platform platform, String person, String number, String attempt, String label, String file) {
 
-    enum Platform { CANVAS, MOODLE, BLACKBOARD }
+    enum Platform { CANVAS, MOODLE, BLACKBOARD, BRIGHTSPACE, NONE }
 
-    private static final Pattern MOODLE = Pattern.compile("(.+?)_(\\d+)_assignsubmission_[a-z]+_?(.*)");
+    private static final Pattern MOODLE = Pattern.compile("((.+?)(?:_(\\d+))?)_assignsubmission_[a-z]+_?(.*)");
     private static final Pattern BLACKBOARD = Pattern.compile("((.+?)_attempt_(\\d{4}(?:-\\d\\d){5}))(?:_(.+)|\\.txt)?");
+    private static final Pattern BRIGHTSPACE = Pattern.compile(
+            "((\\d+)-\\d+ - (.+?) ?- ((?:(?! - ).){0,30}?\\b20\\d\\d\\b.*?))(?: - (.+)|\\.(?i:zip))?");
     private static final Pattern CANVAS =
             Pattern.compile("(.+?)(?:_LATE|_late)?_(\\d+)_(?:\\d+_(.+)|(?:text|link)\\.html)");
 
     static Optional<ExportName> parse(String name) {
         Matcher moodle = MOODLE.matcher(name);
         if (moodle.matches()) {
-            return Optional.of(new ExportName(Platform.MOODLE, moodle.group(1), moodle.group(2), "",
-                    moodle.group(1) + "_" + moodle.group(2) + "_assignsubmission_file", moodle.group(3)));
+            return Optional.of(new ExportName(Platform.MOODLE, moodle.group(2), orEmpty(moodle.group(3)), "",
+                    moodle.group(1) + "_assignsubmission_file", moodle.group(4)));
+        }
+        Matcher brightspace = BRIGHTSPACE.matcher(FileNames.decode(name));
+        if (brightspace.matches()) {
+            return Optional.of(new ExportName(Platform.BRIGHTSPACE, FileNames.encode(brightspace.group(3)),
+                    brightspace.group(2), AttemptTime.sortable(brightspace.group(4)).orElse(""),
+                    FileNames.encode(brightspace.group(1)), FileNames.encode(orEmpty(brightspace.group(5)))));
         }
         Matcher blackboard = BLACKBOARD.matcher(name);
         if (blackboard.matches()) {
             return Optional.of(new ExportName(Platform.BLACKBOARD, blackboard.group(2), "", blackboard.group(3),
-                    blackboard.group(1), Optional.ofNullable(blackboard.group(4)).orElse("")));
+                    blackboard.group(1), orEmpty(blackboard.group(4))));
         }
         Matcher canvas = CANVAS.matcher(name);
         return !canvas.matches() ? Optional.empty() : Optional.of(new ExportName(Platform.CANVAS, canvas.group(1),
-                canvas.group(2), "", canvas.group(1) + "_" + canvas.group(2),
-                Optional.ofNullable(canvas.group(3)).orElse("")));
+                canvas.group(2), "", canvas.group(1) + "_" + canvas.group(2), orEmpty(canvas.group(3))));
     }
 
-    /// The same for all entries of one student, and for no other's.
+    private static String orEmpty(String group) {
+        return group == null ? "" : group;
+    }
+
+    /// The same for all entries of one student, and for no other's. Attempts that cannot be put in order stay apart.
     String owner() {
-        return person + "_" + number;
+        return platform != Platform.BRIGHTSPACE ? person + "_" + number : attempt.isEmpty() ? label : number;
     }
 
     /// Canvas renames a second upload of `run.sh` to `run-1.sh`.

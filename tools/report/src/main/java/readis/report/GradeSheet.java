@@ -32,6 +32,9 @@ public final class GradeSheet {
     private final StringBuilder rows = new StringBuilder(BOM + HEADER);
 
     /// @param columns the heading of each item's column, such as `task_1`
+    /// @deprecated [ClassRun] writes the sheet.
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public GradeSheet(List<String> columns, long seed) {
         this(columns, seed, false);
     }
@@ -56,23 +59,28 @@ public final class GradeSheet {
     }
 
     /// Adds a student's row, with one number of `points` per column.
+    ///
+    /// @deprecated [ClassRun] writes the sheet.
+    @Deprecated
     public void add(String student, List<Integer> points, int maxScore, String status, List<String> notes) {
         add(row(student), new Marks(points, maxScore, status, notes));
     }
 
     /// The grader itself failed, so the scores are empty instead of zero.
+    ///
+    /// @deprecated [ClassRun] writes the sheet.
+    @Deprecated
     public void addUngraded(String student, String reason) {
         addWithoutScores(row(student), NOT_GRADED, reason);
     }
 
     private static Row row(String student) {
-        return new Row(FileNames.encode(student), "", Optional.empty(), Optional.empty());
+        return Row.of(FileNames.encode(student), Optional.empty(), Optional.empty());
     }
 
     void add(Row row, Marks marks) {
-        int score = marks.points().stream().mapToInt(Integer::intValue).sum();
         String columns = marks.points().stream().map(number -> "," + number).collect(Collectors.joining());
-        addRow(row, score + "," + marks.maxScore() + columns, marks.status(), marks.notes());
+        addRow(row, marks.score() + "," + marks.maxScore() + columns, marks.status(), marks.notes());
     }
 
     void addWithoutScores(Row row, String status, String reason) {

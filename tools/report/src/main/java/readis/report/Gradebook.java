@@ -1,16 +1,7 @@
 package readis.report;
 
-import de.siegmar.fastcsv.reader.CsvParseException;
-import de.siegmar.fastcsv.reader.CsvReader;
-import de.siegmar.fastcsv.reader.CsvRecord;
 import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.text.Normalizer;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -18,134 +9,95 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import readis.report.Table.Row;
 
-/// The students of a course, from a gradebook's CSV as course platforms export it and spreadsheets save it.
+/// The students of a course, from a gradebook's CSV. Columns whose headings are unknown are recognized by their cells.
 ///
-/// @param idColumn the heading of the column that the IDs come from
-record Gradebook(String idColumn, List<Member> members) {
+/// @param idColumn gives the IDs that the results are listed under
+/// @param nameColumns the full name, or its parts; none if the gradebook has no names
+record Gradebook(CsvFile file, Table table, int idColumn, List<Integer> nameColumns) {
 
-    /// The headings of columns that identify a student, as [#key] writes them. The first that is complete gives the IDs.
-    private static final List<String> ID_COLUMNS = List.of("id", "identifier", "username", "idnumber", "studentid",
-            "studentnumber", "sid", "sisuserid", "sisloginid", "userid", "netid", "login", "emailaddress", "email");
-    private static final String NAME_COLUMN = "student|(student|full|first|last|given|family|sur|vor|nach)?name";
-    /// Canvas puts these rows below the headings.
-    private static final String NOT_A_STUDENT = "pointspossible|manualposting|muted";
-    private static final long MAX_BYTES = 16 << 20;
-
-    /// @param identifiers the cells of all columns that identify a student, by heading
-    record Member(String id, String name, Map<String, String> identifiers) {
-    }
-
-    private record Table(List<String> headings, List<CsvRecord> rows) {
-
-        List<String> idColumns() {
-            return ID_COLUMNS.stream().flatMap(id -> headings.stream().filter(heading -> key(heading).equals(id))).toList();
-        }
-
-        List<String> nameColumns() {
-            return headings.stream().filter(heading -> key(heading).matches(NAME_COLUMN)).toList();
-        }
-
-        int knownColumns() {
-            return idColumns().size() + nameColumns().size();
-        }
-
-        String cell(CsvRecord row, String heading) {
-            int column = headings.indexOf(heading);
-            return column < row.getFieldCount() ? clean(row.getField(column)) : "";
-        }
-    }
+    private static final String NAME = "[\\p{L}&&\\P{Ll}][^\\d@]*";
+    private static final String SCORE = "(\\d{1,3}([.,]\\d+)?)?";
 
     /// @throws IOException with a message for the instructor
-    static Gradebook read(Path file) throws IOException {
-        if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
-            throw new IOException("there is no roster at %s. --roster takes a CSV file of up to 16 MB".formatted(file));
-        }
-        String text = decode(Files.readAllBytes(file));
-        if (text.indexOf('\0') >= 0) {
-            throw new IOException(file + " is not a text file. In the spreadsheet, save it as CSV");
-        }
-        Table table = ",;\t|".chars().boxed().flatMap(separator -> table(text, (char) (int) separator).stream())
-                .max(Comparator.comparingInt(Table::knownColumns)).filter(found -> !found.idColumns().isEmpty())
-                .orElseThrow(() -> new IOException(file + " has no column of IDs. Give that column the heading ID"));
+    static Gradebook read(Path path) throws IOException {
+        CsvFile file = CsvFile.read(path);
+        Gradebook gradebook = Table.find(file)
+                .flatMap(table -> idColumn(table).map(column -> new Gradebook(file, table, column, nameColumns(table))))
+                .orElseThrow(() -> new IOException(path + " has no column of IDs. Give that column the heading ID"));
         try {
-            return of(table);
+            gradebook.validate();
+            return gradebook;
         } catch (IOException mistake) {
-            throw new IOException(file + ": " + mistake.getMessage(), mistake);
+            throw new IOException(path + ": " + mistake.getMessage(), mistake);
         }
     }
 
-    private static Gradebook of(Table table) throws IOException {
-        String column = table.idColumns().stream()
-                .filter(heading -> table.rows().stream().noneMatch(row -> table.cell(row, heading).isEmpty())).findFirst()
-                .orElse(table.idColumns().getFirst());
-        List<Member> members = new ArrayList<>();
+    private static Optional<Integer> idColumn(Table table) {
+        List<Integer> known = table.knownIdColumns();
+        // Without the two conditions on the heading, a list that has no headings would lose its first student.
+        return known.stream().filter(table::isComplete).findFirst().or(() -> known.stream().findFirst())
+                .or(() -> columnsLikeIds(table).filter(table::isComplete).findFirst()
+                        .filter(column -> !table.headings().get(column).matches(".*[\\d@].*"))
+                        .filter(column -> table.headings().size() > 1 || table.mostly(column, ".*[\\d@].*")));
+    }
+
+    /// The columns of student numbers, usernames and addresses, whatever their headings.
+    static Stream<Integer> columnsLikeIds(Table table) {
+        List<Integer> names = table.knownNameColumns();
+        return table.columns().filter(column -> table.isUnique(column) && !names.contains(column)
+                && !table.mostly(column, NAME) && (column == 0 || !table.mostly(column, SCORE)));
+    }
+
+    /// Names vary more than groups and statuses do. A column of single words has the rest of the name beside it.
+    private static List<Integer> nameColumns(Table table) {
+        if (!table.knownNameColumns().isEmpty()) {
+            return table.knownNameColumns();
+        }
+        List<Integer> words = table.columns().filter(column -> table.mostly(column, NAME)).toList();
+        Comparator<Integer> byVariety = Comparator.comparingLong(table::distinctValues);
+        int rows = table.rows().size();
+        return words.stream().max(byVariety).filter(best -> rows <= 2 || table.distinctValues(best) > 0.6 * rows)
+                .stream().flatMap(best -> Stream.concat(Stream.of(best), words.stream().filter(other ->
+                        Math.abs(other - best) == 1 && table.mostly(best, "\\S+") && table.mostly(other, "\\S+"))
+                        .max(byVariety).stream())).sorted().toList();
+    }
+
+    private void validate() throws IOException {
+        String heading = heading(idColumn);
         Map<String, Long> lines = new HashMap<>();
-        for (CsvRecord row : table.rows()) {
-            String id = table.cell(row, column);
-            long line = row.getStartingLineNumber();
-            Long earlier = lines.put(id.toLowerCase(Locale.ROOT), line);
+        for (Row row : table.rows()) {
+            String id = id(row);
+            Long earlier = lines.put(id.toLowerCase(Locale.ROOT), row.line());
             if (id.isEmpty()) {
-                throw new IOException("line %s has no %s. Add one, or delete the line".formatted(line, column));
+                throw new IOException("line %s has no %s. Add one, or delete the line".formatted(row.line(), heading));
             } else if (id.matches("\\d[.,]\\d+[Ee]\\+\\d+")) {
                 throw new IOException("a spreadsheet has rounded the %s in line %s to %s. Export the gradebook again"
-                        .formatted(column, line, id));
+                        .formatted(heading, row.line(), id));
             } else if (earlier != null) {
                 throw new IOException("lines %s and %s have the same %s, %s. Keep only one"
-                        .formatted(earlier, line, column, id));
-            } else if (row.getFields().stream().skip(table.headings().size()).anyMatch(cell -> !cell.isBlank())) {
+                        .formatted(earlier, row.line(), heading, id));
+            } else if (row.cells().stream().skip(table.headings().size()).anyMatch(cell -> !cell.isEmpty())) {
                 throw new IOException("line %s has more cells than there are headings. Put quotes around a name with a comma"
-                        .formatted(line));
+                        .formatted(row.line()));
             }
-            members.add(new Member(id, table.nameColumns().stream().map(heading -> table.cell(row, heading))
-                    .collect(Collectors.joining(" ")).strip(), table.idColumns().stream()
-                    .collect(Collectors.toMap(Gradebook::key, heading -> table.cell(row, heading), (first, _) -> first))));
         }
-        if (members.isEmpty()) {
+        if (table.rows().isEmpty()) {
             throw new IOException("there are no students below the headings");
         }
-        return new Gradebook(column, members);
     }
 
-    /// The headings are the row with the most known ones, so a title may precede them. They may be repeated further down.
-    private static Optional<Table> table(String text, char separator) {
-        List<CsvRecord> rows;
-        try (CsvReader<CsvRecord> reader = CsvReader.builder().fieldSeparator(separator).allowExtraFields(true)
-                .allowMissingFields(true).allowExtraCharsAfterClosingQuote(true)
-                .ofCsvRecord(text)) {
-            rows = reader.stream().filter(row -> !key(String.join("", row.getFields())).isEmpty()).toList();
-        } catch (CsvParseException | IOException anotherSeparator) {
-            return Optional.empty();
-        }
-        return IntStream.range(0, Math.min(rows.size(), 20)).mapToObj(i -> new Table(
-                rows.get(i).getFields().stream().map(Gradebook::clean).toList(), rows.stream().skip(i + 1L)
-                        .filter(row -> !row.getFields().equals(rows.get(i).getFields()) && isStudent(row)).toList()))
-                .max(Comparator.comparingInt(Table::knownColumns));
+    String heading(int column) {
+        return table.headings().get(column);
     }
 
-    private static boolean isStudent(CsvRecord row) {
-        return row.getFields().stream().noneMatch(cell -> key(cell).matches(NOT_A_STUDENT));
+    String id(Row row) {
+        return row.cell(idColumn);
     }
 
-    /// Removes what keeps a spreadsheet from converting `00417` to a number, invisible padding, and the `.0` of `417.0`.
-    private static String clean(String cell) {
-        return cell.replaceAll("\\p{Cf}", "").replaceAll("[\\h\\v]+", " ").strip().replaceFirst("^=\"(.*)\"$|^'", "$1")
-                .replaceFirst("^(\\d+)[.,]00?$", "$1");
-    }
-
-    /// The letters and digits of `text`, in lower case and without accents.
-    static String key(String text) {
-        return Normalizer.normalize(text, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
-    }
-
-    /// Excel writes Windows-1252 unless told otherwise, and Blackboard UTF-16.
-    private static String decode(byte[] bytes) {
-        if (new String(bytes, StandardCharsets.ISO_8859_1).matches("(?s)(\\xFF\\xFE|\\xFE\\xFF).*")) {
-            return new String(bytes, StandardCharsets.UTF_16);
-        }
-        String text = new String(bytes, StandardCharsets.UTF_8);
-        return Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes) ? text.replaceFirst("^\uFEFF", "")
-                : new String(bytes, Charset.forName("windows-1252"));
+    String name(Row row) {
+        return nameColumns.stream().map(row::cell).collect(Collectors.joining(" ")).strip();
     }
 }

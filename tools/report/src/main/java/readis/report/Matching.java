@@ -1,112 +1,159 @@
 package readis.report;
 
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import readis.report.ExportName.Platform;
-import readis.report.Gradebook.Member;
+import readis.report.NameIndex.Column;
+import readis.report.Table.Row;
 
-/// Finds the member of a [Gradebook] that each submission belongs to. It never guesses: a submission that fits several
-/// members, or a member with several submissions, stays unmatched.
+/// Finds the rows of a [Gradebook] that each submission belongs to: one student's, or a team's.
+///
+/// It never guesses. A submission stays unmatched if it fits several students, if its name and its number point at different
+/// students, or if its student has another submission.
 final class Matching {
 
-    private final List<Member> members;
-    private final List<Student> students;
-    private final Map<Student, List<Member>> candidates;
-
-    Matching(List<Member> members, List<Student> students) {
-        this.members = members;
-        this.students = students;
-        // If the roster has the platform's numbers, an unknown number is another person, even one of the same name.
-        boolean hasNumbers = students.stream().anyMatch(student -> !byNumber(student).isEmpty());
-        candidates = students.stream().collect(Collectors.toMap(student -> student, student ->
-                hasNumbers && export(student).filter(name -> !name.number().isEmpty()).isPresent() ? byNumber(student)
-                        : byName(student)));
+    /// What a submission's label points at.
+    private sealed interface Match {
+        List<Row> rows();
     }
 
-    Optional<Student> submissionOf(Member member) {
-        List<Student> fitting = fitting(member);
-        return fitting.size() == 1 && candidates.get(fitting.getFirst()).size() == 1 ? Optional.of(fitting.getFirst())
-                : Optional.empty();
+    /// @param method such as "by name"
+    private record Certain(List<Row> rows, String method) implements Match {
     }
 
-    /// The submissions that could be this member's.
-    List<Student> fitting(Member member) {
-        return students.stream().filter(student -> candidates.get(student).contains(member)).toList();
+    private record Ambiguous(List<Row> rows) implements Match {
     }
 
-    /// The members whose submission this could be.
-    List<Member> candidates(Student student) {
-        return candidates.get(student);
+    private record Conflict(List<Row> rows, String reason) implements Match {
     }
 
-    private static Optional<ExportName> export(Student student) {
-        return ExportName.parse(ClassEntry.encodedName(student.parts().getFirst().path()));
-    }
+    private final Gradebook gradebook;
+    private final NameIndex index;
+    private final Optional<Column> otherColumn;
+    private final Map<Platform, NumberColumn> numbers = new EnumMap<>(Platform.class);
+    private final Map<Student, Match> matches = new LinkedHashMap<>();
+    private final Map<Row, List<Student>> fitting = new HashMap<>();
 
-    /// Moodle's number is in the grading worksheet, as "Participant 1042". It is unrelated to any other ID.
-    private List<Member> byNumber(Student student) {
-        return export(student).filter(name -> !name.number().isEmpty()).map(name -> where(member -> name.number().equals(
-                name.platform() == Platform.CANVAS ? member.identifiers().get("id")
-                        : member.identifiers().getOrDefault("identifier", "").replaceAll("\\D", "")))).orElse(List.of());
-    }
-
-    private List<Member> byName(Student student) {
-        Optional<ExportName> export = export(student);
-        String name = export.map(found -> FileNames.decode(found.person()))
-                .orElse(student.name().replaceFirst("(?i)\\.(zip|java)$", ""));
-        if (export.filter(found -> found.platform() == Platform.BLACKBOARD).isPresent()) {
-            return byUsername(name);
+    Matching(Gradebook gradebook, List<Student> students) {
+        this.gradebook = gradebook;
+        index = new NameIndex(gradebook);
+        List<Label> labels = Label.of(students, index::isInAnyCell);
+        otherColumn = index.columnOfTheRest(labels);
+        // Canvas gives a team's files the number of one member. Elsewhere a team has a number of its own.
+        boolean hasTeams = otherColumn.filter(Column::isGroup).isPresent();
+        labels.stream().filter(label -> !label.number().isEmpty() && (!hasTeams || label.platform() == Platform.CANVAS))
+                .collect(Collectors.groupingBy(Label::platform)).forEach((platform, numbered) ->
+                        NumberColumn.of(gradebook, numbered, this::byName).ifPresent(found -> numbers.put(platform, found)));
+        for (int i = 0; i < students.size(); i++) {
+            matches.put(students.get(i), match(labels.get(i)));
         }
-        List<Member> byId = export.isPresent() ? List.of() : byId(name);
-        return byId.isEmpty() ? where(member -> spellings(member.name()).contains(Gradebook.key(name))) : byId;
+        matches.forEach((student, match) ->
+                match.rows().forEach(row -> fitting.computeIfAbsent(row, _ -> new ArrayList<>()).add(student)));
     }
 
-    /// Both the title and the username in `TITLE_USERNAME` may have underscores, but the title is the same for everyone.
-    private List<Member> byUsername(String name) {
-        List<String> all = students.stream().flatMap(student -> export(student).stream())
-                .filter(export -> export.platform() == Platform.BLACKBOARD)
-                .map(export -> FileNames.decode(export.person())).toList();
-        for (int end = name.indexOf('_') + 1; end > 0; end = name.indexOf('_', end) + 1) {
-            String title = name.substring(0, end);
-            List<Member> found = byId(name.substring(end));
-            if (!found.isEmpty() && all.stream().allMatch(other -> other.startsWith(title))) {
-                return found;
+    private List<Row> byName(Label label) {
+        List<Row> students = index.students(label);
+        List<Row> others = otherColumn.map(column -> column.find(label)).orElse(List.of());
+        return students.isEmpty() || (label.platform() != Platform.NONE && isTeam(label)) ? others : students;
+    }
+
+    private boolean isTeam(Label label) {
+        return otherColumn.filter(column -> column.isOneTeam(column.find(label))).isPresent();
+    }
+
+    private Match match(Label label) {
+        List<Row> named = byName(label);
+        Optional<NumberColumn> column = Optional.ofNullable(numbers.get(label.platform()))
+                .filter(_ -> !label.number().isEmpty());
+        Optional<Row> numbered = column.flatMap(found -> found.find(label));
+        if (numbered.isPresent() && !named.isEmpty() && !named.contains(numbered.get())) {
+            List<Row> all = new ArrayList<>(named);
+            all.add(numbered.get());
+            return new Conflict(all, "Its name points at %s, but its number at %s."
+                    .formatted(ids(named), gradebook.id(numbered.get())));
+        }
+        Optional<Column> other = otherColumn.filter(found -> !named.isEmpty() && named.equals(found.find(label)));
+        if (other.isPresent() && isTeam(label)) {
+            return new Certain(named, "by the column '%s'".formatted(other.get().heading()));
+        }
+        if (numbered.isPresent()) {
+            return new Certain(List.of(numbered.get()), "by the number in '%s'".formatted(column.get().heading()));
+        }
+        if (column.filter(NumberColumn::isExhaustive).isPresent()) {
+            return new Ambiguous(List.of());
+        }
+        return named.size() == 1 ? new Certain(named, "by name or ID") : new Ambiguous(named);
+    }
+
+    Optional<Student> submissionOf(Row row) {
+        List<Student> students = fitting.getOrDefault(row, List.of()).stream()
+                .filter(student -> !(matches.get(student) instanceof Conflict)).toList();
+        return students.stream().filter(student -> students.size() == 1 && matches.get(student) instanceof Certain)
+                .findFirst();
+    }
+
+    List<Student> unmatched() {
+        return matches.keySet().stream().filter(student -> !isMatched(student)).toList();
+    }
+
+    private boolean isMatched(Student student) {
+        return matches.get(student).rows().stream().anyMatch(row -> submissionOf(row).equals(Optional.of(student)));
+    }
+
+    String whyMissing(Row row) {
+        return !fitting.containsKey(row) ? "No submission was found."
+                : "No submission is certainly this student's. See the row of %s.".formatted(
+                        fitting.get(row).stream().map(Student::name).collect(Collectors.joining(" and of ")));
+    }
+
+    String whyUnmatched(Student student) {
+        return switch (matches.get(student)) {
+            case Conflict conflict -> conflict.reason();
+            case Certain certain -> "It is one of several submissions that fit %s.".formatted(ids(certain.rows()));
+            case Ambiguous ambiguous -> ambiguous.rows().isEmpty() ? "It fits no student in the roster."
+                    : "It fits several students: %s.".formatted(ids(ambiguous.rows()));
+        };
+    }
+
+    /// One line on how the class was matched.
+    String summary() {
+        Map<String, Integer> methods = new TreeMap<>();
+        matches.forEach((student, match) -> {
+            if (match instanceof Certain certain && isMatched(student)) {
+                methods.merge(certain.method(), 1, Integer::sum);
             }
-        }
-        return List.of();
+        });
+        return "Matched %s of %s submissions%s. The IDs are from the roster's column '%s'.".formatted(
+                matches.size() - unmatched().size(), matches.size(), methods.entrySet().stream()
+                        .map(method -> ", " + method.getValue() + " " + method.getKey()).collect(Collectors.joining()),
+                gradebook.heading(gradebook.idColumn()));
     }
 
-    private List<Member> byId(String id) {
-        return where(member -> member.identifiers().values().stream().filter(value -> !value.isEmpty())
-                .flatMap(value -> Stream.of(value, value.replaceFirst("@.*", "")))
-                .anyMatch(value -> comparable(value).equals(comparable(id))));
+    /// What to do about the unmatched submissions.
+    String advice() {
+        Row example = gradebook.table().rows().stream().filter(row -> submissionOf(row).isEmpty()).findFirst()
+                .orElse(gradebook.table().rows().getFirst());
+        return "To assign a submission, put it into a folder that is named after the student's ID, such as '%s'. "
+                .formatted(gradebook.id(example).replace('/', '_'))
+                + (gradebook.nameColumns().isEmpty() ? "The roster has no names; export it with them if you can. " : "")
+                + "For teams, the roster needs a column with each student's group.";
     }
 
-    /// Spreadsheets drop leading zeros.
-    private static String comparable(String id) {
-        return id.toLowerCase(Locale.ROOT).replaceFirst("^0+(?=\\d+$)", "");
+    /// The columns that tell who a student is.
+    boolean isUsed(int column) {
+        return column == gradebook.idColumn() || gradebook.table().knownIdColumns().contains(column)
+                || gradebook.nameColumns().contains(column)
+                || otherColumn.filter(other -> other.number() == column).isPresent();
     }
 
-    /// "Ada Lovelace" is also written "Lovelace, Ada" and "lovelaceada".
-    private static List<String> spellings(String name) {
-        List<String> words = new ArrayList<>(List.of(name.split("[ ,]+", -1)));
-        List<String> spellings = new ArrayList<>();
-        for (int i = 0; i < words.size(); i++) {
-            Collections.rotate(words, 1);
-            spellings.add(Gradebook.key(String.join("", words)));
-        }
-        spellings.removeIf(String::isEmpty);
-        return spellings;
-    }
-
-    private List<Member> where(Predicate<Member> condition) {
-        return members.stream().filter(condition).toList();
+    private String ids(List<Row> rows) {
+        return rows.stream().map(gradebook::id).collect(Collectors.joining(", "));
     }
 }

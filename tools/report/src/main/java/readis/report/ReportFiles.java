@@ -23,6 +23,7 @@ public final class ReportFiles {
     private static final String MARKDOWN = "card.md";
     private static final String GRADESCOPE = "results.json";
     private static final String JUNIT = "junit.xml";
+    private static final List<String> ALL = List.of(TEXT, MARKDOWN, GRADESCOPE, JUNIT);
     private static final Pattern BACKTICKS = Pattern.compile("`{3,}");
     private static final Gson GSON = new GsonBuilder().setPrettyPrinting().disableHtmlEscaping()
             .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES).create();
@@ -48,8 +49,15 @@ public final class ReportFiles {
 
     /// Deletes the four files. Call it before grading, so that a run that fails does not leave an earlier result behind.
     public static void delete(Path folder) throws IOException {
-        for (String name : List.of(TEXT, MARKDOWN, GRADESCOPE, JUNIT)) {
+        for (String name : ALL) {
             Files.deleteIfExists(folder.resolve(name));
+        }
+    }
+
+    /// Copies those of the four files that `from` has.
+    static void copy(Path from, Path to) throws IOException {
+        for (String name : ALL.stream().filter(name -> Files.exists(from.resolve(name))).toList()) {
+            Files.copy(from.resolve(name), Files.createDirectories(to).resolve(name));
         }
     }
 

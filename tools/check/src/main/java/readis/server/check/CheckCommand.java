@@ -54,6 +54,10 @@ public final class CheckCommand implements Callable<Integer> {
             description = "With --class, a gradebook's CSV: each of its students gets one row under their ID.")
     private Path roster;
 
+    @Option(names = "--column", paramLabel = "HEADING",
+            description = "With --roster, write a copy of it with the marks in this column, for the course platform.")
+    private String column;
+
     @Option(names = "--submission", paramLabel = "PATH", description = "Check one student's folder or zip as --class does.")
     private Path submission;
 
@@ -125,6 +129,7 @@ public final class CheckCommand implements Callable<Integer> {
         require(submissions != null || jobs == 1, "--jobs needs --class.");
         require(submissions == null || !resumes, "--resume does not apply to --class.");
         require(submissions != null || roster == null, "--roster needs --class.");
+        require(roster != null || column == null, "--column needs --roster.");
         require(submission == null || (submissions == null && !resumes), "--submission excludes --class and --resume.");
         Daemons daemons = Daemons.adopt();
         try (Interruption _ = new Interruption()) {
@@ -158,7 +163,8 @@ public final class CheckCommand implements Callable<Integer> {
         try {
             ClassCheck check = new ClassCheck(checker(CLASS_SEED), command, stages);
             if (submissions != null) {
-                return check.check(submissions, Optional.ofNullable(roster), jobs, results, this::print) ? 0 : 1;
+                return check.check(submissions, Optional.ofNullable(roster), Optional.ofNullable(column), jobs, results,
+                        this::print) ? 0 : 1;
             }
             Scorecard card = check.check(Student.of(submission), results, this::print);
             print(Report.printable(card.report().notice()) + "The reports are in " + results + ".\n");

@@ -22,9 +22,10 @@ import readis.server.nodes.TemporaryFolder;
 record ClassCheck(Checker checker, List<String> command, List<Stage> stages) {
 
     /// Writes `cards/STUDENT/` and `grades.csv` into `results`, and returns whether every submission has a score.
-    boolean check(Path folder, Optional<Path> roster, int jobs, Path results, Consumer<String> out) throws IOException {
+    boolean check(Path folder, Optional<Path> roster, Optional<String> column, int jobs, Path results, Consumer<String> out)
+            throws IOException {
         GradeSheet.delete(results);
-        ClassList list = ClassList.read(folder, _ -> Map.of(), roster, results);
+        ClassList list = ClassList.read(folder, _ -> Map.of(), roster, column, results);
         return new ClassRun(stages.stream().map(stage -> "stage_" + stage.id()).toList(), checker.seed(), results, out)
                 .run(list, jobs, (student, reports) -> marks(check(student, reports, _ -> { })));
     }

@@ -47,9 +47,19 @@ class CheckCommandTest {
         assertThat(run(2, "--stage=jm1", "--skip=jm1", "--", "true")).startsWith("--skip leaves no stage");
         assertThat(run(2, "--jobs=2", "--", "true")).startsWith("--jobs needs --class");
         assertThat(run(2, "--class", folder.resolve("none").toString(), "--", "true")).contains("there is no folder");
+        assertThat(run(2, "--column=Lab", "--", "true")).startsWith("--column needs --roster");
         assertThat(run(2, "--timeout", "0", "--", "true")).startsWith("--timeout must be");
         Path file = Files.createFile(folder.resolve("file"));
         assertThat(run(2, "--results", file.toString(), "--", "true")).contains("cannot write the reports");
+    }
+
+    @Test
+    void theMarksOfAClassGoIntoACopyOfItsRoster() throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("class/ada")).resolve("run.sh"), "exit 1");
+        Path roster = Files.writeString(folder.resolve("roster.csv"), "ID,Lab\nada,\nbob,\n");
+        run(0, "--class=" + folder.resolve("class"), "--roster=" + roster, "--column=Lab", "--results=" + folder,
+                "--stage=jm1", "--", "sh", "run.sh");
+        assertThat(folder.resolve("upload/roster.csv")).hasContent("ID,Lab\nada,0\nbob,\n");
     }
 
     @Test

@@ -1,0 +1,84 @@
+package readis.report;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import readis.report.ExportName.Platform;
+
+/// What the file name of a submission says about whose it is.
+///
+/// @param name of a student or a team; or an ID, unless the platform writes names
+/// @param number empty if there is none
+record Label(Platform platform, String name, String number) {
+
+    /// A shorter number beside a name is more likely to count teams, labs or versions than to be an ID.
+    private static final Pattern NUMBER = Pattern.compile("^(\\d{3,})[-_. ]+|[-_. ]+(\\d{3,})$");
+    private static final Pattern END_OF_PREFIX = Pattern.compile("(?<=[-_. ])(?![-_. ]|$)|(?<=\\p{L})(?=\\d)");
+
+    /// The labels of a class, in the same order, without a prefix such as `lab9-` that they share.
+    ///
+    /// @param isKnown whether the roster has a label's name
+    static List<Label> of(List<Student> students, Predicate<Label> isKnown) {
+        List<Label> labels = students.stream().map(Label::of).toList();
+        Function<Label, Label> split = label -> isKnown.test(label) ? label : label.withNumber();
+        String prefix = sharedPrefix(labels, label -> isKnown.test(label) || isKnown.test(label.withNumber())
+                || isKnown.test(new Label(label.platform, label.withNumber().number, "")));
+        return labels.stream().map(label -> isKnown.test(label) ? label : label.without(prefix).orElse(label)).map(split)
+                .toList();
+    }
+
+    private static Label of(Student student) {
+        return ExportName.parse(ClassEntry.encodedName(student.parts().getFirst().path()))
+                .map(export -> new Label(export.platform(), FileNames.decode(export.person()), export.number()))
+                .orElseGet(() -> new Label(Platform.NONE, student.name().replaceFirst("(?i)\\.(zip|java)$", ""), ""));
+    }
+
+    /// Of the prefixes whose removal leaves a known name, the one that the most labels have, and then the shortest.
+    /// Blackboard's is the assignment's title. Any other must be shared by most of the class.
+    private static String sharedPrefix(List<Label> labels, Predicate<Label> isKnown) {
+        long onBlackboard = labels.stream().filter(label -> label.platform == Platform.BLACKBOARD).count();
+        long needed = onBlackboard > 0 ? onBlackboard : Math.max(2, labels.size() / 2 + 1);
+        Map<String, Long> counts = labels.stream().flatMap(Label::prefixes)
+                .collect(Collectors.groupingBy(prefix -> prefix, Collectors.counting()));
+        Function<String, Long> known =
+                prefix -> labels.stream().flatMap(label -> label.without(prefix).stream()).filter(isKnown).count();
+        return counts.keySet().stream().filter(prefix -> counts.get(prefix) >= needed && known.apply(prefix) > 0)
+                .max(Comparator.<String, Long>comparing(counts::get).thenComparing(known)
+                        .thenComparing(String::length, Comparator.reverseOrder())).orElse("");
+    }
+
+    private Stream<String> prefixes() {
+        return switch (platform) {
+            case NONE -> END_OF_PREFIX.matcher(name).results().map(end -> name.substring(0, end.start()));
+            case BLACKBOARD -> Pattern.compile("_").matcher(name).results().map(end -> name.substring(0, end.end()));
+            case CANVAS, MOODLE, BRIGHTSPACE -> Stream.empty();
+        };
+    }
+
+    private Optional<Label> without(String prefix) {
+        return prefixes().filter(prefix::equals).map(_ -> name.substring(prefix.length()))
+                .filter(rest -> platform == Platform.BLACKBOARD || !rest.matches("\\d{1,2}"))
+                .map(rest -> new Label(platform, rest, number)).findFirst();
+    }
+
+    /// Splits `Ida Voss_70417` or `70417-ivoss`.
+    private Label withNumber() {
+        Matcher found = NUMBER.matcher(name);
+        return platform != Platform.NONE || !found.find() ? this
+                : new Label(platform, name.substring(0, found.start()) + name.substring(found.end()),
+                        found.group().replaceAll("\\D", ""));
+    }
+
+    /// Brightspace may put a group or a username before the student's name.
+    List<String> names() {
+        return platform == Platform.BRIGHTSPACE ? Stream.concat(Stream.of(name), Stream.of(name.split(" - "))).toList()
+                : List.of(name);
+    }
+}

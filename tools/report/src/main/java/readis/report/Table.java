@@ -1,0 +1,108 @@
+package readis.report;
+
+import de.siegmar.fastcsv.reader.CsvRecord;
+import java.text.Normalizer;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The headings and the students' rows of a gradebook. Columns are counted from 0.
+record Table(char separator, List<String> headings, List<Row> rows) {
+
+    /// The headings of columns that identify a student, as [#key] writes them, in order of preference.
+    private static final List<String> ID_COLUMNS = List.of("id", "identifier", "username", "idnumber", "studentid",
+            "studentnumber", "sid", "sisuserid", "sisloginid", "userid", "netid", "login", "emailaddress", "email");
+    private static final String NAME_COLUMN = "student|(student|full|first|last|given|family|sur|vor|nach)?name";
+    /// Canvas puts these rows below the headings.
+    private static final List<String> NOT_A_STUDENT = List.of("pointspossible", "manualposting", "muted");
+    private static final Pattern NOT_IN_KEY = Pattern.compile("[^\\p{L}\\p{N}]");
+
+    /// @param line where the row starts in the file, counted from 1
+    record Row(long line, List<String> cells) {
+
+        String cell(int column) {
+            return column < cells.size() ? cells.get(column) : "";
+        }
+    }
+
+    /// Finds the separator and the headings, which a title may precede. They are the row with the most known headings,
+    /// or in another language the first of the widest rows.
+    static Optional<Table> find(CsvFile file) {
+        List<Table> tables = Stream.of(',', ';', '\t', '|').flatMap(separator -> {
+            List<CsvRecord> records = file.records(separator);
+            List<Row> rows = records.stream().filter(record -> !key(String.join("", record.getFields())).isEmpty())
+                    .map(record -> new Row(record.getStartingLineNumber(), record.getFields())).toList();
+            return IntStream.range(0, Math.min(rows.size(), 20))
+                    .mapToObj(i -> new Table(separator, rows.get(i).cells(), rows.subList(i + 1, rows.size())));
+        }).toList();
+        return tables.stream().max(Comparator.comparingInt(Table::knownColumns))
+                .filter(table -> !table.knownIdColumns().isEmpty())
+                .or(() -> tables.stream().max(Comparator.comparingLong(Table::width))).map(Table::cleaned);
+    }
+
+    private int knownColumns() {
+        return knownIdColumns().size() + knownNameColumns().size();
+    }
+
+    private long width() {
+        return Math.min(headings.stream().filter(heading -> !heading.isBlank()).count(),
+                rows.isEmpty() ? 0 : rows.getFirst().cells().size());
+    }
+
+    /// The headings may be repeated further down.
+    private Table cleaned() {
+        return new Table(separator, clean(headings), rows.stream().filter(row -> !row.cells().equals(headings)
+                        && row.cells().stream().map(Table::key).noneMatch(NOT_A_STUDENT::contains))
+                .map(row -> new Row(row.line(), clean(row.cells()))).toList());
+    }
+
+    /// Removes what keeps a spreadsheet from converting `00417` to a number, invisible padding, and the `.0` of `417.0`.
+    private static List<String> clean(List<String> cells) {
+        return cells.stream().map(cell -> cell.replaceAll("\\p{Cf}", "").replaceAll("[\\h\\v]+", " ").strip()
+                .replaceFirst("^=\"(.*)\"$|^'", "$1").replaceFirst("^(\\d+)[.,]00?$", "$1")).toList();
+    }
+
+    /// The letters and digits of `text`, in lower case and without accents.
+    static String key(String text) {
+        return NOT_IN_KEY.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT)).replaceAll("");
+    }
+
+    List<Integer> knownIdColumns() {
+        List<String> keys = headings.stream().map(Table::key).toList();
+        return ID_COLUMNS.stream().flatMap(id -> columns().filter(column -> keys.get(column).equals(id))).toList();
+    }
+
+    List<Integer> knownNameColumns() {
+        return columns().filter(column -> key(headings.get(column)).matches(NAME_COLUMN)).toList();
+    }
+
+    Stream<Integer> columns() {
+        return IntStream.range(0, headings.size()).boxed();
+    }
+
+    Stream<String> cells(int column) {
+        return rows.stream().map(row -> row.cell(column));
+    }
+
+    boolean isComplete(int column) {
+        return cells(column).noneMatch(String::isEmpty);
+    }
+
+    /// Whether no two rows have the same value. Empty cells do not count.
+    boolean isUnique(int column) {
+        return distinctValues(column) == cells(column).filter(cell -> !cell.isEmpty()).count();
+    }
+
+    long distinctValues(int column) {
+        return cells(column).filter(cell -> !cell.isEmpty()).distinct().count();
+    }
+
+    /// Whether more than half of the column's cells match.
+    boolean mostly(int column, String regex) {
+        return 2 * cells(column).filter(Pattern.compile(regex).asMatchPredicate()).count() > rows.size();
+    }
+}

@@ -1,0 +1,97 @@
+package readis.report;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// From a gradebook to its copy with the marks. The grader fails on `eve`, and gives the others 70, 71 and so on.
+class UploadTest {
+
+    @TempDir
+    private Path root;
+
+    private Path grade(Path roster, String column, String... folders) throws IOException {
+        for (String folder : folders) {
+            Files.createDirectories(root.resolve("class").resolve(folder));
+        }
+        Path results = root.resolve("marks");
+        AtomicInteger score = new AtomicInteger(70);
+        ClassList list = ClassList.read(root.resolve("class"), _ -> Map.of(), Optional.of(roster), Optional.of(column),
+                results);
+        new ClassRun(List.of("a"), 1, results, _ -> { }).run(list, 1, (student, card) -> {
+            if (student.name().equals("eve")) {
+                throw new IOException("the grader failed");
+            }
+            ReportFiles.write(new Report("suite", student.name(), "task", List.of(), "", ""), card);
+            return new ClassRun.Marks(List.of(score.getAndIncrement()), 100, "graded", List.of());
+        });
+        return results.resolve("upload/roster.csv");
+    }
+
+    private Path roster(String text) throws IOException {
+        return Files.writeString(root.resolve("roster.csv"), text);
+    }
+
+    @Test
+    void usage() throws IOException {
+        String roster = """
+                Student,ID,Lab 9 (31),Lab 9 again (32)
+                    Points Possible,,100.00,100.00
+                "Lee, Ada",ada,%s,
+                "Kim, Bo",bob,EX,
+                "Ng, Eve",eve,55.00,
+                """;
+        assertThat(grade(roster(roster.formatted("12.50")), "Lab 9", "ada", "eve", "stranger"))
+                .hasContent(roster.formatted("70"));
+        assertThat(root.resolve("roster.csv")).hasContent(roster.formatted("12.50"));
+    }
+
+    @Test
+    void allOtherBytesStay() throws IOException {
+        String text = "Noten\r\n\r\nID;Text;Note;Rest\r\n"
+                + "ada;\"a;\"\"b\"\"\r\nbob;c\n\u0081é\";%s;=1\rbob;5\" x%s\n;;\ncy%s";
+        for (Charset charset : List.of(ISO_8859_1, UTF_8, UTF_16LE, UTF_16BE)) {
+            String whole = (charset.equals(ISO_8859_1) ? "" : "\uFEFF") + text;
+            Path roster = Files.write(root.resolve("roster.csv"), whole.formatted("\"1;5\"", "", "").getBytes(charset));
+            assertThat(grade(roster, "note", "ada", "bob", "cy"))
+                    .hasBinaryContent(whole.formatted("70", ";71", ";;72").getBytes(charset));
+        }
+    }
+
+    @Test
+    void aTeamIsGradedOnceAndEachMemberGetsTheCard() throws IOException {
+        assertThat(grade(roster("ID,Team,Lab\nada,blue,\nbob,red,\ncy,blue,\n"), "Lab", "blue", "red"))
+                .hasContent("ID,Team,Lab\nada,blue,70\nbob,red,71\ncy,blue,70\n");
+        assertThat(root.resolve("marks/cards/cy/card.txt")).content().startsWith("blue");
+    }
+
+    @Test
+    void aWrongColumnIsRefusedBeforeAnyoneIsGraded() throws IOException {
+        Path roster = roster("ID,Name,Lab (1),Lab (2)\nada,Ada Lee,,\n");
+        Map.of("Quiz", "one of these: 'ID', 'Name'", "Lab", "several columns", "Name", "who the students are")
+                .forEach((column, message) ->
+                        assertThatThrownBy(() -> grade(roster, column, "ada")).hasMessageContaining(message));
+        assertThat(root.resolve("marks")).doesNotExist();
+    }
+
+    @Test
+    void theRosterIsNeverOverwritten() throws IOException {
+        Path upload = grade(roster("ID,Lab,Quiz\nada,,\n"), "Lab", "ada");
+        assertThatThrownBy(() -> grade(upload, "Quiz", "ada")).hasMessageContaining("would overwrite the roster");
+        assertThat(upload).hasContent("ID,Lab,Quiz\nada,70,\n");
+    }
+}
