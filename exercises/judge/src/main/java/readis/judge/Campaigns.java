@@ -69,6 +69,13 @@ record Campaigns(Swarm swarm, Groups groups, Controls controls) {
         controls.maybeRead();
     }
 
+    /// Stops as soon as the candidate leads, so that the caller can choose which nodes receive its first entries.
+    void untilAccepting(List<Node> voters) {
+        nominate(voters);
+        step("until " + voters.getFirst().name() + " accepts or 2s");
+        groups.setLeader(voters.getFirst());
+    }
+
     private void nominate(List<Node> voters) {
         timeOut(voters.subList(1, voters.size()));
         awaitRequest(voters);

@@ -16,34 +16,55 @@ import readis.judge.Swarm.Feature;
 /// It demands no progress until the faults have ended.
 ///
 /// This class disturbs each leader in turn, [Takeovers] replaces it, and [Overlap] tests the node that two majorities share.
+/// [Reelection] needs too long a sequence of faults to arise among those, so it has runs of its own.
 final class Nemesis {
 
     private static final int ELECTIONS = 10;
     private static final int FEW_ELECTIONS = 3;
+    private static final int REELECTIONS = 2;
 
     private final Swarm swarm;
     private final Groups groups;
     private final Controls controls;
     private final Takeovers takeovers;
     private final Overlap overlap;
+    private final Reelection reelection;
 
     private Nemesis(World world, Consumer<String> take, long seed, Set<Feature> required) {
         swarm = new Swarm(new SplittableRandom(~seed), required);
         groups = new Groups(world.nodes, swarm);
         controls = new Controls(world, take, swarm, groups);
-        takeovers = new Takeovers(swarm, groups, controls, new Campaigns(swarm, groups, controls));
+        Campaigns campaigns = new Campaigns(swarm, groups, controls);
+        takeovers = new Takeovers(swarm, groups, controls, campaigns);
         overlap = new Overlap(swarm, groups, controls);
+        reelection = new Reelection(swarm, groups, controls, campaigns);
     }
 
     static Plan plan(long seed, Feature... required) {
         return new Plan(seed, Plan.size(seed), (world, take) -> new Nemesis(world, take, seed, Set.of(required)).run());
     }
 
-    private void run() {
+    static Plan reelections(long seed) {
+        Set<Feature> required = Set.of(Feature.STOPPED_CLOCKS, Feature.CLOCK_PROBES);
+        return new Plan(seed, Plan.size(seed), (world, take) -> new Nemesis(world, take, seed, required).runReelections());
+    }
+
+    private void begin() {
         controls.awaitLeader(groups.all);
         if (swarm.has(Feature.CLOCK_PROBES)) {
             takeovers.findNeededClocks();
         }
+    }
+
+    private void runReelections() {
+        begin();
+        for (int i = 0; i < REELECTIONS; i++) {
+            reelection.attack();
+        }
+    }
+
+    private void run() {
+        begin();
         // The first task of 16c must not need snapshots, so its runs write too little for a usual log to be compacted.
         int elections = swarm.has(Feature.REPEATS) && !swarm.has(Feature.SNAPSHOTS) ? FEW_ELECTIONS : ELECTIONS;
         for (int i = 0; i < elections; i++) {

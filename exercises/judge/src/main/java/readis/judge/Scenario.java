@@ -15,6 +15,7 @@ enum Scenario {
     HANDOVER(2, 30, written(ScriptWriter::handover)),
     DUPLICATES(2, 18, written(ScriptWriter::duplicates)),
     TAKEOVERS(2, 210, seed -> Nemesis.plan(seed)),
+    REELECTIONS(2, 30, Nemesis::reelections),
     POWER(3, 21, written(ScriptWriter::power)),
     TORN_WRITES(3, 9, written(ScriptWriter::tornWrites)),
     RIVALS(3, 18, written(ScriptWriter::rivals)),
