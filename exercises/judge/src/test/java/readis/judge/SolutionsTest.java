@@ -33,6 +33,20 @@ class SolutionsTest {
             "host.send(leader, new Message.Appended(ballot.term(), true, matchIndex, append.round()));",
             "host.after(2, () -> host.send(leader,"
                     + " new Message.Appended(append.term(), true, matchIndex, append.round())));");
+    /// The leader answers only the commands of its own ballot, so no reply shows that it has applied an inherited value.
+    private static final Mutant SILENT_STALE_ACKNOWLEDGEMENT = new Mutant(
+            "counts an acknowledgement from an older ballot, and answers no client of that ballot", 2, "paxos",
+            "reply.ballot() == ballot", "true",
+            "private long applied;", "private long applied; final java.util.Set<Long> own = new java.util.HashSet<>();",
+            "List<Vote> votes = List.of(", "learner.own.add(command.id()); List<Vote> votes = List.of(",
+            "void resign() {", "void resign() { learner.own.clear();",
+            "host.reply(command, host.apply(command)));", """
+            {
+                readis.protocol.Reply reply = host.apply(command);
+                if (own.remove(command.id())) {
+                    host.reply(command, reply);
+                }
+            });""");
 
     /// @param task the first task that it must lose
     /// @param edits pairs of a text and its replacement
@@ -106,6 +120,15 @@ class SolutionsTest {
     void aMutantLosesTheTaskThatStatesItsGuarantee(Mutant mutant) {
         assertThat(firstFailure(Lab.CONSENSUS.scenarios().stream().filter(scenario -> scenario.task == mutant.task())
                 .flatMap(scenario -> scenario.graded(1)), mutant.compile())).isPresent();
+    }
+
+    @Tag("ci")
+    @Test
+    void mostReelectionsExposeAStaleAcknowledgement() {
+        Function<Host, Protocol> protocol = SILENT_STALE_ACKNOWLEDGEMENT.compile();
+        assertThat(Scenario.REELECTIONS.task).isEqualTo(SILENT_STALE_ACKNOWLEDGEMENT.task());
+        assertThat(Scenario.REELECTIONS.graded(1).flatMap(plan -> Verdict.of(plan, protocol, false).check().stream()))
+                .containsOnly("linearizability").hasSizeGreaterThan(Scenario.REELECTIONS.runs / 2);
     }
 
     @Tag("ci")
