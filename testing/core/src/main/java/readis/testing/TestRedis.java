@@ -140,7 +140,8 @@ public final class TestRedis implements AutoCloseable {
 
     /// The server's clock in UTC, to share with the application under test.
     public Clock clock() {
-        InstantSource time = group.clock()::instant;
+        // Only instant() is passed on, because the test clock's millis() is ahead while a jump expires keys.
+        InstantSource time = () -> group.clock().instant();
         return time.withZone(ZoneOffset.UTC);
     }
 
