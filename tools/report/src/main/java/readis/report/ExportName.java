@@ -55,7 +55,8 @@ record ExportName(Platform platform, String person, String number, String attemp
 
     /// The same for all entries of one student, and for no other's. Attempts that cannot be put in order stay apart.
     String owner() {
-        return platform != Platform.BRIGHTSPACE ? person + "_" + number : attempt.isEmpty() ? label : number;
+        return platform != Platform.BRIGHTSPACE ? person + "_" + number
+                : attempt.isEmpty() ? label : person.replaceFirst("%20-%20.*", "") + "_" + number;
     }
 
     /// Canvas renames a second upload of `run.sh` to `run-1.sh`.

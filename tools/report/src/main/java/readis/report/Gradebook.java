@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import readis.report.Table.Row;
@@ -18,8 +19,10 @@ import readis.report.Table.Row;
 /// @param nameColumns the full name, or its parts; none if the gradebook has no names
 record Gradebook(CsvFile file, Table table, int idColumn, List<Integer> nameColumns) {
 
+    /// Also an empty cell.
+    static final Pattern SCORE = Pattern.compile("(-?\\d{1,3}([.,]\\d+)? ?%?)?");
+
     private static final String NAME = "[\\p{L}&&\\P{Ll}][^\\d@]*";
-    private static final String SCORE = "(\\d{1,3}([.,]\\d+)?)?";
 
     /// @throws IOException with a message for the instructor
     static Gradebook read(Path path) throws IOException {
@@ -44,11 +47,13 @@ record Gradebook(CsvFile file, Table table, int idColumn, List<Integer> nameColu
                         .filter(column -> table.headings().size() > 1 || table.mostly(column, ".*[\\d@].*")));
     }
 
-    /// The columns of student numbers, usernames and addresses, whatever their headings.
+    /// The columns of student numbers, usernames and addresses, whatever their headings. Small numbers may be scores or
+    /// count the rows, so they pass only in the first column of a roster that has no other IDs.
     static Stream<Integer> columnsLikeIds(Table table) {
         List<Integer> names = table.knownNameColumns();
         return table.columns().filter(column -> table.isUnique(column) && !names.contains(column)
-                && !table.mostly(column, NAME) && (column == 0 || !table.mostly(column, SCORE)));
+                && !table.isCalledGroup(column) && !table.mostly(column, NAME)
+                && ((column == 0 && table.knownIdColumns().isEmpty()) || !table.mostly(column, SCORE.pattern())));
     }
 
     /// Names vary more than groups and statuses do. A column of single words has the rest of the name beside it.
@@ -56,7 +61,8 @@ record Gradebook(CsvFile file, Table table, int idColumn, List<Integer> nameColu
         if (!table.knownNameColumns().isEmpty()) {
             return table.knownNameColumns();
         }
-        List<Integer> words = table.columns().filter(column -> table.mostly(column, NAME)).toList();
+        List<Integer> words = table.columns().limit(table.isWorksheet() ? 2 : Long.MAX_VALUE)
+                .filter(column -> table.mostly(column, NAME) && !table.isCalledGroup(column)).toList();
         Comparator<Integer> byVariety = Comparator.comparingLong(table::distinctValues);
         int rows = table.rows().size();
         return words.stream().max(byVariety).filter(best -> rows <= 2 || table.distinctValues(best) > 0.6 * rows)
@@ -87,6 +93,14 @@ record Gradebook(CsvFile file, Table table, int idColumn, List<Integer> nameColu
         if (table.rows().isEmpty()) {
             throw new IOException("there are no students below the headings");
         }
+    }
+
+    /// Whether rows with the same value could be a team. The first column of words may hold names that were not recognized,
+    /// and so may a column in which few values repeat.
+    boolean mayHoldGroups(int column) {
+        return !table.knownIdColumns().contains(column) && !nameColumns.contains(column)
+                && table.columns().filter(any -> table.mostly(any, NAME)).limit(1).noneMatch(first -> first == column)
+                && (table.isWorksheet() || table.distinctValues(column) < 0.75 * table.values(column));
     }
 
     String heading(int column) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,29 +27,37 @@ record Label(Platform platform, String name, String number) {
     ///
     /// @param isKnown whether the roster has a label's name
     static List<Label> of(List<Student> students, Predicate<Label> isKnown) {
-        List<Label> labels = students.stream().map(Label::of).toList();
-        Function<Label, Label> split = label -> isKnown.test(label) ? label : label.withNumber();
-        String prefix = sharedPrefix(labels, label -> isKnown.test(label) || isKnown.test(label.withNumber())
-                || isKnown.test(new Label(label.platform, label.withNumber().number, "")));
-        return labels.stream().map(label -> isKnown.test(label) ? label : label.without(prefix).orElse(label)).map(split)
-                .toList();
+        Map<Label, Long> counts = students.stream().collect(Collectors.groupingBy(Label::of, Collectors.counting()));
+        // Canvas has one label per student, so `lab_9_1001_ada` and `lab_9_1002_bob` only resemble its names.
+        List<Label> labels = students.stream().map(student -> of(student).platform == Platform.CANVAS
+                && counts.get(of(student)) > 1 ? plain(student) : of(student)).toList();
+        String prefix = sharedPrefix(labels, label -> isKnown.test(label) ? 2 : isKnown.test(label.withNumber())
+                || isKnown.test(new Label(label.platform, label.withNumber().number, "")) ? 1 : 0);
+        return labels.stream().map(label -> isKnown.test(label) ? label : label.without(prefix).orElse(label))
+                .map(label -> isKnown.test(label) ? label : label.withNumber()).toList();
     }
 
     private static Label of(Student student) {
         return ExportName.parse(ClassEntry.encodedName(student.parts().getFirst().path()))
                 .map(export -> new Label(export.platform(), FileNames.decode(export.person()), export.number()))
-                .orElseGet(() -> new Label(Platform.NONE, student.name().replaceFirst("(?i)\\.(zip|java)$", ""), ""));
+                .orElseGet(() -> plain(student));
     }
 
-    /// Of the prefixes whose removal leaves a known name, the one that the most labels have, and then the shortest.
+    private static Label plain(Student student) {
+        return new Label(Platform.NONE, student.name().replaceFirst("(?i)\\.(zip|java)$", ""), "");
+    }
+
+    /// Of the prefixes whose removal leaves a known name, the one that the most labels have, then the best, then the shortest.
     /// Blackboard's is the assignment's title. Any other must be shared by most of the class.
-    private static String sharedPrefix(List<Label> labels, Predicate<Label> isKnown) {
+    ///
+    /// @param fit 2 if the roster has the whole label, 1 if it has a part, or else 0
+    private static String sharedPrefix(List<Label> labels, ToIntFunction<Label> fit) {
         long onBlackboard = labels.stream().filter(label -> label.platform == Platform.BLACKBOARD).count();
         long needed = onBlackboard > 0 ? onBlackboard : Math.max(2, labels.size() / 2 + 1);
         Map<String, Long> counts = labels.stream().flatMap(Label::prefixes)
                 .collect(Collectors.groupingBy(prefix -> prefix, Collectors.counting()));
-        Function<String, Long> known =
-                prefix -> labels.stream().flatMap(label -> label.without(prefix).stream()).filter(isKnown).count();
+        Function<String, Integer> known =
+                prefix -> labels.stream().flatMap(label -> label.without(prefix).stream()).mapToInt(fit).sum();
         return counts.keySet().stream().filter(prefix -> counts.get(prefix) >= needed && known.apply(prefix) > 0)
                 .max(Comparator.<String, Long>comparing(counts::get).thenComparing(known)
                         .thenComparing(String::length, Comparator.reverseOrder())).orElse("");
@@ -78,7 +87,7 @@ record Label(Platform platform, String name, String number) {
 
     /// Brightspace may put a group or a username before the student's name.
     List<String> names() {
-        return platform == Platform.BRIGHTSPACE ? Stream.concat(Stream.of(name), Stream.of(name.split(" - "))).toList()
-                : List.of(name);
+        return platform != Platform.BRIGHTSPACE ? List.of(name)
+                : Stream.concat(Stream.of(name), Stream.of(name.split(" - "))).distinct().toList();
     }
 }

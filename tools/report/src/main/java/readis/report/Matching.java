@@ -1,14 +1,17 @@
 package readis.report;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import readis.report.ExportName.Platform;
 import readis.report.NameIndex.Column;
 import readis.report.Table.Row;
@@ -36,7 +39,9 @@ final class Matching {
 
     private final Gradebook gradebook;
     private final NameIndex index;
+    private final List<Label> labels;
     private final Optional<Column> otherColumn;
+    private final boolean hasTeams;
     private final Map<Platform, NumberColumn> numbers = new EnumMap<>(Platform.class);
     private final Map<Student, Match> matches = new LinkedHashMap<>();
     private final Map<Row, List<Student>> fitting = new HashMap<>();
@@ -44,13 +49,15 @@ final class Matching {
     Matching(Gradebook gradebook, List<Student> students) {
         this.gradebook = gradebook;
         index = new NameIndex(gradebook);
-        List<Label> labels = Label.of(students, index::isInAnyCell);
+        labels = Label.of(students, index::isInAnyCell);
         otherColumn = index.columnOfTheRest(labels);
-        // Canvas gives a team's files the number of one member. Elsewhere a team has a number of its own.
-        boolean hasTeams = otherColumn.filter(Column::isGroup).isPresent();
-        labels.stream().filter(label -> !label.number().isEmpty() && (!hasTeams || label.platform() == Platform.CANVAS))
-                .collect(Collectors.groupingBy(Label::platform)).forEach((platform, numbered) ->
-                        NumberColumn.of(gradebook, numbered, this::byName).ifPresent(found -> numbers.put(platform, found)));
+        // A platform names a submission after a student or a group, but any other folder may be called `late` or `ida`.
+        hasTeams = otherColumn.filter(column -> gradebook.table().isCalledGroup(column.number())
+                || (gradebook.mayHoldGroups(column.number()) && labels.stream().noneMatch(label ->
+                        label.platform() == Platform.NONE && !column.find(label).isEmpty()))).isPresent();
+        labels.stream().filter(this::hasStudentsNumber).collect(Collectors.groupingBy(Label::platform))
+                .forEach((platform, numbered) -> NumberColumn.of(gradebook, numbered, this::byName)
+                        .ifPresent(found -> numbers.put(platform, found)));
         for (int i = 0; i < students.size(); i++) {
             matches.put(students.get(i), match(labels.get(i)));
         }
@@ -58,38 +65,57 @@ final class Matching {
                 match.rows().forEach(row -> fitting.computeIfAbsent(row, _ -> new ArrayList<>()).add(student)));
     }
 
-    private List<Row> byName(Label label) {
-        List<Row> students = index.students(label);
-        List<Row> others = otherColumn.map(column -> column.find(label)).orElse(List.of());
-        return students.isEmpty() || (label.platform() != Platform.NONE && isTeam(label)) ? others : students;
+    /// Canvas gives a team's files the number of one member. Elsewhere a team has a number of its own.
+    private boolean hasStudentsNumber(Label label) {
+        return !label.number().isEmpty() && (!hasTeams || label.platform() == Platform.CANVAS
+                || (label.platform() == Platform.NONE && !index.students(label).isEmpty()));
     }
 
+    private List<Row> byName(Label label) {
+        List<Row> students = index.students(label);
+        return students.isEmpty() || isTeam(label) ? byOtherColumn(label) : students;
+    }
+
+    private List<Row> byOtherColumn(Label label) {
+        return otherColumn.map(column -> column.find(label)).orElse(List.of());
+    }
+
+    /// A team may be named after a student, but a folder with a student's ID is that student's.
     private boolean isTeam(Label label) {
-        return otherColumn.filter(column -> column.isOneTeam(column.find(label))).isPresent();
+        return hasTeams && (label.platform() != Platform.NONE || index.students(label).isEmpty()) && byOtherColumn(label)
+                .stream().map(row -> row.cell(otherColumn.orElseThrow().number()).toLowerCase(Locale.ROOT))
+                .distinct().count() == 1;
     }
 
     private Match match(Label label) {
+        List<Row> students = index.students(label);
+        List<Row> others = byOtherColumn(label);
+        if (label.names().size() > 1 && contradict(students, others)) {
+            return conflict(students, "the rest", others);
+        }
         List<Row> named = byName(label);
         Optional<NumberColumn> column = Optional.ofNullable(numbers.get(label.platform()))
-                .filter(_ -> !label.number().isEmpty());
-        Optional<Row> numbered = column.flatMap(found -> found.find(label));
-        if (numbered.isPresent() && !named.isEmpty() && !named.contains(numbered.get())) {
-            List<Row> all = new ArrayList<>(named);
-            all.add(numbered.get());
-            return new Conflict(all, "Its name points at %s, but its number at %s."
-                    .formatted(ids(named), gradebook.id(numbered.get())));
-        }
-        Optional<Column> other = otherColumn.filter(found -> !named.isEmpty() && named.equals(found.find(label)));
-        if (other.isPresent() && isTeam(label)) {
-            return new Certain(named, "by the column '%s'".formatted(other.get().heading()));
-        }
-        if (numbered.isPresent()) {
-            return new Certain(List.of(numbered.get()), "by the number in '%s'".formatted(column.get().heading()));
-        }
-        if (column.filter(NumberColumn::isExhaustive).isPresent()) {
+                .filter(_ -> hasStudentsNumber(label));
+        List<Row> numbered = column.flatMap(found -> found.find(label)).stream().toList();
+        if (contradict(named, numbered)) {
+            return conflict(named, "its number", numbered);
+        } else if (numbered.isEmpty() && column.filter(NumberColumn::isExhaustive).isPresent()) {
             return new Ambiguous(List.of());
+        } else if (isTeam(label)) {
+            return new Certain(named, "by the column '%s'".formatted(gradebook.heading(otherColumn.orElseThrow().number())));
+        } else if (!numbered.isEmpty() && (!named.isEmpty() || column.orElseThrow().isReliable())) {
+            return new Certain(numbered, "by the number in '%s'".formatted(column.orElseThrow().heading()));
         }
         return named.size() == 1 ? new Certain(named, "by name or ID") : new Ambiguous(named);
+    }
+
+    private static boolean contradict(List<Row> some, List<Row> others) {
+        return !some.isEmpty() && !others.isEmpty() && Collections.disjoint(some, others);
+    }
+
+    private Conflict conflict(List<Row> named, String clue, List<Row> others) {
+        return new Conflict(Stream.concat(named.stream(), others.stream()).toList(),
+                "Its name points at %s, but %s at %s.".formatted(ids(named), clue, ids(others)));
     }
 
     Optional<Student> submissionOf(Row row) {
@@ -140,10 +166,15 @@ final class Matching {
     String advice() {
         Row example = gradebook.table().rows().stream().filter(row -> submissionOf(row).isEmpty()).findFirst()
                 .orElse(gradebook.table().rows().getFirst());
-        return "To assign a submission, put it into a folder that is named after the student's ID, such as '%s'. "
-                .formatted(gradebook.id(example).replace('/', '_'))
-                + (gradebook.nameColumns().isEmpty() ? "The roster has no names; export it with them if you can. " : "")
-                + "For teams, the roster needs a column with each student's group.";
+        boolean needsNames = gradebook.nameColumns().isEmpty() && !hasTeams;
+        boolean isBrightspace = labels.stream().anyMatch(label -> label.platform() == Platform.BRIGHTSPACE);
+        return (!needsNames ? "" : isBrightspace
+                ? "Brightspace's folders have names, and the roster has none. Export the grades again, with Last Name and "
+                        + "First Name selected under User Details. "
+                : "The roster has no names; export it with them if you can. ")
+                + "To assign a submission, put it into a folder that is named after the student's ID, such as '%s'."
+                        .formatted(gradebook.id(example).replace('/', '_'))
+                + (hasTeams ? "" : " For teams, the roster needs one column with each student's group; call it Group.");
     }
 
     /// The columns that tell who a student is.

@@ -1,15 +1,14 @@
 package readis.report;
 
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import readis.report.ExportName.Platform;
@@ -22,12 +21,10 @@ final class NameIndex {
     private final Map<String, List<Row>> knownIds;
     private final Map<String, List<Row>> otherIds;
     private final Map<String, List<Row>> names;
-    private final List<Column> otherColumns;
+    private final List<Column> columns;
 
-    /// A column that is neither known to hold IDs nor the whole name.
-    ///
-    /// @param isGroup whether rows with the same value are a team, rather than students with the same name
-    record Column(String heading, int number, boolean isGroup, Map<String, List<Row>> rows) {
+    /// A column, with its rows by the [key][Table#key] of their cell.
+    record Column(int number, Map<String, List<Row>> rows) {
 
         /// A platform drops punctuation from file names, so `Team 1.1` and `Team 11` may be the same to it.
         List<Row> find(Label label) {
@@ -40,22 +37,27 @@ final class NameIndex {
             }
             return List.of();
         }
-
-        boolean isOneTeam(List<Row> found) {
-            return isGroup && found.stream().map(row -> row.cell(number).toLowerCase(Locale.ROOT)).distinct().count() == 1;
-        }
     }
 
     NameIndex(Gradebook gradebook) {
         this.gradebook = gradebook;
         Table table = gradebook.table();
-        List<Integer> known = table.knownIdColumns();
-        knownIds = ids(known);
+        knownIds = ids(table.knownIdColumns());
         otherIds = ids(Gradebook.columnsLikeIds(table).toList());
         names = index(row -> spellings(gradebook.name(row)));
-        otherColumns = table.columns().map(column -> new Column(gradebook.heading(column), column,
-                !known.contains(column) && !gradebook.nameColumns().contains(column),
-                index(row -> Stream.of(Table.key(row.cell(column).replaceFirst("@\\S+\\.\\w+$", "")))))).toList();
+        columns = table.columns().map(this::column).toList();
+    }
+
+    /// Team 3 is `3` in a column `Team`. Under another heading, that is a score.
+    private Column column(int column) {
+        boolean isGroup = gradebook.table().isCalledGroup(column);
+        return new Column(column, index(row -> {
+            String cell = row.cell(column);
+            boolean isNumber = Gradebook.SCORE.matcher(cell).matches();
+            return cell.isEmpty() || (isNumber && !isGroup) ? Stream.empty()
+                    : Stream.of(cell.replaceFirst("@\\S+\\.\\w+$", ""), isNumber ? gradebook.heading(column) + cell : "")
+                            .map(Table::key);
+        }));
     }
 
     /// The students that have this ID or name. More than one means that it is ambiguous.
@@ -71,24 +73,29 @@ final class NameIndex {
     }
 
     boolean isInAnyCell(Label label) {
-        return !students(label).isEmpty() || otherColumns.stream().anyMatch(column -> !column.find(label).isEmpty());
+        return !students(label).isEmpty() || columns.stream().anyMatch(column -> !column.find(label).isEmpty());
     }
 
-    /// The column in which the most of the labels are found that [#students] does not find, such as that of the groups.
+    /// The column that has the most of the labels that are not just a student, such as that of the groups. There is none
+    /// if two columns are as good and lead to different rows.
     ///
-    /// One folder called `late` or after a tutor must not give its mark to all rows with that word. So the column must
-    /// explain most labels, unless a platform wrote them and the rows that they lead to have no work of their own.
+    /// One submission by a tutor must not give its mark to all rows that name the tutor. So the column must explain most
+    /// labels, unless its heading says that it has the groups, or Canvas's numbers confirm it.
     Optional<Column> columnOfTheRest(List<Label> labels) {
-        List<Label> rest = labels.stream().filter(label -> students(label).isEmpty()).toList();
-        Set<Row> withOwnWork = new HashSet<>(labels.stream().flatMap(label -> students(label).stream()).toList());
-        Function<Column, List<Label>> found =
-                column -> rest.stream().filter(label -> !column.find(label).isEmpty()).toList();
-        return otherColumns.stream().max(Comparator.comparingInt(column -> found.apply(column).size())).filter(column -> {
-            List<Label> hits = found.apply(column);
-            return !hits.isEmpty() && (hits.size() > labels.size() - rest.size() || (column.isGroup() && hits.stream()
-                    .allMatch(label -> label.platform() != Platform.NONE
-                            && Collections.disjoint(withOwnWork, column.find(label)))));
-        });
+        List<Label> rest = labels.stream().filter(label -> students(label).isEmpty() || label.names().size() > 1).toList();
+        TreeMap<Integer, List<Column>> ranked = new TreeMap<>();
+        for (Column column : columns) {
+            List<Label> hits = rest.stream().filter(label -> !column.find(label).isEmpty()).toList();
+            boolean isGroup = gradebook.table().isCalledGroup(column.number());
+            boolean isConfirmed = hits.stream().allMatch(label -> label.platform() == Platform.CANVAS
+                    && column.find(label).stream().anyMatch(row -> row.cells().contains(label.number())));
+            if (!hits.isEmpty() && (isGroup || isConfirmed || hits.size() > labels.size() - rest.size())) {
+                ranked.computeIfAbsent(2 * hits.size() + (isGroup ? 1 : 0), _ -> new ArrayList<>()).add(column);
+            }
+        }
+        return Optional.ofNullable(ranked.lastEntry()).map(Map.Entry::getValue).filter(best ->
+                best.stream().map(column -> rest.stream().map(column::find).toList()).distinct().count() == 1)
+                .map(List::getFirst);
     }
 
     private Map<String, List<Row>> ids(List<Integer> columns) {
@@ -98,7 +105,8 @@ final class NameIndex {
 
     /// Brightspace puts `#` before an ID, spreadsheets drop leading zeros, and a folder's name cannot have a slash.
     static String comparable(String id) {
-        return id.toLowerCase(Locale.ROOT).replaceFirst("^#", "").replaceFirst("^0+(?=\\d+$)", "").replace('/', '_');
+        return Normalizer.normalize(id, Normalizer.Form.NFC).toLowerCase(Locale.ROOT).replaceFirst("^#", "")
+                .replaceFirst("^0+(?=\\d+$)", "").replace('/', '_');
     }
 
     /// "Ada Lovelace" is also written "Lovelace, Ada" and "lovelaceada".

@@ -17,6 +17,10 @@ record Table(char separator, List<String> headings, List<Row> rows) {
     private static final List<String> ID_COLUMNS = List.of("id", "identifier", "username", "idnumber", "studentid",
             "studentnumber", "sid", "sisuserid", "sisloginid", "userid", "netid", "login", "emailaddress", "email");
     private static final String NAME_COLUMN = "student|(student|full|first|last|given|family|sur|vor|nach)?name";
+    /// `Team`, `group_name`, `Gruppe` or `Project group`, but not `Group project`.
+    private static final String GROUP_COLUMN = "\\p{L}*(team|gr[oue]+p)\\p{L}{0,2}(name|id|n[or]|number)?";
+    /// `Participant 1042` in any language, but not `user1042` or `S1042`.
+    private static final String PARTICIPANT = "[\\p{L}&&\\P{Ll}][^\\p{Lu}\\d]\\D*\\d+";
     /// Canvas puts these rows below the headings.
     private static final List<String> NOT_A_STUDENT = List.of("pointspossible", "manualposting", "muted");
     private static final Pattern NOT_IN_KEY = Pattern.compile("[^\\p{L}\\p{N}]");
@@ -41,7 +45,8 @@ record Table(char separator, List<String> headings, List<Row> rows) {
         }).toList();
         return tables.stream().max(Comparator.comparingInt(Table::knownColumns))
                 .filter(table -> !table.knownIdColumns().isEmpty())
-                .or(() -> tables.stream().max(Comparator.comparingLong(Table::width))).map(Table::cleaned);
+                .or(() -> tables.stream().max(Comparator.comparingLong(Table::width)
+                        .thenComparingInt(table -> table.rows().size()))).map(Table::cleaned);
     }
 
     private int knownColumns() {
@@ -80,6 +85,16 @@ record Table(char separator, List<String> headings, List<Row> rows) {
         return columns().filter(column -> key(headings.get(column)).matches(NAME_COLUMN)).toList();
     }
 
+    boolean isCalledGroup(int column) {
+        return key(headings.get(column)).matches(GROUP_COLUMN);
+    }
+
+    /// Moodle's grading worksheet starts with the participants' numbers. Their names follow, unless marking is anonymous.
+    boolean isWorksheet() {
+        return mostly(0, PARTICIPANT) && !isCalledGroup(0)
+                && cells(0).map(cell -> cell.replaceAll("\\d", "")).distinct().count() == 1;
+    }
+
     Stream<Integer> columns() {
         return IntStream.range(0, headings.size()).boxed();
     }
@@ -94,7 +109,11 @@ record Table(char separator, List<String> headings, List<Row> rows) {
 
     /// Whether no two rows have the same value. Empty cells do not count.
     boolean isUnique(int column) {
-        return distinctValues(column) == cells(column).filter(cell -> !cell.isEmpty()).count();
+        return distinctValues(column) == values(column);
+    }
+
+    long values(int column) {
+        return cells(column).filter(cell -> !cell.isEmpty()).count();
     }
 
     long distinctValues(int column) {

@@ -46,6 +46,11 @@ class MatchingTest {
         return list.rows().stream().filter(row -> row.line().isEmpty()).map(row -> row.problem().orElseThrow()).toList();
     }
 
+    private void assertNoMarks(String roster, String... names) throws IOException {
+        assertThat(match(roster, names)).allMatch(row -> row.endsWith("=-"));
+        assertThat(unmatched()).hasSameSizeAs(names);
+    }
+
     @Test
     void usage() throws IOException {
         assertThat(match(WORKSHEET, "Team Blue_1*", "Team Red_2*"))
@@ -126,6 +131,120 @@ class MatchingTest {
     @Test
     void columnsAreRecognizedByTheirCells() throws IOException {
         assertThat(match("Notes, automne\nMatricule;Nom;Prénom\n70417;Voss;Ida\n70418;Kim;Bo\n", "Ida Voss", "70418"))
+                .containsExactly("70417=Ida Voss", "70418=70418");
+    }
+
+    @Test
+    void namesakesAreNotATeam() throws IOException {
+        String pairs = "ID,Vollständiger Name,Status\nTeilnehmer/in1,Ida Voss,Offen\nTeilnehmer/in2,Ida Voss,Abgegeben\n";
+        assertThat(match(pairs, "Ida Voss_2*")).containsExactly("Teilnehmer/in1=-", "Teilnehmer/in2=Ida Voss_2");
+        assertThat(match(pairs + "Teilnehmer/in3,Bo Kim,Offen\nTeilnehmer/in4,Bo Kim,Offen\n", "Ida Voss_2*", "Bo Kim_3*"))
+                .containsExactly("Teilnehmer/in1=-", "Teilnehmer/in2=Ida Voss_2", "Teilnehmer/in3=Bo Kim_3",
+                        "Teilnehmer/in4=-");
+        assertNoMarks("Matricule,Nom complet\n70417,Ida Voss\n70418,Ida Voss\n70419,Ida Voss\n", "Ida Voss_2*");
+        assertThat(match("ID,Name,Rufname\na1,Ida Voss,Ida\na2,Ida Berg,Ida\na3,Robert Kim,Bo\n", "ida", "bo"))
+                .containsExactly("a1=-", "a2=-", "a3=bo");
+    }
+
+    @Test
+    void aPlainFolderIsATeamsOnlyIfTheHeadingSaysSo() throws IOException {
+        String roster = "ID,Name,%s\nada,Ada Lee,late\nbo,Bo Kim,late\ncy,Cy Ng,\ndi,Di Fox,\n";
+        assertNoMarks(roster.formatted("Status"), "late");
+        assertThat(match(roster.formatted("Gruppe"), "late", "cy", "di"))
+                .containsExactly("ada=late", "bo=late", "cy=cy", "di=di");
+    }
+
+    @Test
+    void scoresAndRowNumbersAreNeitherTeamsNorIds() throws IOException {
+        String roster = "Nr,Username,Name,Quiz,%s\n1,ada,Ada Lee,2,1\n2,bo,Bo Kim,1,1\n3,cy,Cy Ng,1,2\n";
+        assertNoMarks(roster.formatted("Group project"), "1", "2");
+        assertNoMarks(roster.formatted("Group project"), "1_7*", "2_8*");
+        assertThat(match(roster.formatted("Team"), "1", "team-2")).containsExactly("ada=1", "bo=1", "cy=team-2");
+        assertThat(match("Username,Name,Quiz\nada,Ada Lee,85\nbo,Bo Kim,90\n", "leeada_85_1_a", "stranger_90_2_a"))
+                .containsExactly("ada=leeada_85_1_a", "bo=-");
+    }
+
+    @Test
+    void twoColumnsOfGroupsAreNotGuessedBetween() throws IOException {
+        assertNoMarks("ID,Lab group,Project group\nada,A,A\nbo,A,B\ncy,B,B\n", "A", "B");
+    }
+
+    @Test
+    void aColumnThatNamesOtherPeopleIsNotAGroup() throws IOException {
+        String roster = "Username,Name,Partner\nada,Ada Lee,Bo Kim\nbo,Bo Kim,Ada Lee\ncy,Cy Ng,Di Fox\n";
+        assertThat(match(roster, "Ada Lee_7*", "Bo Kim_8*", "Di Fox_9*"))
+                .containsExactly("ada=Ada Lee_7", "bo=Bo Kim_8", "cy=-");
+        assertThat(match("Student,ID,Tutor\nAda Lee,17,Al Ko\nBo Kim,18,Di Fox\nCy Ng,19,Di Fox\n", "leeada_17_1_a",
+                "difox_99_2_a")).containsExactly("17=leeada_17_1_a", "18=-", "19=-");
+    }
+
+    @Test
+    void aRosterWithoutNamesTrustsMoodlesNumbersOnlyIfTheyCannotBeTeams() throws IOException {
+        String roster = "Identifier,Grade\nParticipant 1,\nParticipant 2,\nParticipant 3,\n";
+        assertNoMarks(roster, "Team Blue_1*", "Team Red_2*");
+        assertNoMarks(roster, "Otters_1*", "Falcons_2*");
+        assertNoMarks(roster, "Blue Whales_1*");
+        assertThat(match(roster, "Ida Voss_1*", "Bo Kim_3*"))
+                .containsExactly("Participant 1=Ida Voss_1", "Participant 2=-", "Participant 3=Bo Kim_3");
+    }
+
+    @Test
+    void numbersThatTheNamesContradictAssignNothing() throws IOException {
+        assertNoMarks(WORKSHEET.replaceAll(",(Group|Team.*)", ""), "Ida Voss_2*", "Team Green_3*");
+        assertNoMarks("ID,Name\n1,Ida Voss\n2,Bo Kim\n3,Ada Lee\n", "vossida_2_901_a", "stranger_3_902_a");
+        assertNoMarks(BRIGHTSPACE, "Ida Voss_70418");
+        assertNoMarks(BRIGHTSPACE, "52011-9034 - bkim - Ida Voss - Oct 5, 2026 1224 PM");
+        assertNoMarks("ID,Name\nA101,Ida Voss\nB101,Bo Kim\n", "work_101");
+    }
+
+    @Test
+    void markingMayBeAnonymous() throws IOException {
+        String roster = "ID,Status,Équipe\nTeilnehmer/in1,Neu,Rot\nTeilnehmer/in2,Neu,Blau\nTeilnehmer/in3,Neu,Blau\n";
+        assertThat(match(roster, "Blau_1*", "Rot_2*"))
+                .containsExactly("Teilnehmer/in1=Rot_2", "Teilnehmer/in2=Blau_1", "Teilnehmer/in3=Blau_1");
+        assertThat(match(roster, "Teilnehmerin_2*"))
+                .containsExactly("Teilnehmer/in1=-", "Teilnehmer/in2=Teilnehmerin_2", "Teilnehmer/in3=-");
+    }
+
+    @Test
+    void anOlderMoodleHasACopyOfTheTeamsWorkPerMember() throws IOException {
+        assertThat(match(WORKSHEET, "Team Blue-Bo Kim_2*", "Team Blue-Ada Lee_3*")).containsExactly("Participant 1=-",
+                "Participant 2=Team Blue-Bo Kim_2", "Participant 3=Team Blue-Ada Lee_3");
+    }
+
+    @Test
+    void brightspaceNeedsNamesAndSaysSo() throws IOException {
+        assertThat(match("OrgDefinedId,Username\n#70417,#ivoss\n#70418,#bkim\n", "bkim", "index.html",
+                "52011-9034 - Ida Voss - Oct 5, 2026 1224 PM")).containsExactly("#ivoss=-", "#bkim=bkim");
+        assertThat(list.matching().orElseThrow().advice()).contains("with Last Name and First Name");
+    }
+
+    @Test
+    void brightspaceHasTeamsAndNeverMergesTwoNames() throws IOException {
+        String blue = "7-9034 - Blue - Ida Voss - Oct 5, 2026 1224 PM";
+        String roster = "Username,Last Name,First Name,Squad\n#ivoss,Voss,Ida,Blue\n#bkim,Kim,Bo,Blue\n";
+        assertThat(match(roster, blue)).containsExactly("#ivoss=" + blue, "#bkim=" + blue);
+        assertThat(match(roster, "7-1 - Ida Voss - Oct 5, 2026 924 AM", "7-2 - Bo Kim - Oct 6, 2026 924 AM"))
+                .noneMatch(row -> row.endsWith("=-"));
+    }
+
+    @Test
+    void aPrefixMayHaveNumbers() throws IOException {
+        assertThat(match(BRIGHTSPACE, "lab_9_70417_ivoss", "lab_9_70418_bkim"))
+                .containsExactly("#ivoss=lab_9_70417_ivoss", "#bkim=lab_9_70418_bkim");
+        assertThat(match("ID,Username\n101,ada\n102,bo\n103,cy\n", "cs101-bo", "cs101-cy", "cs101-eve"))
+                .containsExactly("101=-", "102=cs101-bo", "103=cs101-cy");
+    }
+
+    @Test
+    void accentsMayBeDecomposed() throws IOException {
+        assertThat(match("Username,Name\nzoë,Z N\njr,José Ruiz\nbo,B K\n", "zoe\u0308", "Jose\u0301 Ruiz", "bo"))
+                .noneMatch(row -> row.endsWith("=-"));
+    }
+
+    @Test
+    void decimalCommasAreNotSeparators() throws IOException {
+        assertThat(match("Matrikel;Person;Note\n70417;Voss, Ida;1,3\n70418;Kim, Bo;2,7\n", "Ida Voss", "70418"))
                 .containsExactly("70417=Ida Voss", "70418=70418");
     }
 }
