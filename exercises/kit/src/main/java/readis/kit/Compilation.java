@@ -39,6 +39,11 @@ final class Compilation {
     /// @param output where the classes go; emptied first
     /// @return what is wrong: nothing when all is well
     static List<CompileError> compile(List<Path> sources, List<Path> classPath, Path output) {
+        return compile(sources, List.of(), classPath, output);
+    }
+
+    /// @param sourcePath folders with other sources that `sources` may use; their classes are not written
+    static List<CompileError> compile(List<Path> sources, List<Path> sourcePath, List<Path> classPath, Path output) {
         Sources.delete(output);
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         DiagnosticCollector<JavaFileObject> heard = new DiagnosticCollector<>();
@@ -51,7 +56,7 @@ final class Compilation {
                     .orElseGet(() -> compiler.getStandardFileManager(null, Locale.ENGLISH, null));
             manager.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(output));
             manager.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
-            manager.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
+            manager.setLocationFromPaths(StandardLocation.SOURCE_PATH, sourcePath);
             List<String> options = List.of("-parameters", "-proc:none", "-nowarn", "-implicit:none");
             List<JavaFileObject> files = sources.stream()
                     .map(file -> SimpleJavaFileObject.forSource(file.toUri(), Bridges.read(file))).toList();

@@ -129,6 +129,10 @@ public final class Examiner {
                 .configurationParameter("jqwik.reporting.usejunitplatform", "true")
                 .configurationParameter("jqwik.reporting.onlyfailures", "true")
                 .configurationParameter("jqwik.shrinking.default", order.thoroughness().shrinks() ? "BOUNDED" : "OFF");
+        if (!order.only().isEmpty()) {
+            // A trial has a fixed seed anyway, so one that a student has left in the source does no harm.
+            request.configurationParameter("jqwik.seeds.whenfixed", "ALLOW");
+        }
         String[] only = order.only().split("#", 2);
         for (String name : order.only().isEmpty() ? testClasses(order) : List.of(only[0])) {
             Class<?> type = Class.forName(name, false, loader);

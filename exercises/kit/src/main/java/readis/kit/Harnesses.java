@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /// Keeps Readis's tests and the graded tests away from a student's code, which could otherwise inherit a whole solution.
 ///
 /// Of all test code, a student may use the *harnesses* that the manifest names, and the types in their signatures.
+/// The unnamed package is open too, because it holds TinyRedis, which is the subject of some exercises.
 final class Harnesses {
 
     static final String REFUSAL = "is test code that this exercise does not provide";
@@ -64,7 +65,7 @@ final class Harnesses {
                 .map(ClassFiles::outermost).collect(Collectors.toCollection(HashSet::new));
         own.forEach(type -> allowed.add(type.thisClass().asInternalName()));
         return own.stream().flatMap(type -> ClassFiles.used(type).stream().map(ClassFiles::outermost)
-                .filter(name -> !allowed.contains(name) && testCode(name).isPresent()).limit(1)
+                .filter(name -> name.contains("/") && !allowed.contains(name) && testCode(name).isPresent()).limit(1)
                 .map(name -> error(source(type).orElseThrow(), name))).distinct().toList();
     }
 

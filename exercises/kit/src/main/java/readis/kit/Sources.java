@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Where the right source of a class stands: in the exercise's folder `answer`, where the house has no such class or
-/// a smaller one, otherwise in a room of the house.
+/// a smaller one, otherwise in a room of the house. TinyRedis is in neither: an exercise has it among its tests.
 ///
 /// @param root the project
 record Sources(Path root, Path exercise) {
@@ -47,7 +47,8 @@ record Sources(Path root, Path exercise) {
     private Path place(String type) {
         Stream<Path> answers = answers().stream().flatMap(answer -> Stream.of(MAIN, TEST).map(answer::resolve));
         Stream<Path> rooms = modules().map(module -> module.resolve(MAIN));
-        return Stream.concat(answers, rooms).map(folder -> folder.resolve(file(type))).filter(Files::exists).findFirst()
+        return Stream.of(answers, rooms, Stream.of(exercise.resolve(TEST))).flatMap(folders -> folders)
+                .map(folder -> folder.resolve(file(type))).filter(Files::exists).findFirst()
                 .orElseThrow(() -> new KitException("there is no source of " + type));
     }
 

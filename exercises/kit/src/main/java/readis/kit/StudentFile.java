@@ -71,8 +71,10 @@ record StudentFile(String name, String text, List<String> types, Set<String> ide
         List<String> lines = text.lines().toList();
         int line = IntStream.range(0, lines.size()).filter(i -> PACKAGE_LINE.matcher(lines.get(i)).matches()).findFirst()
                 .orElse(0);
-        return Optional.of(new CompileError(name, line + 1, 1, "the package line %s. It must be: package %s;".formatted(
-                packageOf(types.getFirst()).isEmpty() ? "is missing" : "has been changed", expected), lines.get(line)));
+        String message = expected.isEmpty() ? "the package line must be removed. This exercise's classes have none"
+                : "the package line %s. It must be: package %s;".formatted(
+                        packageOf(types.getFirst()).isEmpty() ? "is missing" : "has been changed", expected);
+        return Optional.of(new CompileError(name, line + 1, 1, message, lines.get(line)));
     }
 
     boolean isNamedAfter(String type) {

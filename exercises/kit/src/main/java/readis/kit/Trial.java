@@ -196,7 +196,9 @@ public record Trial(String testClass, String where, List<Path> classes) {
             files.add(sources.resolve(Sources.file(type)));
             Sources.write(files.getLast(), text);
         });
-        List<CompileError> errors = Compilation.compile(files, ClassPath.current().all(), output);
+        // A class of TinyRedis needs the rest of that program, which is among the exercise's tests.
+        List<Path> tests = Stream.of(exercise.resolve(Sources.TEST)).filter(Files::isDirectory).toList();
+        List<CompileError> errors = Compilation.compile(files, tests, ClassPath.current().all(), output);
         if (!errors.isEmpty()) {
             throw new KitException("the mutant %s does not compile: %s".formatted(name,
                     errors.stream().map(error -> error.text("")).collect(Collectors.joining("\n"))));

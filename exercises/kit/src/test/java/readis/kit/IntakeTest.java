@@ -204,4 +204,10 @@ class IntakeTest {
         Files.write(upload.resolve("big.zip"), zip("Counter.java", new byte[2 << 20]));
         assertThatThrownBy(this::accept).hasMessageContaining("big.zip/Counter.java exceeds the limit");
     }
+
+    @Test
+    void aPackageLineIsWrongWhereTheStarterHasNone() {
+        assertThat(StudentFile.parse("Wire.java", "package tiny;\nclass Wire {}").wrongPackage("").orElseThrow().message())
+                .startsWith("the package line must be removed");
+    }
 }
