@@ -9,18 +9,26 @@ import readis.server.process.ServerCommandLine;
 /// Runs a stage in the test's JVM. `readis check` would cost a JVM per stage, and kills all child processes when it ends.
 public final class OneStage {
 
+    public static final List<String> FINAL_STAGES = Selection.FINAL_STAGES;
+
     private static final long SEED = 1;
 
     private OneStage() {
     }
 
+    /// The stages that `--track` chooses.
     public static List<String> idsOfTrack(String track) {
-        return Catalog.stages().stream().filter(stage -> stage.track().name().equals(track)).map(Stage::id).toList();
+        return Catalog.stages().stream().filter(stage -> stage.track().name().equals(track)).map(Stage::id)
+                .filter(id -> !FINAL_STAGES.contains(id)).toList();
     }
 
     /// Returns the checker's report of the failure, or nothing if the program that `command` starts passes.
     public static Optional<String> failure(String id, List<String> command, Duration timeout) throws IOException {
-        return new Checker(ChildProcess.launcher(command), ChildProcess.launcher(ServerCommandLine.readis()), SEED, timeout)
+        return failure(id, command, timeout, SEED);
+    }
+
+    public static Optional<String> failure(String id, List<String> command, Duration timeout, long seed) throws IOException {
+        return new Checker(ChildProcess.launcher(command), ChildProcess.launcher(ServerCommandLine.readis()), seed, timeout)
                 .check(new Selection().stage(id));
     }
 }

@@ -51,6 +51,19 @@ class StagesTest {
         return allPass(onLoopback(List.of(RedisPrograms.path("redis-server"))));
     }
 
+    @TestFactory
+    @Tag("long")
+    Stream<DynamicTest> readisPassesTheFinalStagesOnManySeeds() {
+        return passFinalStages(InProcessReadis.LAUNCHER);
+    }
+
+    @TestFactory
+    @Tag("long")
+    Stream<DynamicTest> redisServerPassesTheFinalStagesOnManySeeds() {
+        assumeTrue(RedisPrograms.areInstalled());
+        return passFinalStages(onLoopback(List.of(RedisPrograms.path("redis-server"))));
+    }
+
     /// Shows that the failures in the next test come from the faults and not from the proxy.
     @TestFactory
     @Tag("long")
@@ -106,6 +119,13 @@ class StagesTest {
     private List<DynamicTest> allPass(Program.Launcher program) {
         return checkAll(_ -> new Checker(program, InProcessReadis.LAUNCHER, seed, GENEROUS),
                 failure -> assertThat(failure).isEmpty());
+    }
+
+    private static Stream<DynamicTest> passFinalStages(Program.Launcher program) {
+        return Seed.random().longs(200).boxed().flatMap(drawn -> Selection.FINAL_STAGES.stream().map(id ->
+                DynamicTest.dynamicTest(id + " with seed " + drawn, () -> assertThat(
+                        new Checker(program, InProcessReadis.LAUNCHER, drawn, GENEROUS).check(new Selection().stage(id)))
+                        .isEmpty())));
     }
 
     /// Runs several stages at a time, because they mostly wait.

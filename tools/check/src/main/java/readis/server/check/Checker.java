@@ -19,6 +19,17 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
     /// Lets a crashing program print its stack trace and exit.
     private static final long GRACE_MILLIS = 150;
 
+    /// @param step the index of the step that has failed
+    /// @param output what the program has printed
+    record Failure(int step, String explanation, String output) {
+
+        /// @param advice comes before the program's output
+        String report(String advice) {
+            return explanation + advice + (output.isBlank() ? "The program printed nothing.\n"
+                    : "The program's recent output:\n" + output.indent(2));
+        }
+    }
+
     /// Returns what went wrong, or nothing if the stage passes.
     ///
     /// @throws IOException if the checker itself cannot work, for example without a temporary folder
@@ -28,10 +39,18 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
 
     /// @param afterPassing may inspect the program while it still runs
     Optional<String> check(Stage stage, Consumer<Target> afterPassing) throws IOException {
+        Random random = new Random(31 * seed + stage.id().hashCode());
+        List<Step> steps = stage.steps();
+        return ModelSequences.areIn(steps)
+                ? ModelSequences.check(steps, random, timeout, attempt -> run(attempt, random, afterPassing))
+                : run(steps, random, afterPassing).map(failure -> failure.report(""));
+    }
+
+    private Optional<Failure> run(List<Step> steps, Random random, Consumer<Target> afterPassing) throws IOException {
         RecentOutput output = new RecentOutput();
-        Optional<String> failure;
+        Optional<Failure> failure;
         try (TemporaryFolder folder = TemporaryFolder.create();
-                StageRun run = new StageRun(this, new Random(31 * seed + stage.id().hashCode()), output);
+                StageRun run = new StageRun(this, random, output);
                 MasterSteps master = new MasterSteps(run);
                 ReplicaSteps replicas = new ReplicaSteps(run);
                 ParallelSteps parallel = new ParallelSteps(run);
@@ -41,19 +60,19 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
                     new FileSteps(run, folder.path()).rules(), new RandomSequences(run).rules(),
                     new WireSteps(run).rules(), new RetrySteps(run, rules).rules()).forEach(rules::addAll);
             rules.add(new Step.Rule("-- unless (.*) is an error --", step -> run.performIfKnown(step, rules)));
-            failure = runSteps(stage.steps(), rules, run, master);
+            failure = runSteps(steps, rules, run, master);
             if (failure.isEmpty()) {
                 afterPassing.accept(run.target());
             }
             // Otherwise a replica would see its master close first, and print an unrelated error.
             run.target().kill();
         }
-        return failure.map(text -> text + (output.text().isBlank() ? "The program printed nothing.\n"
-                : "The program's recent output:\n" + output.text().indent(2)));
+        return failure.map(found -> new Failure(found.step(), found.explanation(), output.text()));
     }
 
-    private static Optional<String> runSteps(List<Step> steps, List<Step.Rule> rules, StageRun run, MasterSteps master)
+    private static Optional<Failure> runSteps(List<Step> steps, List<Step.Rule> rules, StageRun run, MasterSteps master)
             throws IOException {
+        int done = 0;
         try {
             if (steps.stream().noneMatch(Step::startsProgram)) {
                 run.start("");
@@ -61,13 +80,14 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
             for (Step step : steps) {
                 master.flushBefore(step);
                 run.perform(List.of(step), rules);
+                done++;
             }
             return Optional.empty();
         } catch (StageFailure failure) {
             Deadline.pause(GRACE_MILLIS);
-            return Optional.of(run.transcript().text().indent(2) + "\n" + failure.getMessage()
+            return Optional.of(new Failure(done, run.transcript().text().indent(2) + "\n" + failure.getMessage()
                     + run.target().exit().map(exit -> "\n" + exit).orElse("") + "\n\n"
-                    + run.target().commandLine().map(line -> "The program was started as: " + line + "\n").orElse(""));
+                    + run.target().commandLine().map(line -> "The program was started as: " + line + "\n").orElse(""), ""));
         }
     }
 

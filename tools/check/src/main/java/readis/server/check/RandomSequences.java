@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -48,14 +49,18 @@ final class RandomSequences {
         }
     }
 
-    /// Picks a template, and one of the `a|b` alternatives for each of its words.
     private Request generate(int clients, List<String> templates) {
-        return new Request(1 + run.random().nextInt(clients), Stream.of(pick(templates).split(" "))
-                .map(word -> pick(List.of(word.split("\\|")))).collect(Collectors.joining(" ")));
+        return new Request(1 + run.random().nextInt(clients), chooseWords(pick(templates, run.random()), run.random()));
     }
 
-    private String pick(List<String> choices) {
-        return choices.get(run.random().nextInt(choices.size()));
+    /// Picks one of the `a|b` alternatives for each word.
+    static String chooseWords(String template, RandomGenerator random) {
+        return Stream.of(template.split(" ")).map(word -> pick(List.of(word.split("\\|")), random))
+                .collect(Collectors.joining(" "));
+    }
+
+    static String pick(List<String> choices, RandomGenerator random) {
+        return choices.get(random.nextInt(choices.size()));
     }
 
     private StageFailure shrink(List<Request> sequence, Difference first, Reference reference) {

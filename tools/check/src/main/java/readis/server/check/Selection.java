@@ -12,6 +12,9 @@ final class Selection {
     /// These tasks extend the book's own program, so a check of any other server leaves them out.
     private static final String TASKS = "your-turn";
 
+    /// These need all tasks at once. Only `--stage` chooses them, so the track keeps one point per task.
+    static final List<String> FINAL_STAGES = List.of("yt91", "yt92");
+
     @Option(names = "--track", paramLabel = "NAME", split = ",", description = "Choose the stages of these tracks.")
     private List<String> tracks = new ArrayList<>();
 
@@ -39,7 +42,8 @@ final class Selection {
         List<String> wanted = tracks.isEmpty() && ids.isEmpty()
                 ? known.stream().filter(track -> !track.equals(TASKS)).toList() : tracks;
         List<Stage> chosen = all.stream().filter(stage -> !skipped.contains(stage))
-                .filter(stage -> wanted.contains(stage.track().name()) || named.contains(stage)).toList();
+                .filter(stage -> named.contains(stage)
+                        || (wanted.contains(stage.track().name()) && !FINAL_STAGES.contains(stage.id()))).toList();
         if (chosen.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--skip leaves no stage to check.");
         }

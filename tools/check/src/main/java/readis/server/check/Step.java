@@ -15,7 +15,11 @@ record Step(String line, List<String> body) {
     /// One kind of step.
     ///
     /// @param syntax a regular expression for the step's line
-    record Rule(String syntax, Action action) {
+    record Rule(Pattern syntax, Action action) {
+
+        Rule(String syntax, Action action) {
+            this(Pattern.compile(syntax), action);
+        }
     }
 
     interface Action {
@@ -52,7 +56,7 @@ record Step(String line, List<String> body) {
     /// Runs the first rule that matches.
     void run(List<Rule> rules) throws IOException {
         for (Rule rule : rules) {
-            Matcher matcher = Pattern.compile(rule.syntax()).matcher(line);
+            Matcher matcher = rule.syntax().matcher(line);
             if (matcher.matches()) {
                 rule.action().run(new Arguments(matcher, body));
                 return;

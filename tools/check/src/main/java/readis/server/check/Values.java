@@ -86,7 +86,7 @@ final class Values {
     private Object generate(String name) {
         return switch (name) {
             case "n", "m" -> random.nextInt(3, 40);
-            case "replid", "id1", "id2" -> characters("0123456789abcdef", 40);
+            case "replid", "id1", "id2", "id3" -> characters("0123456789abcdef", 40);
             case "long" -> letters(random.nextInt(300, 700));
             case "megabyte" -> letters(1 << 20);
             case "binary" -> everyByte();

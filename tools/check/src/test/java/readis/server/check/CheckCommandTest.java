@@ -27,6 +27,7 @@ class CheckCommandTest {
         assertThat(run(0, "--list", "--skip=jm1")).doesNotContain("your-turn");
         assertThat(run(0, "--list", "--track=your-turn")).hasLineCount(11);
         assertThat(run(0, "--list", "--stage=yt05")).hasLineCount(1);
+        assertThat(run(0, "--list", "--track=your-turn", "--stage=yt91,yt92")).hasLineCount(13);
     }
 
     @Test

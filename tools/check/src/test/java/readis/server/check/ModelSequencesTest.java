@@ -1,0 +1,95 @@
+package readis.server.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import readis.seed.Seed;
+import readis.server.check.model.Model;
+
+/// The search and the model, without a program: each test decides which steps fail.
+class ModelSequencesTest {
+
+    private static final String START = "-- start with --port {port} --";
+    private static final String CRASH = "-- kill -9, and start again --";
+    private static final Duration GENEROUS = Duration.ofMinutes(1);
+
+    private final List<Step> stage = new Selection().stage("yt91").steps();
+    private final long seed = Seed.random().nextLong();
+
+    @Test
+    void usage() {
+        Model model = new Model("a server with a log", START);
+        assertThat(model.apply("2> SET a 1 PX 200")).containsExactly("2> SET a 1 PX 200", "OK");
+        assertThat(model.apply(CRASH)).containsExactly("-- kill -9 --", "-- 210 ms pass --", START);
+        assertThat(model.apply("GET a")).containsExactly("> GET a", "(nil)");
+    }
+
+    @Test
+    void aStepOnWhichCorrectServersDifferIsLeftOut() {
+        Model model = new Model("a server with a log", START);
+        List.of("SET a 1", "WATCH a", "3> PSUBSCRIBE a*", "3> PSUBSCRIBE ?b").forEach(model::apply);
+        assertThat(model.apply("2> RENAME a a")).isEmpty();
+        assertThat(model.apply("PUBLISH ab hello")).isEmpty();
+        assertThat(model.apply("MULTI")).isNotEmpty();
+        assertThat(model.apply("PEXPIRE a 1")).isEmpty();
+    }
+
+    @Test
+    void aFailureIsShrunkAndNamesItsChapters() throws IOException {
+        assertThat(check(GENEROUS, ModelSequencesTest::killAfterSave).orElseThrow())
+                .containsPattern("shrunk from \\d+ steps to 2 --").contains(START.substring(0, 20), "> SAVE\n-- kill -9 --")
+                .contains("docs/07-persistence.md: SAVE, kill -9").doesNotContain("docs/04");
+    }
+
+    @Test
+    void withoutTimeToShrinkTheFirstFailureIsReported() throws IOException {
+        assertThat(check(Duration.ZERO, ModelSequencesTest::killAfterSave).orElseThrow())
+                .containsPattern("from (\\d+) steps to \\1, until the time").contains("> SAVE", "docs/07-persistence.md");
+    }
+
+    @Test
+    void aStartThatFailsWhileShrinkingDoesNotReplaceTheFailure() throws IOException {
+        List<List<Step>> attempts = new ArrayList<>();
+        assertThat(check(Duration.ofMillis(10), steps -> attempts.add(steps) && attempts.size() == 1 ? killAfterSave(steps)
+                : Optional.of(new Checker.Failure(0, "too slow", ""))).orElseThrow())
+                .contains("> SAVE").doesNotContain("too slow");
+    }
+
+    @Test
+    void aSeedGivesTheSameSequencesAgain() throws IOException {
+        assertThat(allAttempts()).hasSize(3).isEqualTo(allAttempts());
+    }
+
+    @Test
+    void theNamedChaptersExist() {
+        assertThat(Chapters.ALL).allSatisfy(chapter -> assertThat(Path.of("../../docs", chapter.page())).exists());
+    }
+
+    private List<List<String>> allAttempts() throws IOException {
+        List<List<String>> attempts = new ArrayList<>();
+        assertThat(check(GENEROUS, steps -> {
+            attempts.add(steps.stream().map(Step::line).toList());
+            return Optional.empty();
+        })).isEmpty();
+        return attempts;
+    }
+
+    private Optional<String> check(Duration timeout, ModelSequences.Runner runner) throws IOException {
+        return ModelSequences.check(stage, new Random(seed), timeout, runner);
+    }
+
+    private static Optional<Checker.Failure> killAfterSave(List<Step> steps) {
+        List<String> lines = steps.stream().map(Step::line).toList();
+        return IntStream.range(0, lines.size())
+                .filter(i -> lines.get(i).equals("-- kill -9 --") && lines.subList(0, i).contains("> SAVE")).boxed()
+                .findFirst().map(i -> new Checker.Failure(i, String.join("\n", lines.subList(0, i + 1)), ""));
+    }
+}
