@@ -40,6 +40,10 @@ record TinyProgram(Path folder) {
 
     /// What stands for `java -cp tiny/classes TinyRedis`.
     List<String> command() {
-        return Stream.concat(JAVA.stream(), Stream.of("-cp", folder.toString(), "TinyRedis")).toList();
+        return command(List.of());
+    }
+
+    List<String> command(List<String> javaOptions) {
+        return Stream.of(JAVA, javaOptions, List.of("-cp", folder.toString(), "TinyRedis")).flatMap(List::stream).toList();
     }
 }

@@ -155,6 +155,38 @@ class TinyRedisCopiesTest {
         }
     }
 
+    @Test
+    void anEmptyLogIsNotTakenForAMissingOne() throws IOException {
+        try (TinyServer master = new TinyServer(program, folder, "--dir", "master");
+                TinyServer server = new TinyServer(program, folder, "--appendonly", "yes")) {
+            try (WireClient client = server.connect()) {
+                List.of("SET old 1", "SAVE", "REPLICAOF 127.0.0.1 " + master.port()).forEach(client::call);
+                await(() -> contents(client).isEmpty());
+                client.call("REPLICAOF NO ONE");
+            }
+            server.kill();
+            server.start();
+            try (WireClient restarted = server.connect()) {
+                assertThat(contents(restarted)).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void switchingTheLogOnKeepsTheKeysOfTheSnapshot() throws IOException {
+        try (TinyServer server = new TinyServer(program, folder); WireClient client = server.connect()) {
+            List.of("SET old 1", "SAVE").forEach(client::call);
+        }
+        try (TinyServer server = new TinyServer(program, folder, "--appendonly", "yes")) {
+            server.kill();
+            Files.delete(folder.resolve("tiny-data/dump.rdb"));
+            server.start();
+            try (WireClient restarted = server.connect()) {
+                assertThat(restarted.call("GET old")).isEqualTo(Reply.bulk("1"));
+            }
+        }
+    }
+
     /// Its empty snapshot would erase the data of the server that asks.
     @Test
     void aReplicaRefusesAResyncUntilItIsSynchronized() throws IOException {

@@ -113,6 +113,24 @@ class TinyRedisLoadTest {
         }
     }
 
+    /// The write has to load classes and open the log while clients have taken all the descriptors that they can get.
+    @Test
+    void tooManyConnectionsWaitWhileTheOthersAreServed() throws IOException {
+        List<String> limited = new ArrayList<>(List.of("sh", "-c", "ulimit -n 64 && exec \"$@\"", "sh"));
+        limited.addAll(program.command());
+        List<WireClient> clients = new ArrayList<>();
+        try (TinyServer server = new TinyServer(limited, folder, "--appendonly", "yes")) {
+            IntStream.range(0, 70).forEach(_ -> clients.add(server.connect()));
+            await(() -> server.output().lines().count() > 1);
+            assertThat(server.output()).contains("Cannot accept a connection");
+            assertThat(clients.getFirst().call("SET k v")).isEqualTo(Reply.OK);
+            clients.subList(0, 35).forEach(WireClient::close);
+            assertThat(clients.getLast().call("GET k")).isEqualTo(Reply.bulk("v"));
+        } finally {
+            clients.forEach(WireClient::close);
+        }
+    }
+
     /// The replica reads nothing, and falls further behind than a subscriber may.
     @Test
     void largeWritesDoNotDropAReplica() throws IOException {

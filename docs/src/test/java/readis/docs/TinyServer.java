@@ -24,8 +24,12 @@ final class TinyServer implements AutoCloseable {
     }
 
     TinyServer(TinyProgram program, Path folder, List<String> javaOptions, String... options) throws IOException {
-        List<String> command = new ArrayList<>(program.command());
-        command.addAll(1, javaOptions);
+        this(program.command(javaOptions), folder, options);
+    }
+
+    /// @param launcher the command that starts it, without the server's options
+    TinyServer(List<String> launcher, Path folder, String... options) throws IOException {
+        List<String> command = new ArrayList<>(launcher);
         command.addAll(List.of("--port", String.valueOf(port)));
         command.addAll(List.of(options));
         log = folder.resolve(port + ".log");
