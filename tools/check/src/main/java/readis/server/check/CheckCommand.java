@@ -32,6 +32,8 @@ public final class CheckCommand implements Callable<Integer> {
 
     /// As for `grade`, so that a second run gives a class the same marks.
     private static final long CLASS_SEED = 1;
+    /// How many times `--timeout` a build may take.
+    private static final int BUILD_TIMEOUTS = 60;
     private static final String STARTER = "Server.java";
 
     @CommandLine.Mixin
@@ -42,6 +44,10 @@ public final class CheckCommand implements Callable<Integer> {
 
     @Option(names = "--resume", description = "Begin at the stage that failed last time, and check the earlier ones last.")
     private boolean resumes;
+
+    @Option(names = "--build", paramLabel = "COMMAND",
+            description = "Compile with this shell command, once, before the first stage.")
+    private String buildCommand;
 
     @Option(names = "--own-work", description = "Give no points to Redis, Valkey or Readis itself.")
     private boolean requiresOwnWork;
@@ -78,7 +84,7 @@ public final class CheckCommand implements Callable<Integer> {
     private Long seed;
 
     @Option(names = "--timeout", paramLabel = "SECONDS",
-            description = "How long a reply may take; startup may take twice as long. Default: ${DEFAULT-VALUE}.")
+            description = "How long a reply may take; startup gets twice that, a build 60 times. Default: ${DEFAULT-VALUE}.")
     private int timeout = DEFAULT_TIMEOUT_SECONDS;
 
     @Option(names = "--results", paramLabel = "FOLDER",
@@ -141,10 +147,10 @@ public final class CheckCommand implements Callable<Integer> {
     private int checkProgram(List<Stage> stages, Daemons daemons) throws IOException {
         Optional<LastFailure> last = resumes ? LastFailure.read(results) : Optional.empty();
         Checker checker = checker(last.map(LastFailure::seed).orElse(ThreadLocalRandom.current().nextLong(1_000_000)));
-        Scorecard card = new Scorecard(stages, checker, command);
+        Scorecard card = new Scorecard(stages, checker, build(), command);
         new CheckRun(checker, all, requiresOwnWork, results, this::print, daemons::kill)
                 .run(last.map(failure -> failure.reorder(stages)).orElse(stages), card);
-        print(card.summary() + " The reports are in " + results + ".\n");
+        print(card.summary() + (card.summary().endsWith(".") ? " " : "\n") + "The reports are in " + results + ".\n");
         if (card.failure().isPresent()) {
             card.failure().get().write(results);
             print(resumes || all || stages.size() == 1 ? "" : "Add --resume to begin the next run at the failed stage.\n");
@@ -161,17 +167,22 @@ public final class CheckCommand implements Callable<Integer> {
     /// Daemons are killed only at the end, because they cannot be told from the programs of other jobs.
     private int checkSubmitted(List<Stage> stages, Daemons daemons) throws IOException {
         try {
-            ClassCheck check = new ClassCheck(checker(CLASS_SEED), command, stages);
+            ClassCheck check = new ClassCheck(checker(CLASS_SEED), build(), command, stages);
             if (submissions != null) {
                 return check.check(submissions, Optional.ofNullable(roster), Optional.ofNullable(column), jobs, results,
                         this::print) ? 0 : 1;
             }
             Scorecard card = check.check(Student.of(submission), results, this::print);
-            print(Report.printable(card.report().notice()) + "The reports are in " + results + ".\n");
+            print(Report.printable(card.notice(card.summary() + "\n")) + "The reports are in " + results + ".\n");
             return exitStatus(card);
         } finally {
             daemons.kill();
         }
+    }
+
+    private Optional<Build> build() {
+        return Optional.ofNullable(buildCommand)
+                .map(text -> new Build(text, Path.of("."), Duration.ofSeconds(timeout).multipliedBy(BUILD_TIMEOUTS)));
     }
 
     private Checker checker(long defaultSeed) {

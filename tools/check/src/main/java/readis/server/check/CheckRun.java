@@ -22,7 +22,11 @@ record CheckRun(Checker checker, boolean continues, boolean requiresOwnWork, Pat
     private static final Set<String> ESSENTIAL = Set.of("jm1", "rg2");
 
     void run(List<Stage> stages, Scorecard card) throws IOException {
+        boolean compiles = card.build().isEmpty() || build(card.build().get(), card);
         save(card);
+        if (!compiles) {
+            return;
+        }
         for (Stage stage : stages) {
             out.accept(stage.row());
             boolean passed = checkStage(stage, card);
@@ -31,6 +35,15 @@ record CheckRun(Checker checker, boolean continues, boolean requiresOwnWork, Pat
                 return;
             }
         }
+    }
+
+    private boolean build(Build build, Scorecard card) throws IOException {
+        ReportFiles.delete(results);
+        out.accept("Building: " + build.command() + "\n");
+        Optional<String> errors = build.run();
+        errors.ifPresent(card::failToCompile);
+        errors.ifPresent(text -> out.accept("\n" + text.indent(2) + "\n"));
+        return errors.isEmpty();
     }
 
     private boolean checkStage(Stage stage, Scorecard card) throws IOException {

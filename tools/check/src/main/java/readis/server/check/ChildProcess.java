@@ -27,15 +27,16 @@ final class ChildProcess implements Program {
     private static final String RUN = "exec \"$@\" </dev/null 3<&-";
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
 
-    private final int port = FreePorts.next();
+    private final int port;
     private final List<String> words;
     private final Process process;
     private final Thread copier;
 
-    private ChildProcess(List<String> command, Path folder, List<String> flags, OutputStream output) throws IOException {
+    private ChildProcess(List<String> words, int port, Path folder, OutputStream output) throws IOException {
+        this.words = words;
+        this.port = port;
         List<String> shell = Files.isExecutable(SETSID) ? List.of(SETSID.toString(), "/bin/sh", "-c", WATCHDOG + RUN, "sh")
                 : List.of("/bin/sh", "-c", RUN, "sh");
-        words = Stream.of(command, List.of("--port", String.valueOf(port)), flags).flatMap(List::stream).toList();
         ProcessBuilder builder = new ProcessBuilder(Stream.concat(shell.stream(), words.stream()).toList())
                 .directory(folder.toFile()).redirectErrorStream(true);
         // Python buffers what it prints to a pipe, and SIGKILL would discard it.
@@ -50,7 +51,16 @@ final class ChildProcess implements Program {
 
     /// @param folder where the command runs
     static Launcher launcher(List<String> command, Path folder) {
-        return (flags, output) -> new ChildProcess(command, folder, flags, output);
+        return (flags, output) -> {
+            int port = FreePorts.next();
+            return new ChildProcess(Stream.of(command, List.of("--port", String.valueOf(port)), flags)
+                    .flatMap(List::stream).toList(), port, folder, output);
+        };
+    }
+
+    /// Starts a command that is not a server, and so has no port.
+    static ChildProcess start(List<String> command, Path folder, OutputStream output) throws IOException {
+        return new ChildProcess(command, 0, folder, output);
     }
 
     private void copy(OutputStream output) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import readis.report.ClassList;
 import readis.report.ClassRun;
 import readis.report.ClassRun.Marks;
@@ -19,7 +20,8 @@ import readis.server.nodes.TemporaryFolder;
 /// Checks submitted work, each in a copy of its own: a class with `--class`, or one student with `--submission`.
 ///
 /// @param checker whose program is replaced by each student's
-record ClassCheck(Checker checker, List<String> command, List<Stage> stages) {
+/// @param build runs in each student's folder
+record ClassCheck(Checker checker, Optional<Build> build, List<String> command, List<Stage> stages) {
 
     /// Writes `cards/STUDENT/` and `grades.csv` into `results`, and returns whether every submission has a score.
     boolean check(Path folder, Optional<Path> roster, Optional<String> column, int jobs, Path results, Consumer<String> out)
@@ -33,10 +35,12 @@ record ClassCheck(Checker checker, List<String> command, List<Stage> stages) {
     Scorecard check(Student student, Path reports, Consumer<String> out) throws IOException {
         ReportFiles.delete(reports);
         try (TemporaryFolder copy = TemporaryFolder.create()) {
-            Workspace workspace = Workspace.create(student, copy.path(), command);
+            // A file that the build names, such as `build.sh`, also shows where the project begins.
+            List<String> words = Stream.concat(command.stream(), build.map(Build::command).stream()).toList();
+            Workspace workspace = Workspace.create(student, copy.path(), words);
             Checker own = new Checker(ChildProcess.launcher(command, workspace.folder()), checker.reference(),
                     checker.seed(), checker.timeout());
-            Scorecard card = new Scorecard(stages, own, command);
+            Scorecard card = new Scorecard(stages, own, build.map(any -> any.in(workspace.folder())), command);
             card.describe(workspace);
             new CheckRun(own, true, true, reports, out, () -> { }).run(stages, card);
             return card;
@@ -44,7 +48,7 @@ record ClassCheck(Checker checker, List<String> command, List<Stage> stages) {
     }
 
     private Marks marks(Scorecard card) {
-        String status = card.isRefused() ? "refused" : card.hasStagesNotRun() ? "stopped" : "graded";
+        String status = card.status();
         List<String> notes = new ArrayList<>(card.notes());
         if (!status.equals("graded")) {
             notes.add(card.summary());

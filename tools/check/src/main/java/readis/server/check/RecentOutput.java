@@ -31,8 +31,11 @@ final class RecentOutput extends OutputStream {
         for (long i = Math.max(0, written - ring.length); i < written; i++) {
             bytes.write(ring[(int) (i % ring.length)]);
         }
-        List<String> lines = bytes.toString(StandardCharsets.UTF_8).lines()
-                .map(line -> line.replaceAll("\\e\\[[\\d;]*m", "").replaceAll("[\\p{Cc}&&[^\t]]", "?")).toList();
+        List<String> lines = bytes.toString(StandardCharsets.UTF_8).lines().map(RecentOutput::plain).toList();
         return String.join("\n", lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size()));
+    }
+
+    static String plain(String line) {
+        return line.replaceAll("\\e\\[[\\d;]*m", "").replaceAll("[\\p{Cc}&&[^\t]]", "?");
     }
 }

@@ -17,18 +17,38 @@ final class Scorecard {
     private final List<Stage> stages;
     private final Map<String, Report.Item> items = new LinkedHashMap<>();
     private final Checker checker;
+    private final Optional<Build> build;
     private final List<String> command;
     private Optional<Workspace> workspace = Optional.empty();
     private String firstFailure = "";
     private Optional<LastFailure> failure = Optional.empty();
     private int finished;
     private boolean isRefused;
+    private Optional<String> compileErrors = Optional.empty();
 
-    Scorecard(List<Stage> stages, Checker checker, List<String> command) {
+    Scorecard(List<Stage> stages, Checker checker, Optional<Build> build, List<String> command) {
         this.stages = stages;
         this.checker = checker;
+        this.build = build;
         this.command = command;
         stages.forEach(stage -> put(stage, false, "Not run: the check stopped at an earlier stage.", 0));
+    }
+
+    Optional<Build> build() {
+        return build;
+    }
+
+    void failToCompile(String errors) {
+        compileErrors = Optional.of(errors);
+        stages.forEach(stage -> put(stage, false, "Not run: the program does not compile.", 0));
+    }
+
+    /// For the class's CSV.
+    String status() {
+        if (compileErrors.isPresent()) {
+            return "compile error";
+        }
+        return isRefused ? "refused" : finished < items.size() ? "stopped" : "graded";
     }
 
     void describe(Workspace submitted) {
@@ -67,8 +87,9 @@ final class Scorecard {
         text.append("Read:    " + String.join(", ", stage.chapters()) + "\n");
         stage.code().forEach(code -> text.append("Compare: " + code + "\n"));
         long seconds = checker.timeout().toSeconds();
-        text.append("Repeat:  readis check --stage %s --seed %s%s -- %s\n".formatted(stage.id(), checker.seed(),
+        text.append("Repeat:  readis check --stage %s --seed %s%s%s -- %s\n".formatted(stage.id(), checker.seed(),
                 seconds == CheckCommand.DEFAULT_TIMEOUT_SECONDS ? "" : " --timeout " + seconds,
+                build.map(used -> " --build " + quote(used.command())).orElse(""),
                 command.stream().map(Scorecard::quote).collect(Collectors.joining(" "))));
         finished++;
         put(stage, false, text.toString(), millis);
@@ -93,10 +114,6 @@ final class Scorecard {
         return items.values().stream().allMatch(Report.Item::passed);
     }
 
-    boolean hasStagesNotRun() {
-        return finished < items.size();
-    }
-
     /// The first stage that failed.
     Optional<LastFailure> failure() {
         return failure;
@@ -106,14 +123,28 @@ final class Scorecard {
         if (isRefused) {
             return REFUSAL;
         }
+        if (compileErrors.isPresent()) {
+            return "The program does not compile: " + firstError(compileErrors.get());
+        }
         long passed = items.values().stream().filter(Report.Item::passed).count();
         return "%s passed, %s failed, %s not run (seed %s).".formatted(
                 passed, finished - passed, items.size() - finished, checker.seed());
     }
 
+    private static String firstError(String errors) {
+        return errors.lines().filter(line -> line.matches("(?i).*\\berror\\b.*")).findFirst()
+                .orElseGet(() -> errors.strip().lines().findFirst().orElseThrow()).strip();
+    }
+
+    /// The notes, and then `ending`.
+    String notice(String ending) {
+        return "\n" + notes().stream().map(note -> note + "\n").collect(Collectors.joining()) + ending;
+    }
+
     Report report() {
-        return new Report("readis check", "Build your own Redis", "stage", List.copyOf(items.values()),
-                "\n" + notes().stream().map(note -> note + "\n").collect(Collectors.joining()) + summary() + "\n",
+        String ending = compileErrors.map(errors -> "The program does not compile:\n\n" + errors.indent(2))
+                .orElse(summary() + "\n");
+        return new Report("readis check", "Build your own Redis", "stage", List.copyOf(items.values()), notice(ending),
                 firstFailure);
     }
 }

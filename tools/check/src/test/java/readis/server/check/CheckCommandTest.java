@@ -1,12 +1,16 @@
 package readis.server.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -61,6 +65,54 @@ class CheckCommandTest {
         run(0, "--class=" + folder.resolve("class"), "--roster=" + roster, "--column=Lab", "--results=" + folder,
                 "--stage=jm1", "--", "sh", "run.sh");
         assertThat(folder.resolve("upload/roster.csv")).hasContent("ID,Lab\nada,0\nbob,\n");
+    }
+
+    @Test
+    void aBuildRunsOncePerStudentInTheFolderOfTheFileThatItNames() throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("class/ada/project")).resolve("build.sh"), "echo x >>built");
+        Files.writeString(folder.resolve("class/ada/scratch.c"), "");
+        runClass(0, "sh build.sh", "--stage=qq0,la7", "--", "sh", "-c", "exit $((40 + $(wc -l <built)))");
+        assertThat(Files.readString(folder.resolve("cards/ada/results.json")).split("exited with status 41", -1)).hasSize(3);
+    }
+
+    @Test
+    void aCompileErrorScoresZeroAndShowsBothEndsOfTheMessage() throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("class/ada")).resolve("build.sh"),
+                "echo compiling; printf '\\033[31ma.c:3: error: \"x\"\\n'; yes note | head -n 5000; echo 1 error; exit 1");
+        runClass(0, "sh build.sh", "--stage=jm1", "--", "true");
+        assertThat(folder.resolve("grades.csv")).content()
+                .contains("0,1,0,1,compile error,\"The program does not compile: a.c:3: error: \"\"x\"\"\"");
+        assertThat(folder.resolve("cards/ada/card.txt")).content().containsSubsequence("a.c:3", "...", "1 error")
+                .hasSizeLessThan(2000);
+        assertThat(folder.resolve("upload/roster.csv")).hasContent("ID,Lab\nada,0\n");
+    }
+
+    @Test
+    void aCompilerThatIsMissingOrKilledGivesNoMark() throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("class/ada")).resolve("a.c"), "");
+        for (String build : List.of("no-such-compiler a.c", "kill -9 $$")) {
+            assertThat(runClass(1, build, "--stage=jm1", "--", "true")).contains("not graded: the command of --build");
+            assertThat(folder.resolve("upload/roster.csv")).hasContent("ID,Lab\nada,\n");
+            assertThat(folder.resolve("cards/ada/results.json")).doesNotExist();
+        }
+    }
+
+    @Test
+    void aBuildThatDoesNotEndIsStopped() {
+        assertThatIOException().isThrownBy(new Build("sleep 600", folder, Duration.ofMillis(50))::run)
+                .withMessageContaining("did not end within 50 ms");
+    }
+
+    @Test
+    void aStudentWhoseBuildFailsSeesTheMessageAndNoStageRuns() {
+        assertThat(run(1, "--results=" + folder, "--build=echo A.java:1: error: oops; exit 1", "--", "true"))
+                .contains("does not compile: A.java:1: error: oops").doesNotContain("jm1");
+    }
+
+    private String runClass(int status, String build, String... rest) throws IOException {
+        Path roster = Files.writeString(folder.resolve("roster.csv"), "ID,Lab\nada,\n");
+        return run(status, Stream.concat(Stream.of("--class=" + folder.resolve("class"), "--roster=" + roster,
+                "--column=Lab", "--results=" + folder, "--build=" + build), Stream.of(rest)).toArray(String[]::new));
     }
 
     @Test
