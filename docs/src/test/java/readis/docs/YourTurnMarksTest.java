@@ -31,7 +31,9 @@ import readis.site.Project;
 class YourTurnMarksTest {
 
     /// A row of `wrong.txt`.
-    private record Mistake(String stage, String file, String text, String replacement, String step) {
+    ///
+    /// @param showsLater whether it shows only once the program has the later chapters
+    private record Mistake(String stage, boolean showsLater, String file, String text, String replacement, String step) {
     }
 
     private static final Duration GENEROUS = Duration.ofSeconds(50);
@@ -42,14 +44,16 @@ class YourTurnMarksTest {
     @TempDir
     private static Path folder;
 
-    private static final Map<String, TinyProgram> solvedUpTo = new HashMap<>();
-    private static Project solvedBook;
+    private static final Map<String, TinyProgram> solvedAlone = new HashMap<>();
+    private static TinyProgram solved;
     /// Runs several stages at a time, because they mostly wait.
     private static ExecutorService pool;
 
     @BeforeAll
     static void solveAllTasks() throws IOException {
-        solvedBook = YourTurnTask.bookWithSolutions(TASKS, folder.resolve("book"));
+        Project book = YourTurnTask.bookWithSolutions(TASKS, folder.resolve("book"));
+        Program last = Program.before(book, Program.chapters(book).getLast(), Integer.MAX_VALUE);
+        solved = TinyProgram.compile(last, folder.resolve("solved"));
         pool = Executors.newFixedThreadPool(3);
     }
 
@@ -68,26 +72,23 @@ class YourTurnMarksTest {
 
     @TestFactory
     @Tag("ci")
-    List<DynamicTest> aSolutionPassesAtTheEndOfItsChapter() throws IOException {
+    List<DynamicTest> aSolutionPassesAloneAtTheEndOfItsChapter() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         for (YourTurnTask task : TASKS) {
-            tests.add(passes(task.id(), solvedUpTo(task.id())));
+            tests.add(passes(task.id(), solvedAlone(task.id())));
         }
         return tests;
     }
 
     @TestFactory
     @Tag("ci")
-    List<DynamicTest> allSolutionsStillPassAtTheEndOfTheBook() throws IOException {
-        Program last = Program.before(solvedBook, Program.chapters(solvedBook).getLast(), Integer.MAX_VALUE);
-        TinyProgram solved = TinyProgram.compile(last, folder.resolve("solved"));
+    List<DynamicTest> allSolutionsStillPassAtTheEndOfTheBook() {
         return TASKS.stream().map(task -> passes(task.id(), solved)).toList();
     }
 
     @TestFactory
     @Tag("long")
-    List<DynamicTest> theSolutionsBreakNoOtherTrack() throws IOException {
-        TinyProgram solved = solvedUpTo(TASKS.getLast().id());
+    List<DynamicTest> theSolutionsBreakNoOtherTrack() {
         return Stream.of("base", "network", "transactions", "optimistic-locking", "pub-sub", "persistence", "recovery",
                         "replication", "copies", "cluster")
                 .flatMap(track -> OneStage.idsOfTrack(track).stream()).map(id -> passes(id, solved)).toList();
@@ -108,7 +109,8 @@ class YourTurnMarksTest {
 
     private static Stream<Mistake> mistakes() {
         return YourTurnTask.read(YourTurnTask.SOLUTIONS.resolve("wrong.txt")).lines().filter(line -> line.startsWith("yt"))
-                .map(line -> line.split(" \\| ", -1)).map(row -> new Mistake(row[0], row[1], row[2], row[3], row[4]));
+                .map(line -> line.split(" \\| ", -1)).map(row -> new Mistake(
+                        row[0].replace(" later", ""), row[0].endsWith(" later"), row[1], row[2], row[3], row[4]));
     }
 
     private static List<DynamicTest> allFail(List<Mistake> mistakes) throws IOException {
@@ -123,8 +125,8 @@ class YourTurnMarksTest {
     /// Copies the solved program, and compiles only the file with the mistake.
     private static TinyProgram with(Mistake mistake) throws IOException {
         Path copy = Files.createTempDirectory(folder, "wrong");
-        try (Stream<Path> files = Files.list(solvedUpTo(mistake.stage).folder())) {
-            for (Path file : files.toList()) {
+        try (Stream<Path> files = Files.list((mistake.showsLater ? solved : solvedAlone(mistake.stage)).folder())) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Files.copy(file, copy.resolve(file.getFileName()));
             }
         }
@@ -136,13 +138,15 @@ class YourTurnMarksTest {
         return new TinyProgram(copy);
     }
 
-    /// The program of a reader who has done every task up to this one.
-    private static TinyProgram solvedUpTo(String id) throws IOException {
-        if (!solvedUpTo.containsKey(id)) {
-            Path page = TASKS.stream().filter(task -> task.id().equals(id)).findFirst().orElseThrow().page();
-            solvedUpTo.put(id, TinyProgram.compile(Program.before(solvedBook, page, Integer.MAX_VALUE), folder.resolve(id)));
+    /// The program of a reader who joins at the task's chapter, and does only this task.
+    private static TinyProgram solvedAlone(String id) throws IOException {
+        if (!solvedAlone.containsKey(id)) {
+            YourTurnTask task = TASKS.stream().filter(other -> other.id().equals(id)).findFirst().orElseThrow();
+            Project book = YourTurnTask.bookWithSolutions(List.of(task), folder.resolve(id + "-book"));
+            Program program = Program.before(book, task.page(), Integer.MAX_VALUE);
+            solvedAlone.put(id, TinyProgram.compile(program, folder.resolve(id)));
         }
-        return solvedUpTo.get(id);
+        return solvedAlone.get(id);
     }
 
     private static DynamicTest passes(String id, TinyProgram program) {

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,15 +45,17 @@ class YourTurnTest {
         assertThat(lastProgram(tasks).sources()).isNotEqualTo(lastProgram(List.of()).sources());
     }
 
-    /// Pattern subscriptions use the matcher of the key patterns, as their hint says. All other tasks are independent.
+    @Test
+    void theSolutionUsesTheMatcherThatTheHintPrints() {
+        String hint = YourTurnTask.read(Path.of("docs/05-pubsub.md")).split("Hint: the matcher", 2)[1];
+        assertThat(YourTurnTask.read(YourTurnTask.SOLUTIONS.resolve("yt05.txt"))).contains(hint.split("```(java)?", 3)[1]);
+    }
+
     @Test
     @Tag("long")
     void aReaderMayDoAnyOneTaskAlone() throws IOException {
-        Map<String, String> needs = Map.of("yt05", "yt21");
         for (YourTurnTask task : tasks) {
-            List<YourTurnTask> done = new ArrayList<>(List.of(task));
-            tasks.stream().filter(other -> other.id().equals(needs.get(task.id()))).forEach(done::add);
-            TinyProgram.compile(lastProgram(done), Files.createTempDirectory(folder, "program"));
+            TinyProgram.compile(lastProgram(List.of(task)), Files.createTempDirectory(folder, "program"));
         }
     }
 

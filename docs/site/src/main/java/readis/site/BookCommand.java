@@ -21,7 +21,8 @@ public final class BookCommand implements Callable<Integer> {
     private Path folder;
 
     @CommandLine.Option(names = "--program", paramLabel = "CHAPTER",
-            description = "Instead of the site, write TinyRedis into FOLDER as it is at the end of a chapter, such as 07.")
+            description = "Instead of the site, write TinyRedis into FOLDER as it is at the end of a chapter, such as 07, "
+                    + "and run.sh, which starts it.")
     private String chapter;
 
     @CommandLine.Option(names = "--pdf", paramLabel = "FILE", description = "Also print the chapters to this PDF file.")
@@ -65,8 +66,13 @@ public final class BookCommand implements Callable<Integer> {
 
     private int writeProgram() throws IOException {
         Program.asOf(new Project(project.toAbsolutePath().normalize()), chapter).write(folder);
-        command.commandLine().getOut().printf("written; compile and run it with:%n  javac -d %s %s%s*.java%n"
-                + "  java -cp %1$s TinyRedis%n", folder.resolve("classes"), folder, File.separator);
+        PrintWriter out = command.commandLine().getOut();
+        Path script = folder.resolve(RunScript.NAME);
+        if (!RunScript.writeInto(folder)) {
+            out.printf("%s exists, and was left as it is%n", script);
+        }
+        out.printf("written; compile and run it with:%n  javac -d %s %s%s*.java%n  %s%n",
+                folder.resolve("classes"), folder, File.separator, script);
         return CommandLine.ExitCode.OK;
     }
 

@@ -214,6 +214,20 @@ class ProgramTest {
     }
 
     @Test
+    void aScriptToStartItIsWrittenToo() {
+        assertThat(program("01")).isZero();
+        assertThat(root.resolve("out/run.sh")).isExecutable();
+    }
+
+    @Test
+    void theReadersOwnScriptIsKept() throws IOException {
+        Path mine = Files.writeString(Files.createDirectory(root.resolve("out")).resolve("run.sh"), "mine");
+        assertThat(program("01")).isZero();
+        assertThat(output.toString()).contains("run.sh exists, and was left as it is");
+        assertThat(mine).hasContent("mine");
+    }
+
+    @Test
     void aWrongChapterOrAMissingFolderIsExplained() {
         assertThat(program("99")).isOne();
         assertThat(book("--program", "01")).isOne();
