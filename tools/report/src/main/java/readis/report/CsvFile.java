@@ -51,8 +51,9 @@ final class CsvFile {
         };
     }
 
+    /// All lines end in LF, because the parser miscounts them after a lone CR in a quoted cell.
     private String text() {
-        return new String(bytes, charset).replaceFirst("^\uFEFF", "");
+        return new String(bytes, charset).replaceFirst("^\uFEFF", "").replaceAll("\r\n?", "\n");
     }
 
     /// The records; none if the file cannot be parsed with this separator.

@@ -64,11 +64,11 @@ record Gradebook(CsvFile file, Table table, int idColumn, List<Integer> nameColu
         List<Integer> words = table.columns().limit(table.isWorksheet() ? 2 : Long.MAX_VALUE)
                 .filter(column -> table.mostly(column, NAME) && !table.isCalledGroup(column)).toList();
         Comparator<Integer> byVariety = Comparator.comparingLong(table::distinctValues);
-        int rows = table.rows().size();
-        return words.stream().max(byVariety).filter(best -> rows <= 2 || table.distinctValues(best) > 0.6 * rows)
-                .stream().flatMap(best -> Stream.concat(Stream.of(best), words.stream().filter(other ->
-                        Math.abs(other - best) == 1 && table.mostly(best, "\\S+") && table.mostly(other, "\\S+"))
-                        .max(byVariety).stream())).sorted().toList();
+        List<Integer> parts = words.stream().max(byVariety).stream().flatMap(best -> Stream.concat(Stream.of(best),
+                words.stream().filter(other -> Math.abs(other - best) == 1 && table.mostly(best, "\\S+")
+                        && table.mostly(other, "\\S+")).max(byVariety).stream())).sorted().toList();
+        long names = table.rows().stream().map(row -> parts.stream().map(row::cell).toList()).distinct().count();
+        return table.rows().size() <= 2 || names > 0.6 * table.rows().size() ? parts : List.of();
     }
 
     private void validate() throws IOException {

@@ -47,7 +47,7 @@ record Label(Platform platform, String name, String number) {
         return new Label(Platform.NONE, student.name().replaceFirst("(?i)\\.(zip|java)$", ""), "");
     }
 
-    /// Of the prefixes whose removal leaves a known name, the one that the most labels have, then the best, then the shortest.
+    /// Of the prefixes whose removal leaves a known name: the most common, then the best fit, then the shortest.
     /// Blackboard's is the assignment's title. Any other must be shared by most of the class.
     ///
     /// @param fit 2 if the roster has the whole label, 1 if it has a part, or else 0

@@ -85,7 +85,8 @@ final class NameIndex {
         List<Label> rest = labels.stream().filter(label -> students(label).isEmpty() || label.names().size() > 1).toList();
         TreeMap<Integer, List<Column>> ranked = new TreeMap<>();
         for (Column column : columns) {
-            List<Label> hits = rest.stream().filter(label -> !column.find(label).isEmpty()).toList();
+            List<Label> hits = rest.stream()
+                    .filter(label -> !column.find(label).isEmpty() && !column.find(label).equals(students(label))).toList();
             boolean isGroup = gradebook.table().isCalledGroup(column.number());
             boolean isConfirmed = hits.stream().allMatch(label -> label.platform() == Platform.CANVAS
                     && column.find(label).stream().anyMatch(row -> row.cells().contains(label.number())));

@@ -39,7 +39,7 @@ final class NumberColumn {
         platform = labels.getFirst().platform();
         String heading = Table.key(heading());
         isExpected = switch (platform) {
-            case CANVAS -> heading.equals("id");
+            case CANVAS -> heading.equals("id") && gradebook.table().mostly(column, "\\d+");
             case MOODLE -> heading.equals("identifier") || (column == 0 && gradebook.table().isWorksheet());
             case NONE -> isLikeIds;
             case BLACKBOARD, BRIGHTSPACE -> false;
@@ -70,10 +70,12 @@ final class NumberColumn {
                         .thenComparing(column -> column.isExpected).thenComparingInt(column -> column.found));
     }
 
+    /// Short numbers agree by chance too often for one or two to confirm a column.
     private boolean counts() {
-        boolean isOnlyClue = isLikeIds && gradebook.nameColumns().isEmpty() && platform != Platform.MOODLE
+        boolean isTelling = isLikeIds && labels.stream().allMatch(label -> label.number().length() > 3);
+        boolean isOnlyClue = isTelling && gradebook.nameColumns().isEmpty() && platform != Platform.MOODLE
                 && found == labels.size();
-        return isExpected ? found > 0 : isOnlyClue || (agreeing >= (isLikeIds ? 1 : 3) && 2 * agreeing >= named);
+        return isExpected ? found > 0 : isOnlyClue || (agreeing >= (isTelling ? 1 : 3) && 2 * agreeing >= named);
     }
 
     /// Whether a number suffices if its name is not in the roster.

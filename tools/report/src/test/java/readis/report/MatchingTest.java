@@ -198,6 +198,14 @@ class MatchingTest {
     }
 
     @Test
+    void aNumberIsNotFoundByChance() throws IOException {
+        assertNoMarks("ID,Name\nTeilnehmer/in1,Ida Voss\n", "teamblue_1_901_a");
+        assertNoMarks("Username\nkim1\nvoss2\n", "1-9034 - Ida Voss - Oct 5, 2026 1224 PM");
+        assertThat(match("Username,Nutzer\nivoss,52011\n", "52011-9034 - Ida Voss - Oct 5, 2026 1224 PM"))
+                .noneMatch(row -> row.endsWith("=-"));
+    }
+
+    @Test
     void markingMayBeAnonymous() throws IOException {
         String roster = "ID,Status,Équipe\nTeilnehmer/in1,Neu,Rot\nTeilnehmer/in2,Neu,Blau\nTeilnehmer/in3,Neu,Blau\n";
         assertThat(match(roster, "Blau_1*", "Rot_2*"))

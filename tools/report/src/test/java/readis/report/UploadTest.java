@@ -73,6 +73,13 @@ class UploadTest {
     }
 
     @Test
+    void aCarriageReturnInACellMovesNoMark() throws IOException {
+        String roster = "ID,Lab,Comment\nada,,\"a\r\"\nbob,%s,\ncy,,\n";
+        assertThat(grade(roster(roster.formatted("")), "Lab", "bob"))
+                .hasBinaryContent(roster.formatted("70").getBytes(UTF_8));
+    }
+
+    @Test
     void aTeamIsGradedOnceAndEachMemberGetsTheCard() throws IOException {
         assertThat(grade(roster("ID,Team,Lab\nada,blue,\nbob,red,\ncy,blue,\n"), "Lab", "blue", "red"))
                 .hasContent("ID,Team,Lab\nada,blue,70\nbob,red,71\ncy,blue,70\n");
