@@ -59,7 +59,8 @@ class TinyTestingChaptersTest {
             write(Program.before(TinyProgram.BOOK, page, session.line()));
             assertThat(run(session)).as("%s:%s", page, session.line()).matches(shownOutput(session));
         }
-        assertThat(Program.before(TinyProgram.BOOK, page, sessions.getLast().line()).sources()).as("no planted bug remains")
+        int task = YourTurnTask.read(page).lines().toList().indexOf("## Your turn");
+        assertThat(Program.before(TinyProgram.BOOK, page, task).sources()).as("no planted bug remains")
                 .containsAllEntriesOf(Program.before(TinyProgram.BOOK, page, 0).sources());
     }
 
