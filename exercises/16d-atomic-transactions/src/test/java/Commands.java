@@ -12,6 +12,9 @@ class Commands {
 
     void add(String syntax, Command.Handler handler, Command.Flag... flags) {
         Command command = new Command(List.of(syntax.split(" ")), handler, List.of(flags));
+        for (String word : command.unknownArguments()) {
+            IO.println("Warning: " + command.name() + " is not routed by " + word + ". Call it key, or add it to NOT_KEYS.");
+        }
         table.put(command.name(), command);
     }
 
