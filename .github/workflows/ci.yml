@@ -12,8 +12,8 @@ jobs:
   verify:
     if: vars.READIS_CI == 'true'
     runs-on: ubuntu-24.04
-    # .ci/run takes about an hour on two cores.
-    timeout-minutes: 90
+    # .ci/run takes about 70 minutes on two cores.
+    timeout-minutes: 105
     steps:
       - uses: actions/checkout@v5
         with:

@@ -96,16 +96,22 @@ final class HandoutCheck {
     private boolean passes(List<String> ids) throws IOException, InterruptedException, ExecutionException {
         List<Exercise> exercises = ids.isEmpty() ? course.exercises() : ids.stream().map(course::exercise).toList();
         unpack();
-        boolean passed = report("the solutions pass quietly under Maven", () -> solutions(exercises));
+        boolean passed = reportWithRetry("the solutions pass quietly under Maven", () -> solutions(exercises));
         // The last exercises take longest.
         List<Callable<Boolean>> cards = exercises.reversed().stream().<Callable<Boolean>>map(exercise ->
-                () -> report(exercise.id() + " has the repository's card", () -> cards(exercise))).toList();
+                () -> reportWithRetry(exercise.id() + " has the repository's card", () -> cards(exercise))).toList();
         try (ExecutorService workers = Executors.newFixedThreadPool(JOBS)) {
             for (Future<Boolean> same : workers.invokeAll(cards)) {
                 passed &= same.get();
             }
         }
         return report("the seed determines the inputs", () -> seeds(course.exercises().getFirst())) && passed;
+    }
+
+    /// A fault of the handout repeats, because all inputs are seeded. A warning about a download does not, nor does a time
+    /// limit that a busy machine reached.
+    private static boolean reportWithRetry(String claim, Runnable check) {
+        return report(claim, check) || report(claim + ", at the second try", check);
     }
 
     /// @param check throws a [KitException] if the claim is false
