@@ -64,6 +64,8 @@ public final class Snapshot implements ChangeGuard {
     private static final int MOST_PENDING_COPIED = 10_000;
     /// A value of this memory usage takes up to a millisecond to encode.
     private static final int SMALLEST_AWAITED = 128 * 1024;
+    /// Up to this memory usage a copy stops all clients only briefly, while the writer might wait for seconds.
+    private static final int LARGEST_QUICK_COPY = 2 * 1024 * 1024;
 
     private final SnapshotFormat format;
     private final List<Part> parts;
@@ -235,7 +237,7 @@ public final class Snapshot implements ChangeGuard {
         }
         if (awaited.contains(entry)) {
             long weight = contents.value(key).orElseThrow().weight();
-            return isCheaperToCopy(weight) && !hasRoomToWait(weight, spareHeap.getAsLong());
+            return isCheaperToCopy(weight) && (weight <= LARGEST_QUICK_COPY || !hasRoomToWait(weight, spareHeap));
         }
         return pieces.isOver() || !unfinished.equals(Optional.of(entry));
     }
@@ -246,9 +248,9 @@ public final class Snapshot implements ChangeGuard {
         return !pieces.isOver() && weight < unfinishedWeight && weight <= sink.size();
     }
 
-    /// A copy stops all clients, so it is avoided while both values fit into the heap, encoded.
-    private boolean hasRoomToWait(long weight, long spareHeap) {
-        return Math.max(0, unfinishedWeight - sink.length()) + weight <= spareHeap;
+    /// A large copy stops all clients, so it is avoided while both values fit into the heap, encoded.
+    private boolean hasRoomToWait(long weight, LongSupplier spareHeap) {
+        return Math.max(0, unfinishedWeight - sink.length()) + weight <= spareHeap.getAsLong();
     }
 
     private static boolean isSlowToSave(Value value) {

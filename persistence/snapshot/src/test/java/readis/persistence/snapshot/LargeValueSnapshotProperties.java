@@ -25,8 +25,7 @@ import readis.storage.strings.StringValue;
 /// Values of several pieces change before, while and after the snapshot writes them.
 class LargeValueSnapshotProperties {
 
-    private static final String FILLER = new Random(1).ints(2000, 'a', 'z')
-            .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
+    private static final String FILLER = filler(1);
 
     /// A change of the key `announced` is prepared, the snapshot takes `steps`, and then `command` runs.
     record Turn(String announced, int steps, String command) {
@@ -93,23 +92,16 @@ class LargeValueSnapshotProperties {
         assertThat(snapshot.written()).isZero();
     }
 
-    /// The target takes nothing, as a slow replica would, while a much larger list is partly written. The heap is full.
+    /// The value is quick to copy, so the spare heap does not matter.
     @Property
     @Law("PER-45")
-    void waitingBuffersLittleMoreThanTheAwaitedValue(@ForAll("slowKeys") String key) {
+    void waitingBuffersLittleMoreThanTheAwaitedValue(@ForAll("slowKeys") String key, @ForAll boolean isHeapFull) {
         Conversation client = filled();
-        for (int i = 0; i < 1000; i++) {
-            client.ask("RPUSH list " + FILLER);
-        }
+        push(client, 1000);
         Map<String, Conversation.Held> moment = client.contents();
         long weight = client.keyspace().databases().getFirst().peek(Bytes.of(key)).orElseThrow().weight();
-        Snapshot snapshot = begin(client);
-        client.ask("RPOP list");
-        snapshot.step();
 
-        while (!prepare(key, client, snapshot)) {
-            snapshot.step();
-        }
+        Snapshot snapshot = awaitBehindTheList(client, key, isHeapFull ? 0 : Long.MAX_VALUE);
         client.ask("DEL " + key);
 
         assertThat(snapshot.written()).isLessThan(2 * (int) weight);
@@ -122,21 +114,35 @@ class LargeValueSnapshotProperties {
     /// A copy would stop all clients. It shows as a value that is still unwritten when the change is allowed.
     @Property
     @Law("PER-45")
-    void whileTheHeapHasRoomTheAwaitedValueIsNotCopied(@ForAll("slowKeys") String key) {
+    void aLargeAwaitedValueIsCopiedOnlyIfTheHeapIsShort(@ForAll boolean isHeapShort) {
         Conversation client = filled();
-        for (int i = 0; i < 1000; i++) {
-            client.ask("RPUSH list " + FILLER);
+        push(client, 2000);
+        for (int i = 0; i < 1100; i++) {
+            client.ask("HSET hash " + i + " " + FILLER);
         }
+
+        Snapshot snapshot = awaitBehindTheList(client, "hash", isHeapShort ? 5_000_000 : 8_000_000);
+
+        assertThat(snapshot.hasUrgentWork()).isEqualTo(isHeapShort);
+    }
+
+    /// The elements differ, so that the encoded list is not compressed.
+    private static void push(Conversation client, int elements) {
+        for (int i = 0; i < elements; i++) {
+            client.ask("RPUSH list " + filler(i));
+        }
+    }
+
+    /// Steps until `key` may change. The list is partly written, and the target takes nothing, as a slow replica would.
+    private static Snapshot awaitBehindTheList(Conversation client, String key, long spareHeap) {
         Snapshot snapshot = begin(client);
         client.ask("RPOP list");
         snapshot.step();
-
         Contents contents = client.keyspace().databases().getFirst().contents();
-        while (!snapshot.prepareChange(contents, Bytes.of(key), () -> 3_000_000 - snapshot.written())) {
+        while (!snapshot.prepareChange(contents, Bytes.of(key), () -> spareHeap - snapshot.written())) {
             snapshot.step();
         }
-
-        assertThat(snapshot.hasUrgentWork()).isFalse();
+        return snapshot;
     }
 
     private static void take(Turn turn, Conversation client, Snapshot snapshot) {
@@ -155,6 +161,11 @@ class LargeValueSnapshotProperties {
         Snapshot snapshot = new Snapshot(client.keyspace(), Archive.format(client));
         client.keyspace().guardBy(snapshot);
         return snapshot;
+    }
+
+    private static String filler(int seed) {
+        return new Random(seed).ints(2000, 'a', 'z')
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
     }
 
     private static Conversation filled() {

@@ -49,8 +49,13 @@ public final class JvmMetrics implements ProcessMetrics {
         return Runtime.getRuntime().maxMemory();
     }
 
+    /// An eighth of the heap is left to the collector.
     @Override
-    public long heapUsed() {
+    public long spareHeap() {
+        return heapLimit() - heapLimit() / 8 - heapUsed();
+    }
+
+    private long heapUsed() {
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 

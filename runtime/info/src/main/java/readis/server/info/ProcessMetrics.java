@@ -31,14 +31,9 @@ public interface ProcessMetrics {
     /// The maximum heap size in bytes.
     long heapLimit();
 
-    /// How many more bytes the heap can hold. Garbage counts as used, and an eighth of the heap is left to the collector.
+    /// How many more bytes the heap can hold. Garbage counts as used.
     default long spareHeap() {
-        return heapLimit() - heapLimit() / 8 - heapUsed();
-    }
-
-    /// The same as [Memory#allocated], without the cost of measuring the rest.
-    default long heapUsed() {
-        return memory().allocated();
+        return heapLimit() - memory().allocated();
     }
 
     /// The machine's memory in bytes, if known.
