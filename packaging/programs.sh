@@ -27,7 +27,8 @@ for option in $jvm_variables ${READIS_JAVA_OPTS:-}; do
         -Xms* | -XX:InitialHeapSize=* | -XX:MinHeapSize=*) checker_heap= ;;
         -XX:InitialTenuringThreshold=*) tenuring= ;;
         -Xminf* | -XX:MinHeapFreeRatio=*) min_free='' max_free='' ;;
-        -Xmaxf0 | -Xmaxf0.0* | -XX:MaxHeapFreeRatio=[0-4]) min_free=${min_free:+-XX:MinHeapFreeRatio=0} max_free='' ;;
+        -Xmaxf0 | -Xmaxf0.0* | -Xmaxf.0* | -XX:MaxHeapFreeRatio=[0-4])
+            min_free=${min_free:+-XX:MinHeapFreeRatio=0} max_free='' ;;
         -Xmaxf* | -XX:MaxHeapFreeRatio=*) max_free= ;;
         -Xshare:* | -XX:Shared*File=* | -XX:DumpLoadedClassList=* | -XX:ArchiveClassesAtExit=*) aot= ;;
         "$option" | *[!0-9]*?) ;;
@@ -69,8 +70,10 @@ system=$(uname -s)
 [ "$system" != Linux ] || server_flags="$server_flags -XX:+UseTransparentHugePages -XX:TrimNativeHeapInterval=5000"
 server_flags="$server_flags $repeated"
 
-# A client is too short-lived to benefit from the C2 compiler. It gets the user's options too, and so needs the same minimum.
-client_flags="$common_flags $serial $min_free -XX:TieredStopAtLevel=1 $repeated"
+# A client is too short-lived to benefit from the C2 compiler.
+client_flags="$common_flags $serial -XX:TieredStopAtLevel=1 $repeated"
+# The user's maximum may be below the JVM's default minimum.
+[ -n "$max_free" ] || client_flags="$min_free $client_flags"
 
 # Java decodes arguments and file names with the locale's charset: under LANG=C or a missing locale, it cannot open a folder
 # named `größe`. LANGUAGE would still translate the system's error texts. Not every macOS has C.UTF-8.
