@@ -48,11 +48,7 @@ final class ServerGroup {
             servers.forEach(EmbeddedServer::expectJump);
             change.run();
         } finally {
-            if (clock.isRunning()) {
-                clock.oneMillisecondAhead(() -> servers.forEach(EmbeddedServer::catchUp));
-            }
-            // Also after that, because servers cache the time, and a new deadline must not include the extra millisecond.
-            servers.forEach(EmbeddedServer::catchUp);
+            clock.oneMillisecondAhead(() -> servers.forEach(EmbeddedServer::catchUp));
         }
         awaitReplicas();
     }

@@ -9,6 +9,9 @@ import java.util.concurrent.TimeUnit;
 /// The system clock plus an offset, or a fixed instant while frozen. Connected servers share one.
 final class TestClock implements InstantSource {
 
+    /// For applications. It reads only [#instant], because [#millis] is ahead while a jump expires keys.
+    final InstantSource exact = this::instant;
+
     private Duration offset = Duration.ZERO;
     private Optional<Instant> frozenAt = Optional.empty();
     private boolean isAhead;
@@ -18,10 +21,10 @@ final class TestClock implements InstantSource {
         return base().plus(offset);
     }
 
-    /// The time by which servers expire keys. It differs from [#instant] only within [#oneMillisecondAhead].
+    /// The time by which servers expire keys. It differs from [#instant] only within [#oneMillisecondAhead], if running.
     @Override
     public synchronized long millis() {
-        return instant().toEpochMilli() + (isAhead ? 1 : 0);
+        return instant().toEpochMilli() + (isAhead && frozenAt.isEmpty() ? 1 : 0);
     }
 
     private Instant base() {
@@ -62,10 +65,6 @@ final class TestClock implements InstantSource {
         if (time.isBefore(Instant.EPOCH) || time.getEpochSecond() >= TimeUnit.MICROSECONDS.toSeconds(Long.MAX_VALUE)) {
             throw new IllegalArgumentException("Redis cannot represent " + time + ": use a year from 1970 to 290000");
         }
-    }
-
-    synchronized boolean isRunning() {
-        return frozenAt.isEmpty();
     }
 
     synchronized void freeze() {

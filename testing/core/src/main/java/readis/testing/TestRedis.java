@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -140,9 +139,7 @@ public final class TestRedis implements AutoCloseable {
 
     /// The server's clock in UTC, to share with the application under test.
     public Clock clock() {
-        // Only instant() is passed on, because the test clock's millis() is ahead while a jump expires keys.
-        InstantSource time = () -> group.clock().instant();
-        return time.withZone(ZoneOffset.UTC);
+        return group.clock().exact.withZone(ZoneOffset.UTC);
     }
 
     /// Runs a command without a client, to seed or inspect data: `call("HSET", "user:1", "age", 36)`.

@@ -96,6 +96,11 @@ class ClockMachineProperties {
         assertThat(time.minusMillis(50)).isBetween(before, Instant.now());
     }
 
+    @Example
+    void everyCallReturnsAnEqualClock() {
+        assertThat(REDIS.clock()).isEqualTo(REDIS.replicas().getFirst().clock());
+    }
+
     @Provide
     static Arbitrary<List<Step>> steps() {
         return Combinators.combine(Arbitraries.of(Action.class), Arbitraries.integers().between(1, 4)).as(Step::new)
