@@ -17,6 +17,10 @@
     <spring-boot-4.version>4.1.3</spring-boot-4.version>
     <!-- The version that Spring Boot 3 above uses. -->
     <spring-data-redis.version>3.5.13</spring-data-redis.version>
+    <!-- The parent's locale, and what keeps Netty and Mockito's agent for spies of final classes from printing warnings. -->
+    <test.jvm.options>
+      -Duser.language=ar -Duser.country=EG -XX:+EnableDynamicAgentLoading -Xshare:off --sun-misc-unsafe-memory-access=allow
+    </test.jvm.options>
   </properties>
 
   <dependencies>

@@ -89,9 +89,9 @@ final class ClientCheck implements BeanPostProcessor, SmartInitializingSingleton
         }
     }
 
-    /// Whether there have been clients, and all of them use database 0.
-    boolean hasSeenOnlyDatabaseZero() {
-        return databases.equals(Set.of(0));
+    /// The database of the clients so far, if all use the same.
+    Optional<Integer> onlyDatabase() {
+        return databases.size() == 1 ? databases.stream().findFirst() : Optional.empty();
     }
 
     private void checkUnknown(Object client, String bean) {

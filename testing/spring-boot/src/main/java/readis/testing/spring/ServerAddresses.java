@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import readis.testing.TestRedis;
 
 /// Decides whether an address leads to a test server, however it is spelled, without connecting.
@@ -19,20 +20,24 @@ final class ServerAddresses {
     /// @param address `host:port`, or the path of a Unix socket
     static boolean leadsTo(String address, TestRedis redis) {
         if (!address.matches(".+:\\d+")) {
-            return address.equals(setting(redis, "unixsocket"));
+            return setting(redis, "unixsocket").equals(Optional.of(address));
         }
         String host = address.substring(0, address.lastIndexOf(':'));
         if (address.endsWith(":" + redis.port())) {
             return host.equals(redis.host()) || host.equalsIgnoreCase("localhost")
-                    || isBound(host, List.of(setting(redis, "bind").split(" +", -1)));
+                    || isBound(host, List.of(setting(redis, "bind").orElse(redis.host()).split(" +", -1)));
         }
         return redis.replicas().stream().anyMatch(replica -> leadsTo(address, replica)) || redis.sentinels().stream()
                 .anyMatch(sentinel -> address.endsWith(":" + sentinel.port()) && isBound(host, List.of(sentinel.host())));
     }
 
-    /// The value of a setting of `redis`.
-    static String setting(TestRedis redis, String name) {
-        return String.valueOf(((Map<?, ?>) redis.call("CONFIG", "GET", name)).get(name));
+    /// The value of a setting of `redis`. Empty if the test has disabled CONFIG, as hosted services do.
+    static Optional<String> setting(TestRedis redis, String name) {
+        try {
+            return Optional.of(String.valueOf(((Map<?, ?>) redis.call("CONFIG", "GET", name)).get(name)));
+        } catch (IllegalStateException disabled) {
+            return Optional.empty();
+        }
     }
 
     /// A connection to the wildcard address goes to this machine.

@@ -38,13 +38,11 @@ import readis.testing.TestRedis;
     "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration"})
 public class TestRedisAutoConfiguration {
 
-    private static final int DEFAULT_DATABASES = 16;
-
     /// Closed with the application context. Beside a cluster it is a node of that, so that there is one data set.
     @Bean(destroyMethod = "close")
     @ConditionalOnMissingBean
     TestRedis testRedis(BeanFactory beans, EnvironmentOverride override) {
-        int databases = Math.max(DEFAULT_DATABASES, override.properties.databases().count());
+        int databases = override.properties.databases().count();
         return TestDeployment.cluster(beans).map(cluster -> cluster.nodes().getFirst())
                 .orElseGet(() -> TestRedis.builder().config("databases", String.valueOf(databases)).start());
     }
@@ -85,19 +83,16 @@ public class TestRedisAutoConfiguration {
     static BeanPostProcessor testRedisDatabase(ConfigurableListableBeanFactory beans, EnvironmentOverride override) {
         return overriding(TestRedis.class, redis -> {
             if (beans.getBeanNamesForType(TestRedis.class, true, false).length == 1) {
-                redis.useDatabase(override.properties.databases().primary(redis));
+                override.properties.databases().selectPrimary(redis);
             }
         });
     }
 
-    /// An application's own factory, or Redisson's YAML, may ignore the `database` property.
+    /// An application's own factory, or Redisson's YAML, may choose its database differently from Spring Boot.
     @Bean
-    SmartInitializingSingleton testRedisUnusedDatabase(ClientCheck check, ObjectProvider<TestDeployment> deployment) {
-        return () -> {
-            if (check.hasSeenOnlyDatabaseZero()) {
-                deployment.getObject().server().useDatabase(0);
-            }
-        };
+    SmartInitializingSingleton testRedisUnusedDatabase(ClientCheck check, EnvironmentOverride override) {
+        return () -> check.onlyDatabase().ifPresent(database ->
+                override.properties.databases().selectInstead(database, override.properties.deployment().server()));
     }
 
     @Bean

@@ -52,10 +52,11 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
             int database = databases.of(prefix + "url", redis);
             return database == 0 ? redis.uri() : redis.uri() + "/" + database;
         });
-        // Database 0 is not introduced, because it would replace the default of a placeholder.
+        // A value would replace the default of a placeholder, so one is introduced only to agree with Spring Boot's factory.
         values.put(prefix + "database", redis -> {
             int database = databases.of(prefix + "database", redis);
-            return database != 0 || isSet(prefix + "database") ? String.valueOf(database) : "";
+            boolean isIntroduced = database != 0 && prefix.equals(PREFIXES.getFirst());
+            return isIntroduced || isSet(prefix + "database") ? String.valueOf(database) : "";
         });
         values.put(prefix + "password", redis -> redis.password().orElse(""));
         values.put(prefix + "sentinel.master", redis -> redis.sentinels().stream().map(TestSentinel::masterName)
@@ -121,7 +122,7 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
         if (deployment == null) {
             boolean wantsCluster = PREFIXES.stream().anyMatch(prefix -> isSet(prefix + "cluster.nodes"));
             deployment = TestDeployment.in(getSource(), wantsCluster, databases);
-            deployment.server().useDatabase(deployment.database());
+            databases.selectPrimary(deployment.server());
         }
         return deployment;
     }

@@ -12,6 +12,7 @@ import readis.testing.TestRedis;
 /// different databases in production do not share keys in a test.
 final class WantedDatabases {
 
+    private static final int DEFAULT_COUNT = 16;
     private static final Pattern NUMBER = Pattern.compile("(?:.*://.*/)?(\\d{1,9})(?:\\?.*)?");
 
     /// In the order of precedence: Spring Boot prefers the URL.
@@ -21,9 +22,14 @@ final class WantedDatabases {
     WantedDatabases(Environment application, List<String> prefixes) {
         for (String prefix : prefixes) {
             for (String property : List.of(prefix + "url", prefix + "database")) {
-                Matcher number = NUMBER.matcher(application.resolvePlaceholders("${" + property + ":}").strip());
+                String value = application.resolvePlaceholders("${" + property + ":}").strip();
+                Matcher number = NUMBER.matcher(value);
                 if (number.matches()) {
-                    byProperty.put(property, Integer.valueOf(number.group(1)));
+                    byProperty.putIfAbsent(property, Integer.valueOf(number.group(1)));
+                } else if (value.contains("://") && prefix.equals(prefixes.getFirst())) {
+                    // Spring Boot takes a URL without a path for database 0, and clients that read `database` must agree.
+                    byProperty.put(property, 0);
+                    byProperty.put(prefix + "database", 0);
                 }
             }
         }
@@ -31,7 +37,7 @@ final class WantedDatabases {
 
     /// How many databases a server needs to have all of them.
     int count() {
-        return byProperty.values().stream().reduce(0, Math::max) + 1;
+        return byProperty.values().stream().reduce(DEFAULT_COUNT - 1, Math::max) + 1;
     }
 
     /// The database of Spring Boot's connection factory.
@@ -44,10 +50,35 @@ final class WantedDatabases {
         return byProperty.containsKey(property) ? onServer(byProperty.get(property), redis) : primary(redis);
     }
 
+    /// Makes [TestRedis#call] use the primary database.
+    void selectPrimary(TestRedis redis) {
+        change(redis, 0, primary(redis));
+    }
+
+    /// Makes it use `database` instead, if that is 0 or a property names it.
+    void selectInstead(int database, TestRedis redis) {
+        if (database == 0 || byProperty.containsValue(database)) {
+            change(redis, primary(redis), onServer(database, redis));
+        }
+    }
+
+    /// The keys that the test has seeded so far are copied, unless it has seeded the new database itself.
+    private static void change(TestRedis redis, int from, int to) {
+        if (from == to) {
+            return;
+        }
+        String filled = redis.call("INFO", "keyspace").toString();
+        if (filled.contains("db" + from + ":") && !filled.contains("db" + to + ":")) {
+            redis.useDatabase(from);
+            ((List<?>) redis.call("KEYS", "*")).forEach(key -> redis.call("COPY", key, key, "DB", to));
+        }
+        redis.useDatabase(to);
+    }
+
     /// Returns 0 for a database that the server lacks, as a cluster lacks all others.
     private static int onServer(int wanted, TestRedis redis) {
-        boolean exists = wanted != 0 && ServerAddresses.setting(redis, "cluster-enabled").equals("no")
-                && wanted < Integer.parseInt(ServerAddresses.setting(redis, "databases"));
+        boolean exists = wanted != 0 && ServerAddresses.setting(redis, "cluster-enabled").orElse("no").equals("no")
+                && wanted < ServerAddresses.setting(redis, "databases").map(Integer::valueOf).orElse(DEFAULT_COUNT);
         return exists ? wanted : 0;
     }
 }

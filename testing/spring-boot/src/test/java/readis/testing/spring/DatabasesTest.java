@@ -6,12 +6,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
 import org.springframework.boot.autoconfigure.data.redis.RedisProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import readis.testing.TestCluster;
@@ -85,9 +87,68 @@ class DatabasesTest {
                 .run(context -> assertThat(context.getBean(StringRedisTemplate.class).hasKey("seeded")).isTrue());
     }
 
+    private static TestRedis seededIn(int... databases) {
+        TestRedis redis = TestRedis.start();
+        for (int database : databases) {
+            redis.call("SELECT", database);
+            redis.call("SET", "seeded in " + database, "yes");
+        }
+        return redis;
+    }
+
+    @Test
+    void theApplicationSeesWhatTheServersOwnBeanHasSeeded() {
+        inDatabaseOne.withBean(TestRedis.class, () -> seededIn(0)).run(context ->
+                assertThat(context.getBean(StringRedisTemplate.class).keys("*")).containsExactly("seeded in 0"));
+        inDatabaseOne.withBean(TestRedis.class, () -> seededIn(0, 1)).run(context ->
+                assertThat(context.getBean(StringRedisTemplate.class).keys("*")).containsExactly("seeded in 1"));
+    }
+
+    @Test
+    void theTestsOwnSelectIsKept() {
+        application.withBean(TestRedis.class, () -> seededIn(2))
+                .run(context -> assertThat(context.getBean(TestRedis.class).call("GET", "seeded in 2")).isEqualTo("yes"));
+    }
+
+    static class OwnFactory {
+
+        @Bean
+        LettuceConnectionFactory factory(RedisProperties properties, @Value("${shop.database}") int database) {
+            RedisStandaloneConfiguration own = new RedisStandaloneConfiguration(properties.getHost(), properties.getPort());
+            own.setDatabase(database);
+            return new LettuceConnectionFactory(own);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop.database=0, spring.data.redis.database=1",
+        "shop.database=${spring.data.redis.database}, spring.data.redis.url=redis://redis.example:6379/2"})
+    void theTestAndItsSeedsFollowTheOnlyFactory(String own, String boot) {
+        inDatabaseOne.withPropertyValues(own, boot).withUserConfiguration(Seeder.class, OwnFactory.class).run(context -> {
+            context.getBean(StringRedisTemplate.class).rename("seeded", "renamed");
+            assertThat(context.getBean(TestRedis.class).call("GET", "renamed")).isEqualTo("yes");
+        });
+    }
+
+    @Test
+    void aUrlWithoutAPathMeansDatabaseZeroAsInSpringBoot() {
+        inDatabaseOne.withPropertyValues("spring.data.redis.url=redis://redis.example:6379")
+                .run(context -> assertUses(0, context));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SELECT, 0", "CONFIG, 1"})
+    void theServerMayLackACommand(String command, int database) {
+        application.withPropertyValues("spring.data.redis.database=" + database)
+                .withBean(TestRedis.class, () -> TestRedis.builder().config("rename-command", command, "").start())
+                .run(context -> assertUses(database, context));
+    }
+
     @Test
     void theDefaultOfAPlaceholderIsKept() {
         application.run(context ->
+                assertThat(context.getEnvironment().resolvePlaceholders("${spring.data.redis.database:2}")).isEqualTo("2"));
+        inDatabaseOne.run(context ->
                 assertThat(context.getEnvironment().resolvePlaceholders("${spring.redis.database:2}")).isEqualTo("2"));
     }
 

@@ -113,7 +113,7 @@ class OwnConnectionFactoryTest {
             TestRedis redis = context.getBean(TestRedis.class);
             RedisProperties bound = context.getBean(RedisProperties.class);
             assertThat(bound).extracting("host", "port", "url", "ssl.enabled")
-                    .containsExactly(redis.host(), redis.port(), redis.uri() + "/3", false);
+                    .containsExactly(redis.host(), redis.port(), redis.uri(), false);
             assertThat(bound).extracting("username", "password", "sentinel", "cluster", "ssl.bundle").containsOnlyNulls();
             assertThat(context.getEnvironment().getProperty("spring.data.redis.sentinel.nodes[0]")).isEmpty();
             assertThat(context.getEnvironment().resolvePlaceholders("${spring.redis.port} ${spring.redis.password:unset}"))

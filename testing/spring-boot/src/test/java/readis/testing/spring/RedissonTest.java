@@ -1,9 +1,10 @@
 package readis.testing.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.CALLS_REAL_METHODS;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.verifyNoInteractions;
+import static org.mockito.Mockito.withSettings;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.MockMakers;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
@@ -96,6 +98,12 @@ class RedissonTest {
             assertThat(context).hasSingleBean(RedissonConnectionFactory.class);
             verifyNoInteractions(mock);
         });
+    }
+
+    /// Redisson's clients are final classes, which only the inline mock maker can spy on.
+    private static Object spy(Object client) {
+        return mock(client.getClass(),
+                withSettings().mockMaker(MockMakers.INLINE).spiedInstance(client).defaultAnswer(CALLS_REAL_METHODS));
     }
 
     @Test
