@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -58,8 +59,18 @@ final class CsvFile {
 
     /// The records; none if the file cannot be parsed with this separator.
     List<CsvRecord> records(char separator) {
+        return records(text(), separator);
+    }
+
+    /// The line in which a record starts whose quote is never closed. The parser takes the rest of the file for its cell.
+    Optional<Long> unclosedQuote(char separator) {
+        return records(text() + "\n\0", separator).reversed().stream().limit(1)
+                .filter(last -> !last.getField(0).equals("\0")).map(CsvRecord::getStartingLineNumber).findFirst();
+    }
+
+    private static List<CsvRecord> records(String text, char separator) {
         try (CsvReader<CsvRecord> reader = CsvReader.builder().fieldSeparator(separator).allowExtraFields(true)
-                .allowMissingFields(true).allowExtraCharsAfterClosingQuote(true).ofCsvRecord(text())) {
+                .allowMissingFields(true).allowExtraCharsAfterClosingQuote(true).ofCsvRecord(text)) {
             return reader.stream().toList();
         } catch (CsvParseException | IOException anotherSeparator) {
             return List.of();

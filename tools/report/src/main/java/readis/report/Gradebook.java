@@ -72,6 +72,11 @@ record Gradebook(CsvFile file, Table table, int idColumn, List<Integer> nameColu
     }
 
     private void validate() throws IOException {
+        Optional<Long> unclosed = file.unclosedQuote(table.separator());
+        if (unclosed.isPresent()) {
+            throw new IOException("line %s has a quote that is never closed. Close it, or delete it"
+                    .formatted(unclosed.get()));
+        }
         String heading = heading(idColumn);
         Map<String, Long> lines = new HashMap<>();
         for (Row row : table.rows()) {

@@ -106,7 +106,9 @@ final class Matching {
         } else if (!numbered.isEmpty() && (!named.isEmpty() || column.orElseThrow().isReliable())) {
             return new Certain(numbered, "by the number in '%s'".formatted(column.orElseThrow().heading()));
         }
-        return named.size() == 1 ? new Certain(named, "by name or ID") : new Ambiguous(named);
+        boolean isByUsername = label.platform() == Platform.BRIGHTSPACE && gradebook.nameColumns().isEmpty();
+        return named.size() == 1 ? new Certain(named, isByUsername ? "by a username that spells the name" : "by name or ID")
+                : new Ambiguous(named);
     }
 
     private static boolean contradict(List<Row> some, List<Row> others) {

@@ -21,6 +21,7 @@ final class NameIndex {
     private final Map<String, List<Row>> knownIds;
     private final Map<String, List<Row>> otherIds;
     private final Map<String, List<Row>> names;
+    private final Map<String, List<Row>> usernames;
     private final List<Column> columns;
 
     /// A column, with its rows by the [key][Table#key] of their cell.
@@ -45,6 +46,8 @@ final class NameIndex {
         knownIds = ids(table.knownIdColumns());
         otherIds = ids(Gradebook.columnsLikeIds(table).toList());
         names = index(row -> spellings(gradebook.name(row)));
+        usernames = index(row -> table.knownIdColumns().stream()
+                .map(column -> Table.key(row.cell(column).replaceFirst("@.*", ""))));
         columns = table.columns().map(this::column).toList();
     }
 
@@ -67,9 +70,24 @@ final class NameIndex {
             return switch (label.platform()) {
                 case NONE -> Stream.of(find(knownIds, id), find(names, Table.key(name)), find(otherIds, id));
                 case BLACKBOARD -> Stream.of(find(knownIds, id), find(otherIds, id));
-                case CANVAS, MOODLE, BRIGHTSPACE -> Stream.of(find(names, Table.key(name)));
+                case CANVAS, MOODLE -> Stream.of(find(names, Table.key(name)));
+                case BRIGHTSPACE -> Stream.of(names.isEmpty() ? byUsername(name) : find(names, Table.key(name)));
             };
         }).filter(found -> !found.isEmpty()).findFirst().orElse(List.of());
+    }
+
+    /// Brightspace's folders have only names, and its roster may have none. Ida Voss is then `ivoss` or `ida.voss`, but
+    /// ambiguous if another username could be hers too, such as `ivoss2` or `imvoss`.
+    private List<Row> byUsername(String name) {
+        List<String> words = Stream.of(name.split(" ")).map(Table::key).toList();
+        if (words.size() < 2 || words.contains("")) {
+            return List.of();
+        }
+        String initial = words.getFirst().substring(0, 1);
+        List<String> similar = usernames.keySet().stream()
+                .filter(username -> username.startsWith(initial) && username.contains(words.getLast())).toList();
+        return !similar.contains(initial + words.getLast()) && !similar.contains(String.join("", words)) ? List.of()
+                : similar.stream().flatMap(username -> usernames.get(username).stream()).distinct().toList();
     }
 
     boolean isInAnyCell(Label label) {

@@ -221,9 +221,17 @@ class MatchingTest {
     }
 
     @Test
-    void brightspaceNeedsNamesAndSaysSo() throws IOException {
-        assertThat(match("OrgDefinedId,Username\n#70417,#ivoss\n#70418,#bkim\n", "bkim", "index.html",
-                "52011-9034 - Ida Voss - Oct 5, 2026 1224 PM")).containsExactly("#ivoss=-", "#bkim=bkim");
+    void brightspaceWithoutNamesNeedsAUsernameThatOnlyOneStudentCouldHave() throws IOException {
+        String roster = "OrgDefinedId,Username\n#70417,#%s\n#70418,#%s\n";
+        String ida = "52011-9034 - Ida Voss - Oct 5, 2026 1224 PM";
+        assertThat(match(roster.formatted("ivoss", "bkim"), "bkim", "index.html", ida))
+                .containsExactly("#ivoss=" + ida, "#bkim=bkim");
+        assertThat(match(roster.formatted("ida.voss", "avoss"), ida)).containsExactly("#ida.voss=" + ida, "#avoss=-");
+        assertNoMarks(roster.formatted("ivoss", "ivoss2"), ida);
+        assertNoMarks(roster.formatted("ivoss", "imvoss"), ida);
+        assertNoMarks(roster.formatted("ivoss", "bkim"), ida, "52012-9034 - Ivan Voss - Oct 5, 2026 1224 PM");
+        assertNoMarks("Username,Last Name,First Name\n#ivoss,Voss,Ivan\n", ida);
+        assertNoMarks(roster.formatted("ivan.voss", "bkim"), ida);
         assertThat(list.matching().orElseThrow().advice()).contains("with Last Name and First Name");
     }
 

@@ -101,4 +101,10 @@ class UploadTest {
         assertThatThrownBy(() -> grade(upload, "Quiz", "ada")).hasMessageContaining("would overwrite the roster");
         assertThat(upload).hasContent("ID,Lab,Quiz\nada,70,\n");
     }
+
+    @Test
+    void aQuoteThatIsNeverClosedIsRefused() {
+        assertThatThrownBy(() -> grade(roster("ID,Name,Lab\nada,Ada,\nbob,\"Bo Kim,\ncy,Cy,\n"), "Lab", "bob"))
+                .hasMessageContaining("line 3 has a quote that is never closed");
+    }
 }
