@@ -69,7 +69,7 @@ class CheckCommandTest {
 
     @Test
     void aBuildRunsOncePerStudentInTheFolderOfTheFileThatItNames() throws IOException {
-        Files.writeString(Files.createDirectories(folder.resolve("class/ada/project")).resolve("build.sh"), "echo x >>built");
+        Files.writeString(Files.createDirectories(folder.resolve("class/ada/project")).resolve("build.sh"), "echo >>built");
         Files.writeString(folder.resolve("class/ada/scratch.c"), "");
         runClass(0, "sh build.sh", "--stage=qq0,la7", "--", "sh", "-c", "exit $((40 + $(wc -l <built)))");
         assertThat(Files.readString(folder.resolve("cards/ada/results.json")).split("exited with status 41", -1)).hasSize(3);
