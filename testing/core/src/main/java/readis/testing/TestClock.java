@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 final class TestClock implements InstantSource {
 
     /// For applications. It reads only [#instant], because [#millis] is ahead while a jump expires keys.
-    final InstantSource exact = this::instant;
+    final InstantSource exact = () -> instant();
 
     private Duration offset = Duration.ZERO;
     private Optional<Instant> frozenAt = Optional.empty();
