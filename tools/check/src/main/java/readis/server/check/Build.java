@@ -16,7 +16,6 @@ record Build(String command, Path folder, Duration timeout) {
 
     /// A compiler's first error matters most, and a build tool's last.
     private static final int FIRST_LINES = 40;
-    private static final int LAST_LINES = 15;
     private static final int MAX_LINE_LENGTH = 300;
     private static final int MAX_OUTPUT_BYTES = 1 << 20;
     private static final int NOT_EXECUTABLE = 126;
@@ -34,13 +33,16 @@ record Build(String command, Path folder, Duration timeout) {
         int status;
         try (ChildProcess process = ChildProcess.start(List.of("/bin/sh", "-c", command), folder, output)) {
             Deadline deadline = Deadline.after(timeout);
-            while (process.exitStatus().isEmpty()) {
-                if (!deadline.allowsRetry()) {
-                    throw new IOException("the build did not end " + deadline.within() + ". If it needs longer, "
-                            + "raise --timeout");
-                }
+            boolean hasTime = true;
+            while (hasTime && process.exitStatus().isEmpty()) {
+                hasTime = deadline.allowsRetry();
             }
-            status = process.exitStatus().orElseThrow();
+            // Ctrl-C also terminates the compiler, which may then exit with any status.
+            if (Thread.currentThread().isInterrupted()) {
+                throw new IOException("the build was interrupted");
+            }
+            status = process.exitStatus().orElseThrow(() ->
+                    new IOException("the build did not end " + deadline.within() + ". If it needs longer, raise --timeout"));
         }
         if (status == 0) {
             return Optional.empty();
@@ -53,10 +55,11 @@ record Build(String command, Path folder, Duration timeout) {
         return Optional.of(text);
     }
 
-    /// What the build prints, up to a limit.
+    /// The beginning and the end of what the build prints.
     private static final class Output extends OutputStream {
 
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        private final RecentOutput end = new RecentOutput();
 
         @Override
         public void write(int value) {
@@ -66,15 +69,17 @@ record Build(String command, Path folder, Duration timeout) {
         @Override
         public void write(byte[] more, int offset, int length) {
             bytes.write(more, offset, Math.min(length, MAX_OUTPUT_BYTES - bytes.size()));
+            end.write(more, offset, length);
         }
 
         String text() {
             List<String> lines = bytes.toString(StandardCharsets.UTF_8).stripTrailing().lines().map(RecentOutput::plain)
                     .map(line -> line.length() <= MAX_LINE_LENGTH ? line : line.substring(0, MAX_LINE_LENGTH) + "...")
                     .toList();
-            return lines.size() <= FIRST_LINES + LAST_LINES ? String.join("\n", lines)
-                    : String.join("\n", lines.subList(0, FIRST_LINES)) + "\n...\n"
-                            + String.join("\n", lines.subList(lines.size() - LAST_LINES, lines.size()));
+            if (lines.size() <= FIRST_LINES + RecentOutput.MAX_LINES && bytes.size() < MAX_OUTPUT_BYTES) {
+                return String.join("\n", lines);
+            }
+            return String.join("\n", lines.stream().limit(FIRST_LINES).toList()) + "\n...\n" + end.text().stripTrailing();
         }
     }
 }

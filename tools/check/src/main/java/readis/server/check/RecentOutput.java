@@ -8,7 +8,7 @@ import java.util.List;
 /// The end of what the program printed, in a ring buffer. Thread-safe.
 final class RecentOutput extends OutputStream {
 
-    private static final int MAX_LINES = 15;
+    static final int MAX_LINES = 15;
 
     private final byte[] ring = new byte[2048];
     private long written;

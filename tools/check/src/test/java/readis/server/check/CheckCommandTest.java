@@ -104,6 +104,27 @@ class CheckCommandTest {
     }
 
     @Test
+    void anInterruptedBuildIsNeitherTooSlowNorWrong() {
+        for (String command : List.of("sleep 600", "exit 1")) {
+            Thread.currentThread().interrupt();
+            try {
+                assertThatIOException().isThrownBy(new Build(command, folder, Duration.ofMinutes(1))::run)
+                        .withMessage("the build was interrupted");
+            } finally {
+                Thread.interrupted();
+            }
+        }
+    }
+
+    @Test
+    void theLastLineOfAFloodIsKept() throws IOException {
+        for (String flood : List.of("yes note | head -c 2000000", "head -c 2000000 /dev/zero")) {
+            Build build = new Build("echo first; " + flood + "; echo; echo last; exit 1", folder, Duration.ofMinutes(1));
+            assertThat(build.run().orElseThrow()).startsWith("first\n").endsWith("\nlast").hasSizeLessThan(3000);
+        }
+    }
+
+    @Test
     void aStudentWhoseBuildFailsSeesTheMessageAndNoStageRuns() {
         assertThat(run(1, "--results=" + folder, "--build=echo A.java:1: error: oops; exit 1", "--", "true"))
                 .contains("does not compile: A.java:1: error: oops").doesNotContain("jm1");
