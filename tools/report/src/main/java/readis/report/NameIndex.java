@@ -77,15 +77,17 @@ final class NameIndex {
     }
 
     /// Brightspace's folders have only names, and its roster may have none. Ida Voss is then `ivoss` or `ida.voss`, but
-    /// ambiguous if another username could be hers too, such as `ivoss2` or `imvoss`.
+    /// ambiguous if another username could be hers too, such as `ivoss2`, `imvoss`, `voss2` or `idav`.
     private List<Row> byUsername(String name) {
         List<String> words = Stream.of(name.split(" ")).map(Table::key).toList();
         if (words.size() < 2 || words.contains("")) {
             return List.of();
         }
         String initial = words.getFirst().substring(0, 1);
+        String shortened = words.getFirst() + words.getLast().charAt(0);
         List<String> similar = usernames.keySet().stream()
-                .filter(username -> username.startsWith(initial) && username.contains(words.getLast())).toList();
+                .filter(username -> (username.startsWith(initial) && username.contains(words.getLast()))
+                        || username.startsWith(words.getLast()) || username.startsWith(shortened)).toList();
         return !similar.contains(initial + words.getLast()) && !similar.contains(String.join("", words)) ? List.of()
                 : similar.stream().flatMap(username -> usernames.get(username).stream()).distinct().toList();
     }

@@ -229,6 +229,8 @@ class MatchingTest {
         assertThat(match(roster.formatted("ida.voss", "avoss"), ida)).containsExactly("#ida.voss=" + ida, "#avoss=-");
         assertNoMarks(roster.formatted("ivoss", "ivoss2"), ida);
         assertNoMarks(roster.formatted("ivoss", "imvoss"), ida);
+        assertNoMarks(roster.formatted("ivoss", "voss2"), ida);
+        assertNoMarks(roster.formatted("ivoss", "idav"), ida);
         assertNoMarks(roster.formatted("ivoss", "bkim"), ida, "52012-9034 - Ivan Voss - Oct 5, 2026 1224 PM");
         assertNoMarks("Username,Last Name,First Name\n#ivoss,Voss,Ivan\n", ida);
         assertNoMarks(roster.formatted("ivan.voss", "bkim"), ida);
