@@ -72,8 +72,13 @@ public final class BookCommand implements Callable<Integer> {
             out.printf("%s exists, and was left as it is%n", script);
         }
         out.printf("written; compile and run it with:%n  javac -d %s %s%s*.java%n  %s%n",
-                folder.resolve("classes"), folder, File.separator, script);
+                forShell(folder.resolve("classes")), forShell(folder), File.separator, forShell(script));
         return CommandLine.ExitCode.OK;
+    }
+
+    private static String forShell(Path path) {
+        String text = path.toString();
+        return text.matches("[\\w./-]*") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     private void write(Optional<Chromium> printer) throws IOException, InterruptedException {

@@ -220,6 +220,12 @@ class ProgramTest {
     }
 
     @Test
+    void thePrintedCommandsQuoteAFolderWithASpace() {
+        assertThat(book("--program", "01", root.resolve("my tiny").toString())).isZero();
+        assertThat(output.toString()).contains("my tiny/classes' '", "my tiny'/*.java", "my tiny/run.sh'");
+    }
+
+    @Test
     void theReadersOwnScriptIsKept() throws IOException {
         Path mine = Files.writeString(Files.createDirectory(root.resolve("out")).resolve("run.sh"), "mine");
         assertThat(program("01")).isZero();
