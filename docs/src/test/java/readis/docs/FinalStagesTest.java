@@ -64,6 +64,8 @@ class FinalStagesTest {
             yt91 | Master | lastAcks.replace( | lastAcks.put( | > REPLCONF ACK 0
             yt91 | Strings | flush(), Command.Flag.WRITE | flush() | NOREPLICAS
             yt91 | Store | fruitless < 100 | true | RANDOMKEY
+            yt91 | Deadlines | return Resp.integer(expiring | store.dropEffects(); return Resp.integer(expiring | PERSIST
+            yt92 | Cluster | find(key).isEmpty() | all().stream().noneMatch(entry -> entry.key().equals(key)) | ASK
             yt92 | Cluster | fields.length < 8 | fields.length < 9 | CLUSTER SETSLOT
             """)
     void aMistakeLosesTheStage(String id, String file, String text, String replacement, String shown) throws IOException {
