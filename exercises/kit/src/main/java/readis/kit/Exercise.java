@@ -72,6 +72,16 @@ public record Exercise(Path folder, String id, String title, Kind kind, String m
         return Manifest.list(folder, "given");
     }
 
+    /// The classes of the starter that a solution need not change, by full name.
+    List<String> optional() {
+        return Manifest.list(folder, "optional");
+    }
+
+    /// The main classes of other work that students keep in the folder that they hand in, by full name.
+    List<String> beside() {
+        return Manifest.list(folder, "beside");
+    }
+
     /// The earlier tasks whose tests this one runs too.
     List<Integer> needs(ExerciseTask task) {
         return Manifest.list(folder, "task." + task.number() + ".needs").stream().map(Integer::valueOf).toList();

@@ -78,7 +78,8 @@ record Grading(Course course, Exercise exercise, Optional<Overlay> overlay, long
                     : ScoreCard.uncompiled(exercise, intake.wrongPackages());
             List<CompileError> errors = card.errors().stream()
                     .map(error -> error.relativeTo(work.resolve(Intake.FOLDER))).toList();
-            return new ScoreCard(exercise, card.tasks(), errors, intake.notes());
+            List<String> notes = errors.isEmpty() ? intake.notes() : intake.notesAfterErrors();
+            return new ScoreCard(exercise, card.tasks(), errors, notes);
         } catch (Intake.Rejected rejected) {
             return ScoreCard.rejected(exercise, rejected.getMessage(), intake.notes());
         }

@@ -27,6 +27,7 @@ final class Intake {
     private final Exercise exercise;
     private final Submission trusted;
     private final List<StudentFile> unused = new ArrayList<>();
+    private final List<StudentFile> otherWork = new ArrayList<>();
     private final Map<String, String> accepted = new TreeMap<>();
     private final List<String> notes = new ArrayList<>();
     /// The classes of the starter that are missing or unchanged.
@@ -65,6 +66,7 @@ final class Intake {
             acceptStarterClass(starter);
         }
         notes.addAll(upload.notes(lacking));
+        setAsideOtherWork(upload.sources());
         unused.stream().collect(Collectors.groupingBy(this::whyUnused, LinkedHashMap::new,
                 Collectors.mapping(StudentFile::name, Collectors.toList())))
                 .forEach((reason, names) -> notes.addAll(SubmittedFiles.ignored(names, reason)));
@@ -76,6 +78,13 @@ final class Intake {
     /// What the card says about files that were missing, unchanged or ignored.
     List<String> notes() {
         return List.copyOf(notes);
+    }
+
+    /// The same for a submission that does not compile, perhaps because it calls a method of the student's other work.
+    List<String> notesAfterErrors() {
+        List<String> names = otherWork.stream().map(StudentFile::name).toList();
+        return Stream.concat(notes.stream(), SubmittedFiles.ignored(names,
+                "your code is compiled with the exercise's version of this program, not with yours").stream()).toList();
     }
 
     /// The errors to report instead of compiling: the compiler would blame these files' imports.
@@ -103,6 +112,17 @@ final class Intake {
         return Versions.of(type, starter, files, exercise.stub());
     }
 
+    /// Notes about files that every student hands in would bury those that matter.
+    private void setAsideOtherWork(List<StudentFile> files) {
+        List<StudentFile> reached = new ArrayList<>(files.stream()
+                .filter(file -> exercise.beside().stream().anyMatch(file::isNamedAfter)).toList());
+        for (int i = 0; i < reached.size(); i++) {
+            reached.addAll(files.stream().filter(reached.get(i)::uses).filter(file -> !reached.contains(file)).toList());
+        }
+        unused.stream().filter(reached::contains).forEach(otherWork::add);
+        unused.removeAll(otherWork);
+    }
+
     private String whyUnused(StudentFile file) {
         return reservedIn(file).map(type -> type + " cannot be replaced").orElse("the exercise's classes do not use it");
     }
@@ -119,8 +139,10 @@ final class Intake {
             return;
         }
         Optional<StudentFile> file = versions.graded();
-        versions.note().ifPresent(notes::add);
-        if (versions.changed().isEmpty()) {
+        if (!versions.changed().isEmpty()) {
+            versions.note().ifPresent(notes::add);
+        } else if (!exercise.optional().contains(type)) {
+            versions.note().ifPresent(notes::add);
             lacking.add(type);
         }
         if (file.isPresent()) {

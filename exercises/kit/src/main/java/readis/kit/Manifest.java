@@ -80,6 +80,7 @@ final class Manifest {
     private List<String> stub() {
         Set<String> classes = new TreeSet<>(list("stub"));
         classes.addAll(list("given"));
+        classes.addAll(list("optional"));
         for (ExerciseTask task : tasks()) {
             task.blank().forEach(method -> classes.add(Method.parse(method).file()));
         }

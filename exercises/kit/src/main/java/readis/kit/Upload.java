@@ -25,11 +25,13 @@ final class Upload {
     private static final Pattern IGNORED = Pattern.compile("/(\\.[^./]|target/|answer/src/|lib/starters/)");
 
     private final Map<String, StudentFile> sources = new TreeMap<>();
+    private final boolean hasOtherWork;
     private List<Entry> entries = List.of();
     private CourseCopy copy;
     private int totalBytes;
 
     private Upload(Exercise exercise) {
+        hasOtherWork = !exercise.beside().isEmpty();
         copy = new CourseCopy(exercise, List.of());
     }
 
@@ -98,6 +100,9 @@ final class Upload {
 
     private boolean isStudents(Entry entry) {
         String name = entry.name();
+        if (hasOtherWork && !sources.isEmpty() && name.matches("(?s).*\\.(class|jar|sh)")) {
+            return false;
+        }
         return !copy.exists() || entry.link().isPresent() || FileNames.isZip(name) || FileNames.isOtherArchive(name)
                 || (FileNames.isDocument(name) && !name.matches("(?s).*(\\.md|replays/[^/]*|/resources/.*)"));
     }

@@ -99,6 +99,25 @@ class IntakeTest {
     }
 
     @Test
+    void whatEveryStudentHandsInGetsNoNote() throws Exception {
+        toy.write(Manifest.FILE, Sources.read(toy.folder().resolve(Manifest.FILE))
+                + "optional = toy.Spare, toy.Absent\nbeside = Main\n");
+        toy.write("answer/src/main/java/toy/Spare.java", "package toy; class Spare { }");
+        toy.write("answer/src/main/java/toy/Absent.java", "package toy; class Absent { }");
+        submit("Counter.java", ANSWER);
+        submit("Spare.java", "package toy; class Spare { }");
+        submit("Main.java", "void main() { new toy.Server(); }");
+        submit("Server.java", "package toy; class Server { Store store; }");
+        submit("Store.java", "package toy; class Store { Server server; }");
+        submit("classes/Main.class", "");
+        submit("Forgotten.java", "package toy; class Forgotten { }");
+        assertThat(accept().files()).hasSize(4).containsKey("src/main/java/toy/Absent.java");
+        assertThat(intake.notes()).containsExactly("Ignored Forgotten.java: the exercise's classes do not use it.");
+        assertThat(intake.notesAfterErrors()).hasSize(2).last().asString()
+                .startsWith("Ignored Main.java, Server.java, Store.java: ");
+    }
+
+    @Test
     void trustedClassesCannotBeReplaced() throws Exception {
         submit("Counter.java", ANSWER.replace("return 1;", "CounterTest a; readis.storage.Dict b; Math c; return 1;"));
         submit("Mine.java", "package toy; class Mine { } class CounterTest { }");
