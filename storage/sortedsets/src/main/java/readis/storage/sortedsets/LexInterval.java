@@ -93,15 +93,21 @@ record LexInterval(Bound min, Bound max) implements Interval {
     /// Skips `start` and `offset` members in the given direction, and stops at the first one that is past the interval. As
     /// in Redis, the result is empty if the set seems to begin after the interval or to end before it.
     private Ranks walk(SortedSet set, int start, long offset, long count, boolean reverse) {
-        Predicate<Bytes> isInside = member -> !isPast(member, reverse);
-        if (countWhile(set, 0, 1, false, member -> !isPast(member, false)) == 0
-                || countWhile(set, 0, 1, true, member -> !isPast(member, true)) == 0
-                || countWhile(set, start, 1, reverse, isInside) == 0 || offset < 0 || offset >= set.size() - start) {
+        int last = set.size() - 1;
+        if (offset < 0 || offset > last - start || isBefore(memberAt(set, 0), 0) || isAfter(memberAt(set, last), 0)
+                || isPast(memberAt(set, reverse ? last - start : start), reverse)) {
             return new Ranks(0, 0);
         }
         int from = start + (int) offset;
-        Ranks ranks = new Ranks(from, from + countWhile(set, from, count < 0 ? set.size() : count, reverse, isInside));
+        int taken = countWhile(set, from, count < 0 ? set.size() : count, reverse, member -> !isPast(member, reverse));
+        Ranks ranks = new Ranks(from, from + taken);
         return reverse ? ranks.fromTheEnd(set.size()) : ranks;
+    }
+
+    private static Bytes memberAt(SortedSet set, int rank) {
+        Bytes[] found = new Bytes[1];
+        set.forEach(new Ranks(rank, rank + 1), false, (member, _) -> found[0] = member);
+        return found[0];
     }
 
     /// Whether a walk in this direction has left the interval at `member`.
