@@ -14,7 +14,7 @@ final class TestClock implements InstantSource {
 
     private Duration offset = Duration.ZERO;
     private Optional<Instant> frozenAt = Optional.empty();
-    private boolean isAhead;
+    private long earliestMillis;
 
     @Override
     public synchronized Instant instant() {
@@ -24,7 +24,7 @@ final class TestClock implements InstantSource {
     /// The time by which servers expire keys. It differs from [#instant] only within [#oneMillisecondAhead], if running.
     @Override
     public synchronized long millis() {
-        return instant().toEpochMilli() + (isAhead && frozenAt.isEmpty() ? 1 : 0);
+        return Math.max(instant().toEpochMilli(), earliestMillis);
     }
 
     private Instant base() {
@@ -57,7 +57,7 @@ final class TestClock implements InstantSource {
     }
 
     private synchronized void setAhead(boolean wanted) {
-        isAhead = wanted;
+        earliestMillis = wanted && frozenAt.isEmpty() ? instant().toEpochMilli() + 1 : 0;
     }
 
     /// Redis keeps times as microseconds since 1970 in 64 bits.
