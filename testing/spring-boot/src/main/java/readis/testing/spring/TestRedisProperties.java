@@ -52,12 +52,7 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
             int database = databases.of(prefix + "url", redis);
             return database == 0 ? redis.uri() : redis.uri() + "/" + database;
         });
-        // A value would replace the default of a placeholder, so one is introduced only to agree with Spring Boot's factory.
-        values.put(prefix + "database", redis -> {
-            int database = databases.of(prefix + "database", redis);
-            boolean isIntroduced = database != 0 && prefix.equals(PREFIXES.getFirst());
-            return isIntroduced || isSet(prefix + "database") ? String.valueOf(database) : "";
-        });
+        values.put(prefix + "database", redis -> String.valueOf(databases.of(prefix + "database", redis)));
         values.put(prefix + "password", redis -> redis.password().orElse(""));
         values.put(prefix + "sentinel.master", redis -> redis.sentinels().stream().map(TestSentinel::masterName)
                 .findFirst().orElse(""));
@@ -100,7 +95,9 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
     @Override
     public String getProperty(String key) {
         if (!values.containsKey(key)) {
-            return null;
+            // Spring looks up the whole text of a placeholder before its name.
+            String[] placeholder = key.split(":", 2);
+            return placeholder.length == 2 && keepsDefault(placeholder[0]) ? placeholder[1] : null;
         }
         boolean isSet = isSet(key);
         // A URL takes precedence over the other properties, so none is introduced.
@@ -108,6 +105,12 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
             return null;
         }
         return server().map(values.get(key)).filter(value -> isSet || !value.isEmpty()).orElse(null);
+    }
+
+    /// A placeholder's default may be a second client's database. It is replaced only to agree with Spring Boot's factory.
+    private boolean keepsDefault(String key) {
+        return values.containsKey(key) && key.endsWith(".database") && !isSet(key)
+                && (!key.startsWith(PREFIXES.getFirst()) || "0".equals(getProperty(key)));
     }
 
     private boolean isSet(String key) {

@@ -13,7 +13,8 @@ import readis.testing.TestRedis;
 final class WantedDatabases {
 
     private static final int DEFAULT_COUNT = 16;
-    private static final Pattern NUMBER = Pattern.compile("(?:.*://.*/)?(\\d{1,9})(?:\\?.*)?");
+    /// The server creates every database when it starts, so a number above 9,999 is ignored.
+    private static final Pattern NUMBER = Pattern.compile("(?:.*://.*/)?(\\d{1,4})(?:\\?.*)?");
 
     /// In the order of precedence: Spring Boot prefers the URL.
     private final Map<String, Integer> byProperty = new LinkedHashMap<>();

@@ -51,7 +51,8 @@ class DatabasesTest {
 
     @ParameterizedTest
     @CsvSource({"database=1, 1", "database=${REDIS_DATABASE_OF_SHOP:2}, 2", "database=20, 20", "database=${unset}, 0",
-        "url=redis://ann:a/1@redis.example:6379/4, 4", "url=redis://redis.example:6379, 0", "url=${unset}, 0"})
+        "url=redis://ann:a/1@redis.example:6379/4, 4", "url=redis://redis.example:6379, 0", "url=${unset}, 0",
+        "database=999999999, 0"})
     void theFactoryThePropertyAndTheTestAgree(String property, int database) {
         application.withPropertyValues("spring.data.redis." + property).run(context -> assertUses(database, context));
     }
@@ -144,12 +145,14 @@ class DatabasesTest {
                 .run(context -> assertUses(database, context));
     }
 
-    @Test
-    void theDefaultOfAPlaceholderIsKept() {
-        application.run(context ->
-                assertThat(context.getEnvironment().resolvePlaceholders("${spring.data.redis.database:2}")).isEqualTo("2"));
-        inDatabaseOne.run(context ->
-                assertThat(context.getEnvironment().resolvePlaceholders("${spring.redis.database:2}")).isEqualTo("2"));
+    @ParameterizedTest
+    @CsvSource({"timeout=1s, ${spring.data.redis.database}, 0", "timeout=1s, ${spring.data.redis.database:2}, 2",
+        "database=1, ${spring.data.redis.database:2}, 1", "url=redis://redis.example/3, ${spring.data.redis.database:0}, 3",
+        "database=1, ${spring.redis.database}, 1", "database=1, ${spring.redis.database:2}, 2",
+        "database=1, ${spring.redis.database:${spring.data.redis.database:0}}, 1"})
+    void aPlaceholderIsResolvedAndKeepsItsDefault(String property, String placeholder, String database) {
+        application.withPropertyValues("spring.data.redis." + property).run(context ->
+                assertThat(context.getEnvironment().resolveRequiredPlaceholders(placeholder)).isEqualTo(database));
     }
 
     @Test
