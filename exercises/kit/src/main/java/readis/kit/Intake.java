@@ -112,7 +112,7 @@ final class Intake {
         return Versions.of(type, starter, files, exercise.stub());
     }
 
-    /// Notes about files that every student hands in would bury those that matter.
+    /// Notes about files that every student hands in would hide the important ones.
     private void setAsideOtherWork(List<StudentFile> files) {
         List<StudentFile> reached = new ArrayList<>(files.stream()
                 .filter(file -> exercise.beside().stream().anyMatch(file::isNamedAfter)).toList());
