@@ -149,8 +149,12 @@ class TagsOnServersTest {
         }
     }
 
+    /// Waits for the snapshot first. A replica that joined it later would be dropped for the plain commands sent meanwhile.
     private static long streamedBytesOfTag(WireClient client, int replicas) {
-        Await.await(() -> client.call("INFO replication").toString().contains("connected_slaves:" + replicas));
+        Await.await(() -> {
+            String info = client.call("INFO replication").toString();
+            return info.contains("connected_slaves:" + replicas) && !info.contains("wait_bgsave");
+        });
         client.call("SETTAG k v other");
         long before = offset(client);
         client.call("TAG k t");
