@@ -185,7 +185,8 @@ class BrokenPromisesTest {
     @Rejects("SIM-11")
     void aSilentReplicaStaysGood() {
         assertCaught("aMasterLosesItsReplica", "despite min-replicas-to-write",
-                PlantedBug.in("MasterRole").replace("replica.lastReceived <= longest", "replica.lastReceived >= 0"));
+                PlantedBug.in("replication.MasterRole")
+                        .replace("replica.lastReceived <= longest", "replica.lastReceived >= 0"));
     }
 
     @Test
