@@ -80,6 +80,8 @@ public final class Snapshot implements ChangeGuard {
     private Optional<Reached> unfinished = Optional.empty();
     private long unfinishedWeight;
     private Pieces pieces = Pieces.NONE;
+    /// Whether a value has been copied since the last step. Copies alternate with steps, or their pauses would add up.
+    private boolean hasJustCopied;
     private boolean over;
     private final long keys;
     private long done;
@@ -145,6 +147,7 @@ public final class Snapshot implements ChangeGuard {
 
     /// Goes on by one entry, a piece of a large one, or a bucket with nothing in it.
     public void step() {
+        hasJustCopied = false;
         if (!pieces.isOver()) {
             pieces.next(sink);
         } else if (!awaited.isEmpty()) {
@@ -188,6 +191,7 @@ public final class Snapshot implements ChangeGuard {
             long weight = value.weight();
             if (weight >= SMALLEST_CAPTURED && hasCheapCopy(value) || !pieces.isOver() && weight < unfinishedWeight) {
                 captured.add(new Waiting(format.capture(part.database(), entry.key(), value, deadline), weight));
+                hasJustCopied |= isSlowToSave(value);
             } else {
                 pieces.finish(sink);
                 unfinished = Optional.of(entry);
@@ -237,7 +241,8 @@ public final class Snapshot implements ChangeGuard {
         }
         if (awaited.contains(entry)) {
             long weight = contents.value(key).orElseThrow().weight();
-            return isCheaperToCopy(weight) && (weight <= LARGEST_QUICK_COPY || !hasRoomToWait(weight, spareHeap));
+            boolean isQuick = weight <= LARGEST_QUICK_COPY && !hasJustCopied;
+            return isCheaperToCopy(weight) && (isQuick || !hasRoomToWait(weight, spareHeap));
         }
         return pieces.isOver() || !unfinished.equals(Optional.of(entry));
     }

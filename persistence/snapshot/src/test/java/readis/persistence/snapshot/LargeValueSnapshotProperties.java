@@ -126,6 +126,24 @@ class LargeValueSnapshotProperties {
         assertThat(snapshot.hasUrgentWork()).isEqualTo(isHeapShort);
     }
 
+    /// Other clients are served between steps, so a pipeline of such writes does not stop them for long.
+    @Property
+    @Law("PER-45")
+    void quickCopiesAlternateWithStepsUnlessTheHeapIsFull(@ForAll("slowKeys") String key, @ForAll boolean isHeapFull) {
+        Conversation client = filled();
+        push(client, 1000);
+        client.ask("COPY " + key + " twin");
+        long spareHeap = isHeapFull ? 0 : Long.MAX_VALUE;
+        Snapshot snapshot = awaitBehindTheList(client, key, spareHeap);
+        snapshot.step();
+        client.ask("DEL " + key);
+        Contents contents = client.keyspace().databases().getFirst().contents();
+
+        assertThat(snapshot.prepareChange(contents, Bytes.of("twin"), () -> spareHeap)).isEqualTo(isHeapFull);
+        snapshot.step();
+        assertThat(snapshot.prepareChange(contents, Bytes.of("twin"), () -> spareHeap)).isTrue();
+    }
+
     /// The elements differ, so that the encoded list is not compressed.
     private static void push(Conversation client, int elements) {
         for (int i = 0; i < elements; i++) {
