@@ -27,7 +27,7 @@ for option in $jvm_variables ${READIS_JAVA_OPTS:-}; do
         -Xms* | -XX:InitialHeapSize=* | -XX:MinHeapSize=*) checker_heap= ;;
         -XX:InitialTenuringThreshold=*) tenuring= ;;
         -Xminf* | -XX:MinHeapFreeRatio=*) min_free='' max_free='' ;;
-        -Xmaxf0 | -Xmaxf0.0* | -Xmaxf.0* | -XX:MaxHeapFreeRatio=[0-4])
+        -Xmaxf0 | -Xmaxf0.0* | -Xmaxf.0* | -XX:MaxHeapFreeRatio=0* | -XX:MaxHeapFreeRatio=[1-4])
             min_free=${min_free:+-XX:MinHeapFreeRatio=0} max_free='' ;;
         -Xmaxf* | -XX:MaxHeapFreeRatio=*) max_free= ;;
         -Xshare:* | -XX:Shared*File=* | -XX:DumpLoadedClassList=* | -XX:ArchiveClassesAtExit=*) aot= ;;

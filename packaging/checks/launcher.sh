@@ -4,7 +4,7 @@ step "the user's JVM options"
 for options in 'JAVA_TOOL_OPTIONS=-XX:+UseParallelGC -Xmx48m' '_JAVA_OPTIONS=-XX:+UseZGC -Xmx102400k' \
         'JDK_JAVA_OPTIONS=-Xshare:off -XX:MinHeapFreeRatio=20 -XX:InitialTenuringThreshold=7 -XX:+UseBiasedLocking' \
         READIS_JAVA_OPTS=-XX:MaxHeapFreeRatio=30 JAVA_TOOL_OPTIONS=-Xmaxf0.3 JAVA_TOOL_OPTIONS=-Xmaxf.03 \
-        'READIS_JAVA_OPTS=-XX:+UseParallelGC -XX:MaxHeapFreeRatio=3' \
+        'READIS_JAVA_OPTS=-XX:+UseParallelGC -XX:MaxHeapFreeRatio=3' READIS_JAVA_OPTS=-XX:MaxHeapFreeRatio=04 \
         READIS_JAVA_OPTS=-XX:GCPauseIntervalMillis=100; do
     env "$options" "$clone/readis" --version >/dev/null 2>&1 || fail "the server with $options"
     env "$options" "$clone/readis" cli --version >/dev/null 2>&1 || fail "the client with $options"
