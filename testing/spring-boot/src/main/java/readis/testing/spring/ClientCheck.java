@@ -89,9 +89,9 @@ final class ClientCheck implements BeanPostProcessor, SmartInitializingSingleton
         }
     }
 
-    /// The database of the clients so far, if all use the same.
-    Optional<Integer> onlyDatabase() {
-        return databases.size() == 1 ? databases.stream().findFirst() : Optional.empty();
+    /// The databases of the clients so far.
+    Set<Integer> databases() {
+        return Set.copyOf(databases);
     }
 
     private void checkUnknown(Object client, String bean) {

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
@@ -26,6 +28,8 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
 
     /// The second is the prefix of Spring Boot 2, which many applications still read themselves.
     private static final List<String> PREFIXES = List.of("spring.data.redis.", "spring.redis.");
+
+    private static final Pattern DATABASE_WITH_DEFAULT = Pattern.compile("(.*\\.database):(\\d{1,9})");
 
     private final Map<String, Function<TestRedis, String>> values = new HashMap<>();
     private final Set<String> setByApplication;
@@ -52,7 +56,7 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
             int database = databases.of(prefix + "url", redis);
             return database == 0 ? redis.uri() : redis.uri() + "/" + database;
         });
-        values.put(prefix + "database", redis -> String.valueOf(databases.of(prefix + "database", redis)));
+        values.put(prefix + "database", redis -> database(prefix + "database", redis));
         values.put(prefix + "password", redis -> redis.password().orElse(""));
         values.put(prefix + "sentinel.master", redis -> redis.sentinels().stream().map(TestSentinel::masterName)
                 .findFirst().orElse(""));
@@ -95,9 +99,7 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
     @Override
     public String getProperty(String key) {
         if (!values.containsKey(key)) {
-            // Spring looks up the whole text of a placeholder before its name.
-            String[] placeholder = key.split(":", 2);
-            return placeholder.length == 2 && keepsDefault(placeholder[0]) ? placeholder[1] : null;
+            return defaultDatabase(key).orElse(null);
         }
         boolean isSet = isSet(key);
         // A URL takes precedence over the other properties, so none is introduced.
@@ -107,10 +109,21 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
         return server().map(values.get(key)).filter(value -> isSet || !value.isEmpty()).orElse(null);
     }
 
-    /// A placeholder's default may be a second client's database. It is replaced only to agree with Spring Boot's factory.
-    private boolean keepsDefault(String key) {
-        return values.containsKey(key) && key.endsWith(".database") && !isSet(key)
-                && (!key.startsWith(PREFIXES.getFirst()) || "0".equals(getProperty(key)));
+    /// Beside other databases an unset one stays unset, as in production: its reader may have a default of its own.
+    private String database(String key, TestRedis redis) {
+        boolean hasValue = isSet(key) || databases.followsUrl(key) || databases.isOnlyZero();
+        return hasValue ? String.valueOf(databases.of(key, redis)) : "";
+    }
+
+    /// Spring looks up the whole text of a placeholder before its name. Answering that keeps the default of an unset
+    /// database, which may be a second client's.
+    private Optional<String> defaultDatabase(String placeholder) {
+        Matcher parts = DATABASE_WITH_DEFAULT.matcher(placeholder);
+        if (!parts.matches() || !values.containsKey(parts.group(1)) || isSet(parts.group(1))
+                || databases.followsUrl(parts.group(1))) {
+            return Optional.empty();
+        }
+        return server().map(redis -> String.valueOf(databases.ofDefault(Integer.parseInt(parts.group(2)), redis)));
     }
 
     private boolean isSet(String key) {

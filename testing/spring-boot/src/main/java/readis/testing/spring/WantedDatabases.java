@@ -1,8 +1,12 @@
 package readis.testing.spring;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.core.env.Environment;
@@ -15,19 +19,25 @@ final class WantedDatabases {
     private static final int DEFAULT_COUNT = 16;
     /// The server creates every database when it starts, so a number above 9,999 is ignored.
     private static final Pattern NUMBER = Pattern.compile("(?:.*://.*/)?(\\d{1,4})(?:\\?.*)?");
+    /// The database that was last selected here for [TestRedis#call]. A server may serve several contexts.
+    private static final Map<TestRedis, Integer> SELECTED = Collections.synchronizedMap(new WeakHashMap<>());
 
+    /// The prefix that Spring Boot reads. It ignores the others.
+    private final String boot;
     /// In the order of precedence: Spring Boot prefers the URL.
     private final Map<String, Integer> byProperty = new LinkedHashMap<>();
+    private final Set<Integer> defaults = ConcurrentHashMap.newKeySet();
 
     /// A value may have placeholders that only production can resolve, so those are no error.
     WantedDatabases(Environment application, List<String> prefixes) {
+        boot = prefixes.getFirst();
         for (String prefix : prefixes) {
             for (String property : List.of(prefix + "url", prefix + "database")) {
                 String value = application.resolvePlaceholders("${" + property + ":}").strip();
                 Matcher number = NUMBER.matcher(value);
                 if (number.matches()) {
                     byProperty.putIfAbsent(property, Integer.valueOf(number.group(1)));
-                } else if (value.contains("://") && prefix.equals(prefixes.getFirst())) {
+                } else if (value.contains("://") && prefix.equals(boot)) {
                     // Spring Boot takes a URL without a path for database 0, and clients that read `database` must agree.
                     byProperty.put(property, 0);
                     byProperty.put(prefix + "database", 0);
@@ -43,31 +53,55 @@ final class WantedDatabases {
 
     /// The database of Spring Boot's connection factory.
     int primary(TestRedis redis) {
-        return onServer(byProperty.values().stream().findFirst().orElse(0), redis);
+        return onServer(byProperty.getOrDefault(boot + "url", byProperty.getOrDefault(boot + "database", 0)), redis);
     }
 
-    /// The database that `property` names, or else the primary one.
+    /// The database that `property` names, or else the one that its readers use.
     int of(String property, TestRedis redis) {
-        return byProperty.containsKey(property) ? onServer(byProperty.get(property), redis) : primary(redis);
+        if (byProperty.containsKey(property)) {
+            return onServer(byProperty.get(property), redis);
+        }
+        return property.startsWith(boot) ? primary(redis) : 0;
+    }
+
+    /// Whether the URL gives a value to an unset `database` property, so that its readers agree with Spring Boot.
+    boolean followsUrl(String property) {
+        return property.startsWith(boot) && byProperty.getOrDefault(boot + "url", 0) != 0;
+    }
+
+    /// Whether the application names no other database than 0.
+    boolean isOnlyZero() {
+        return byProperty.values().stream().allMatch(database -> database == 0);
+    }
+
+    /// Notes the default of a placeholder as a database that the application names, and returns the one to use for it.
+    int ofDefault(int database, TestRedis redis) {
+        defaults.add(database);
+        return onServer(database, redis);
     }
 
     /// Makes [TestRedis#call] use the primary database.
     void selectPrimary(TestRedis redis) {
-        change(redis, 0, primary(redis));
+        select(primary(redis), redis);
     }
 
-    /// Makes it use `database` instead, if that is 0 or a property names it.
-    void selectInstead(int database, TestRedis redis) {
-        if (database == 0 || byProperty.containsValue(database)) {
-            change(redis, primary(redis), onServer(database, redis));
+    /// Makes it use the only database of the clients instead, if that is 0 or the application names it.
+    ///
+    /// @param used the databases of the checked clients. Without any, the application's clients can only be unchecked ones.
+    void selectAmong(Set<Integer> used, TestRedis redis) {
+        int database = used.stream().findFirst().or(() -> byProperty.values().stream().findFirst()).orElse(0);
+        if (used.size() <= 1 && (database == 0 || byProperty.containsValue(database) || defaults.contains(database))) {
+            select(onServer(database, redis), redis);
         }
     }
 
     /// The keys that the test has seeded so far are copied, unless it has seeded the new database itself.
-    private static void change(TestRedis redis, int from, int to) {
+    private static void select(int to, TestRedis redis) {
+        int from = SELECTED.getOrDefault(redis, 0);
         if (from == to) {
             return;
         }
+        SELECTED.put(redis, to);
         String filled = redis.call("INFO", "keyspace").toString();
         if (filled.contains("db" + from + ":") && !filled.contains("db" + to + ":")) {
             redis.useDatabase(from);

@@ -132,6 +132,46 @@ class DatabasesTest {
     }
 
     @Test
+    void theTestFollowsTheOnlyFactoryToTheDefaultOfAPlaceholder() {
+        application.withPropertyValues("shop.database=${spring.data.redis.database:2}")
+                .withUserConfiguration(Seeder.class, OwnFactory.class).run(context -> {
+                    assertThat(context.getBean(LettuceConnectionFactory.class).getDatabase()).isEqualTo(2);
+                    context.getBean(StringRedisTemplate.class).rename("seeded", "renamed");
+                    assertThat(context.getBean(TestRedis.class).call("GET", "renamed")).isEqualTo("yes");
+                });
+    }
+
+    @Test
+    void springBootIgnoresTheOldPrefix() {
+        application.withPropertyValues("spring.redis.database=5").run(context -> {
+            assertUses(0, context);
+            String either = "${spring.data.redis.database:${spring.redis.database}}";
+            assertThat(context.getEnvironment().resolvePlaceholders(either)).isEqualTo("5");
+        });
+    }
+
+    @Test
+    void withoutAFactoryTheTestFollowsTheOldPrefix() {
+        new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(TestRedisAutoConfiguration.class))
+                .withPropertyValues("spring.redis.database=5").run(context -> {
+                    TestRedis redis = context.getBean(TestRedis.class);
+                    redis.call("SET", "seeded", "yes");
+                    assertThat(redis.call("INFO", "keyspace")).asString().contains("db5:keys=1");
+                });
+    }
+
+    @Test
+    void aSharedServerFollowsTheLatestContext() {
+        try (TestRedis shared = TestRedis.start()) {
+            for (int database : new int[] {1, 0}) {
+                application.withPropertyValues("spring.data.redis.database=" + database)
+                        .withBean(TestRedis.class, () -> shared, bean -> bean.setDestroyMethodName(""))
+                        .run(context -> assertUses(database, context));
+            }
+        }
+    }
+
+    @Test
     void aUrlWithoutAPathMeansDatabaseZeroAsInSpringBoot() {
         inDatabaseOne.withPropertyValues("spring.data.redis.url=redis://redis.example:6379")
                 .run(context -> assertUses(0, context));
@@ -148,8 +188,9 @@ class DatabasesTest {
     @ParameterizedTest
     @CsvSource({"timeout=1s, ${spring.data.redis.database}, 0", "timeout=1s, ${spring.data.redis.database:2}, 2",
         "database=1, ${spring.data.redis.database:2}, 1", "url=redis://redis.example/3, ${spring.data.redis.database:0}, 3",
-        "database=1, ${spring.redis.database}, 1", "database=1, ${spring.redis.database:2}, 2",
-        "database=1, ${spring.redis.database:${spring.data.redis.database:0}}, 1"})
+        "database=1, ${spring.redis.database:${queue:2}}, 2", "database=1, ${spring.redis.database:2}, 2",
+        "database=1, ${spring.redis.database:${spring.data.redis.database:0}}, 1", "timeout=1s, ${spring.redis.database}, 0",
+        "timeout=1s, ${spring.redis.database:20}, 0"})
     void aPlaceholderIsResolvedAndKeepsItsDefault(String property, String placeholder, String database) {
         application.withPropertyValues("spring.data.redis." + property).run(context ->
                 assertThat(context.getEnvironment().resolveRequiredPlaceholders(placeholder)).isEqualTo(database));
