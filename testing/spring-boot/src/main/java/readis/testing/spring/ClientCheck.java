@@ -49,7 +49,7 @@ final class ClientCheck implements BeanPostProcessor, SmartInitializingSingleton
     private static List<AddressReader> availableReaders() {
         List<AddressReader> available = new ArrayList<>();
         ClassLoader loader = ClientCheck.class.getClassLoader();
-        if (ClassUtils.isPresent("org.springframework.data.redis.connection.RedisConnectionFactory", loader)) {
+        if (hasSpringData(loader)) {
             available.add(new SpringDataAddresses());
         }
         if (ClassUtils.isPresent("org.redisson.config.Config", loader)) {
@@ -89,9 +89,13 @@ final class ClientCheck implements BeanPostProcessor, SmartInitializingSingleton
         }
     }
 
-    /// The databases of the clients so far.
-    Set<Integer> databases() {
-        return Set.copyOf(databases);
+    /// The database of the clients so far, if all use the same.
+    Optional<Integer> onlyDatabase() {
+        return databases.size() == 1 ? databases.stream().findFirst() : Optional.empty();
+    }
+
+    static boolean hasSpringData(ClassLoader loader) {
+        return ClassUtils.isPresent("org.springframework.data.redis.connection.RedisConnectionFactory", loader);
     }
 
     private void checkUnknown(Object client, String bean) {

@@ -91,8 +91,8 @@ public class TestRedisAutoConfiguration {
     /// An application's own factory, or Redisson's YAML, may choose its database differently from Spring Boot.
     @Bean
     SmartInitializingSingleton testRedisUnusedDatabase(ClientCheck check, EnvironmentOverride override) {
-        return () -> override.properties.databases()
-                .selectAmong(check.databases(), override.properties.deployment().server());
+        return () -> check.onlyDatabase().ifPresent(database ->
+                override.properties.databases().selectInstead(database, override.properties.deployment().server()));
     }
 
     @Bean

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 import readis.testing.TestRedis;
@@ -29,7 +30,7 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
     /// The second is the prefix of Spring Boot 2, which many applications still read themselves.
     private static final List<String> PREFIXES = List.of("spring.data.redis.", "spring.redis.");
 
-    private static final Pattern DATABASE_WITH_DEFAULT = Pattern.compile("(.*\\.database):(\\d{1,9})");
+    private static final Pattern DATABASE_WITH_DEFAULT = Pattern.compile("([^:]*\\.database):(.+)");
 
     private final Map<String, Function<TestRedis, String>> values = new HashMap<>();
     private final Set<String> setByApplication;
@@ -37,9 +38,9 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
     private volatile TestDeployment deployment;
 
     /// @param application the environment, before this source is added to it
-    TestRedisProperties(BeanFactory beans, Environment application) {
+    TestRedisProperties(ConfigurableBeanFactory beans, Environment application) {
         super("testRedis", beans);
-        databases = new WantedDatabases(application, PREFIXES);
+        databases = new WantedDatabases(application, PREFIXES, ClientCheck.hasSpringData(beans.getBeanClassLoader()));
         PREFIXES.forEach(prefix -> define(prefix, application));
         values.put("spring.redis.ssl", TestRedisProperties::usesTls);
         values.keySet().stream().filter(key -> key.endsWith(".nodes")).toList()
@@ -123,7 +124,7 @@ final class TestRedisProperties extends PropertySource<BeanFactory> {
                 || databases.followsUrl(parts.group(1))) {
             return Optional.empty();
         }
-        return server().map(redis -> String.valueOf(databases.ofDefault(Integer.parseInt(parts.group(2)), redis)));
+        return server().map(redis -> databases.ofDefault(parts.group(2), redis));
     }
 
     private boolean isSet(String key) {

@@ -24,12 +24,14 @@ final class WantedDatabases {
 
     /// The prefix that Spring Boot reads. It ignores the others.
     private final String boot;
+    private final boolean hasSpringData;
     /// In the order of precedence: Spring Boot prefers the URL.
     private final Map<String, Integer> byProperty = new LinkedHashMap<>();
     private final Set<Integer> defaults = ConcurrentHashMap.newKeySet();
 
     /// A value may have placeholders that only production can resolve, so those are no error.
-    WantedDatabases(Environment application, List<String> prefixes) {
+    WantedDatabases(Environment application, List<String> prefixes, boolean hasSpringData) {
+        this.hasSpringData = hasSpringData;
         boot = prefixes.getFirst();
         for (String prefix : prefixes) {
             for (String property : List.of(prefix + "url", prefix + "database")) {
@@ -51,9 +53,10 @@ final class WantedDatabases {
         return byProperty.values().stream().reduce(DEFAULT_COUNT - 1, Math::max) + 1;
     }
 
-    /// The database of Spring Boot's connection factory.
+    /// The database of Spring Boot's connection factory. If there can be none, the old prefix counts too.
     int primary(TestRedis redis) {
-        return onServer(byProperty.getOrDefault(boot + "url", byProperty.getOrDefault(boot + "database", 0)), redis);
+        return onServer(byProperty.keySet().stream().filter(property -> property.startsWith(boot) || !hasSpringData)
+                .findFirst().map(byProperty::get).orElse(0), redis);
     }
 
     /// The database that `property` names, or else the one that its readers use.
@@ -74,10 +77,13 @@ final class WantedDatabases {
         return byProperty.values().stream().allMatch(database -> database == 0);
     }
 
-    /// Notes the default of a placeholder as a database that the application names, and returns the one to use for it.
-    int ofDefault(int database, TestRedis redis) {
-        defaults.add(database);
-        return onServer(database, redis);
+    /// Returns what to use for the default of a placeholder. A number is noted as a database that the application names.
+    String ofDefault(String text, TestRedis redis) {
+        if (!text.matches("\\d{1,9}")) {
+            return text;
+        }
+        defaults.add(Integer.valueOf(text));
+        return String.valueOf(onServer(Integer.parseInt(text), redis));
     }
 
     /// Makes [TestRedis#call] use the primary database.
@@ -85,12 +91,9 @@ final class WantedDatabases {
         select(primary(redis), redis);
     }
 
-    /// Makes it use the only database of the clients instead, if that is 0 or the application names it.
-    ///
-    /// @param used the databases of the checked clients. Without any, the application's clients can only be unchecked ones.
-    void selectAmong(Set<Integer> used, TestRedis redis) {
-        int database = used.stream().findFirst().or(() -> byProperty.values().stream().findFirst()).orElse(0);
-        if (used.size() <= 1 && (database == 0 || byProperty.containsValue(database) || defaults.contains(database))) {
+    /// Makes it use `database` instead, if that is 0 or the application names it.
+    void selectInstead(int database, TestRedis redis) {
+        if (database == 0 || byProperty.containsValue(database) || defaults.contains(database)) {
             select(onServer(database, redis), redis);
         }
     }

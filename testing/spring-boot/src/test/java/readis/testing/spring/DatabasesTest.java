@@ -6,10 +6,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
 import org.springframework.boot.autoconfigure.data.redis.RedisProperties;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -141,9 +144,14 @@ class DatabasesTest {
                 });
     }
 
-    @Test
-    void springBootIgnoresTheOldPrefix() {
-        application.withPropertyValues("spring.redis.database=5").run(context -> {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void springBootIgnoresTheOldPrefix(boolean isLazy) {
+        application.withPropertyValues("spring.redis.database=5").withInitializer(context -> {
+            if (isLazy) {
+                context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
+            }
+        }).run(context -> {
             assertUses(0, context);
             String either = "${spring.data.redis.database:${spring.redis.database}}";
             assertThat(context.getEnvironment().resolvePlaceholders(either)).isEqualTo("5");
@@ -151,8 +159,9 @@ class DatabasesTest {
     }
 
     @Test
-    void withoutAFactoryTheTestFollowsTheOldPrefix() {
+    void withoutSpringDataTheTestFollowsTheOldPrefix() {
         new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(TestRedisAutoConfiguration.class))
+                .withClassLoader(new FilteredClassLoader("org.springframework.data.redis", "org.redisson"))
                 .withPropertyValues("spring.redis.database=5").run(context -> {
                     TestRedis redis = context.getBean(TestRedis.class);
                     redis.call("SET", "seeded", "yes");
@@ -190,7 +199,7 @@ class DatabasesTest {
         "database=1, ${spring.data.redis.database:2}, 1", "url=redis://redis.example/3, ${spring.data.redis.database:0}, 3",
         "database=1, ${spring.redis.database:${queue:2}}, 2", "database=1, ${spring.redis.database:2}, 2",
         "database=1, ${spring.redis.database:${spring.data.redis.database:0}}, 1", "timeout=1s, ${spring.redis.database}, 0",
-        "timeout=1s, ${spring.redis.database:20}, 0"})
+        "timeout=1s, ${spring.redis.database:20}, 0", "timeout=1s, ${spring.data.redis.database:-1}, -1"})
     void aPlaceholderIsResolvedAndKeepsItsDefault(String property, String placeholder, String database) {
         application.withPropertyValues("spring.data.redis." + property).run(context ->
                 assertThat(context.getEnvironment().resolveRequiredPlaceholders(placeholder)).isEqualTo(database));
