@@ -79,7 +79,7 @@ final class CardText {
             }
             text.append(printed(result));
         }
-        if (card.score() == card.most() && card.tasks().size() > 1) {
+        if (card.score() == card.most() && card.tasks().size() > 1 && card.exercise().isWhole()) {
             text.append("\n Full score.").append(Files.exists(card.exercise().folder().resolve("AFTER.md"))
                     ? " See AFTER.md for how Readis does it and for further questions.\n" : "\n");
         }

@@ -3,6 +3,7 @@ package readis.kit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// One exercise: a folder with an `exercise.properties`, which says all that the kit must know about it.
 ///
@@ -58,8 +59,20 @@ public record Exercise(Path folder, String id, String title, Kind kind, String m
 
     /// This exercise with only one of its tasks.
     Exercise only(int number) {
-        return new Exercise(folder, id, title + " (task " + number + ")", kind, module, hours, level, plant, stub,
-                List.of(task(number)));
+        return only(List.of(number));
+    }
+
+    /// This exercise with only some of its tasks.
+    Exercise only(List<Integer> numbers) {
+        String list = numbers.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return new Exercise(folder, id, title + (numbers.size() == 1 ? " (task " : " (tasks ") + list + ")", kind, module,
+                hours, level, plant, stub, numbers.stream().map(this::task).toList());
+    }
+
+    /// Whether no task of the manifest has been left out.
+    boolean isWhole() {
+        return tasks.stream().map(ExerciseTask::number).toList()
+                .containsAll(Manifest.read(folder).tasks().stream().map(ExerciseTask::number).toList());
     }
 
     /// The test classes that the student's code may use, by full name.

@@ -30,7 +30,7 @@ public final class Grade implements Callable<Integer> {
     /// The options that choose what to do, each with the other options that it takes.
     private static final Map<String, List<String>> MODES = Map.of(
             "--all", List.of("--seed", "--min", "--overlay", "--submission", "--results", "--handout"),
-            "--class", List.of("--seed", "--overlay", "--results", "--jobs", "--roster", "--column"),
+            "--class", List.of("--seed", "--task", "--overlay", "--results", "--jobs", "--roster", "--column"),
             "--watch", List.of("--seed", "--task", "--overlay"),
             "--gradescope", List.of("--seed", "--overlay"),
             "--handout", List.of("--all", "--update"),
@@ -50,8 +50,9 @@ public final class Grade implements Callable<Integer> {
     @Option(names = "--explain", paramLabel = "TASK", description = "show every failure of this task")
     private Integer explained;
 
-    @Option(names = "--task", paramLabel = "TASK", description = "run only this task")
-    private Integer task;
+    @Option(names = "--task", paramLabel = "TASKS",
+            description = "run only these tasks, such as 2, 1,3 or 1-3; the maximum is the sum of their points")
+    private String tasks;
 
     @Option(names = "--watch", description = "grade whenever a file is saved, beginning with the task that failed last")
     private boolean watch;
@@ -236,7 +237,7 @@ public final class Grade implements Callable<Integer> {
             command.commandLine().getErr().printf("grade: checking the overlay for %s ...%n", exercise.id());
             new OverlayCheck(new Grading(course, whole, hidden, seed), hidden.get()).run();
         }
-        return new Grading(course, task == null ? whole : whole.only(task), hidden, seed);
+        return new Grading(course, tasks == null ? whole : whole.only(TaskList.parse(tasks)), hidden, seed);
     }
 
     private int gradeOne(Exercise exercise) throws IOException {

@@ -146,12 +146,24 @@ class GradeTest {
     @Test
     void aMistakeIsAnErrorAndLeavesNoResult() {
         for (List<?> arguments : List.of(List.of("--submission", outside.resolve("none")), List.of("--submission", ""),
-                List.of("--overlay", outside), List.of("--task", 0))) {
+                List.of("--overlay", outside), List.of("--task", 0), List.of("--task", "1-4"), List.of("--task", "3-1"),
+                List.of("--task", "1,"), List.of("--task", "two"))) {
             Sources.write(results, "the previous student's");
             assertThat(toy.run(arguments.toArray())).startsWith("grade: ").hasLineCount(2).endsWith("exit 2");
             assertThat(results).doesNotExist();
         }
-        assertThat(toy.run("--class", outside, "--task", 1)).contains("--class cannot be combined with --task");
+        assertThat(toy.run("--class", outside, "--min", 1)).contains("--class cannot be combined with --min");
+    }
+
+    @Test
+    void theMaximumOfSomeTasksIsTheirSum() {
+        assertThat(toy.run("--task", "2-3,2")).contains("(tasks 2, 3)", " 50 / 50").doesNotContain("One", "Full score");
+        Sources.write(outside.resolve("ada/Counter.java"), ANSWER.replace("return 3;", "return 0;"));
+        Sources.write(root.resolve("roster.csv"), "ID,Lab\nada,\n");
+        assertThat(toy.run("--class", outside, "--task", "3,1", "--roster", root.resolve("roster.csv"), "--column", "Lab",
+                "--results", root)).contains(" 50 / 70", "The full mark is 70");
+        assertThat(root.resolve("grades.csv")).content().contains("max_score,task_1,task_3,seed", "50,70,50,0,1,");
+        assertThat(root.resolve("upload/roster.csv")).hasContent("ID,Lab\nada,50\n");
     }
 
     @Test
