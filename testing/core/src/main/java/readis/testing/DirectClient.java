@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import readis.protocol.Bytes;
@@ -25,10 +26,16 @@ final class DirectClient {
 
     private final EmbeddedServer server;
     private final Session session = new Session(ID, true);
+    private final EmptyDatabaseWarning warning;
     private volatile int database;
+    /// Whether the test has chosen [#database].
+    private volatile boolean isChosen;
+    /// Whether the test has called SELECT since that was last selected.
+    private volatile boolean hasSelected;
 
     DirectClient(EmbeddedServer server) {
         this.server = server;
+        warning = new EmptyDatabaseWarning(server, session);
         session.speak(RespVersion.RESP3);
     }
 
@@ -44,7 +51,14 @@ final class DirectClient {
         if (NEED_CONNECTION.contains(request.name().toLowerCase().toString())) {
             throw new IllegalArgumentException(request.name() + " needs a connection: use a Redis client for it");
         }
-        return server.ask(session, request);
+        Reply reply = server.ask(session, request);
+        if (request.name().equalsIgnoreCase("select") && !(reply instanceof Reply.Error)) {
+            hasSelected = true;
+        }
+        if (!isChosen && !hasSelected) {
+            warning.check(request, reply);
+        }
+        return reply;
     }
 
     private static Bytes argument(Object word) {
@@ -57,9 +71,15 @@ final class DirectClient {
     }
 
     /// Selects a database, now and after each [#reset].
-    void useDatabase(int index) {
+    void useDatabase(int index, boolean byTest) {
         call("SELECT", index);
         database = index;
+        isChosen = byTest;
+        hasSelected = false;
+    }
+
+    OptionalInt chosenDatabase() {
+        return isChosen ? OptionalInt.of(database) : OptionalInt.empty();
     }
 
     /// Discards an open transaction and watched keys, and undoes SELECT.
@@ -67,6 +87,7 @@ final class DirectClient {
         ask("MULTI");
         ask("DISCARD");
         ask("SELECT", database);
+        hasSelected = false;
     }
 
     /// @throws IllegalStateException if the reply is or contains an error

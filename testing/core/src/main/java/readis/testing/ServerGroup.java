@@ -47,8 +47,9 @@ final class ServerGroup {
         try {
             servers.forEach(EmbeddedServer::expectJump);
             change.run();
+            clock.overshoot();
         } finally {
-            clock.oneMillisecondAhead(() -> servers.forEach(EmbeddedServer::catchUp));
+            servers.forEach(EmbeddedServer::catchUp);
         }
         awaitReplicas();
     }

@@ -3,28 +3,29 @@ package readis.testing;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /// The system clock plus an offset, or a fixed instant while frozen. Connected servers share one.
 final class TestClock implements InstantSource {
 
-    /// For applications. It reads only [#instant], because [#millis] is ahead while a jump expires keys.
-    final InstantSource exact = () -> instant();
+    /// For applications, which may compute a deadline from any reading.
+    final InstantSource forApplications = () -> {
+        Instant time = instant();
+        noteUse();
+        return time;
+    };
 
     private Duration offset = Duration.ZERO;
     private Optional<Instant> frozenAt = Optional.empty();
-    private long earliestMillis;
+    /// By the system clock.
+    private Instant lastUse = Instant.EPOCH;
 
     @Override
     public synchronized Instant instant() {
         return base().plus(offset);
-    }
-
-    /// The time by which servers expire keys. It differs from [#instant] only within [#oneMillisecondAhead], if running.
-    @Override
-    public synchronized long millis() {
-        return Math.max(instant().toEpochMilli(), earliestMillis);
     }
 
     private Instant base() {
@@ -42,22 +43,30 @@ final class TestClock implements InstantSource {
     synchronized void set(Instant time) {
         checkRange(time);
         offset = Duration.between(base(), time);
+        noteUse();
     }
 
-    /// A key lives through the millisecond of its deadline, so on a running clock a jump by exactly the TTL would expire it
-    /// only sometimes. Servers therefore `expire` keys as of the next millisecond. The time itself does not move, or the
-    /// milliseconds of many jumps would add up.
-    void oneMillisecondAhead(Runnable expire) {
-        setAhead(true);
-        try {
-            expire.run();
-        } finally {
-            setAhead(false);
+    /// Records that a command, the application or the test may have computed a deadline from the current time.
+    synchronized void noteUse() {
+        lastUse = Instant.now();
+    }
+
+    /// Lets the millisecond of the last [use][#noteUse] end, as moved by the jumps since, unless the clock is frozen.
+    ///
+    /// A key lives through the millisecond of its deadline, so a jump by exactly the TTL would otherwise expire it only
+    /// sometimes. Adding a millisecond to the offset would add up over many jumps, and so would waiting in every jump.
+    void overshoot() {
+        Instant end = endOfUsedMillisecond();
+        // More than a millisecond remains only if the system clock was set back.
+        for (Instant now = Instant.now(); now.isBefore(end) && !now.plusMillis(1).isBefore(end); now = Instant.now()) {
+            LockSupport.parkNanos(Duration.between(now, end).toNanos());
         }
     }
 
-    private synchronized void setAhead(boolean wanted) {
-        earliestMillis = wanted && frozenAt.isEmpty() ? instant().toEpochMilli() + 1 : 0;
+    /// By the system clock.
+    private synchronized Instant endOfUsedMillisecond() {
+        return frozenAt.isPresent() ? Instant.EPOCH
+                : lastUse.plus(offset).truncatedTo(ChronoUnit.MILLIS).plusMillis(1).minus(offset);
     }
 
     /// Redis keeps times as microseconds since 1970 in 64 bits.

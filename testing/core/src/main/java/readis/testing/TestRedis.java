@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -52,7 +53,10 @@ public final class TestRedis implements AutoCloseable {
         this.settings = settings;
         folder = TestFolder.create();
         try {
-            server = EmbeddedServer.start(group.clock(), settings.lines(folder.path()), interceptor);
+            server = EmbeddedServer.start(group.clock(), settings.lines(folder.path()), (session, command, request) -> {
+                group.clock().noteUse();
+                return interceptor.check(session, command, request);
+            });
         } catch (IOException | RuntimeException failed) {
             Cleanup.after(failed, folder::delete);
             throw failed;
@@ -110,8 +114,8 @@ public final class TestRedis implements AutoCloseable {
     /// Advances the clock. On return, expired keys and fields are deleted, their events are sent, and blocked clients that
     /// timed out have their replies.
     ///
-    /// On a running clock, advancing by exactly a key's TTL expires it, as a sleep does. On a [frozen][#freezeTime] one, the
-    /// key lives through the millisecond of its deadline, as in Redis.
+    /// On a running clock, advancing by exactly a key's TTL expires it and takes [#clock] past its deadline, as a sleep
+    /// does. On a [frozen][#freezeTime] one, the key lives through the millisecond of its deadline, as in Redis.
     ///
     /// The replicas of a server and the nodes of a cluster share a clock; the same then holds for all of them.
     ///
@@ -139,13 +143,15 @@ public final class TestRedis implements AutoCloseable {
 
     /// The server's clock in UTC, to share with the application under test.
     public Clock clock() {
-        return group.clock().exact.withZone(ZoneOffset.UTC);
+        return group.clock().forApplications.withZone(ZoneOffset.UTC);
     }
 
     /// Runs a command without a client, to seed or inspect data: `call("HSET", "user:1", "age", 36)`.
     ///
     /// The command needs no password, bypasses [#faults] and is not listed in [#commands]. A blocking command returns at
     /// once, as inside MULTI. SELECT lasts until [#reset]. On return, connected replicas have the change.
+    ///
+    /// Until the test chooses a database, the first read from an empty one logs a warning if another holds keys.
     ///
     /// @param words strings, numbers or byte arrays
     /// @return the RESP3 reply as a `String`, `Long`, `Double`, `Boolean`, `List`, `Set`, `Map` or `null`. In a string, a
@@ -155,12 +161,23 @@ public final class TestRedis implements AutoCloseable {
         return DirectClient.value(reply(words));
     }
 
-    /// Makes [#call] use another database than 0, here and on the replicas. Unlike SELECT, this outlasts [#reset].
+    /// Chooses the database of [#call], here and on the replicas. Unlike SELECT, this outlasts [#reset].
     ///
     /// @throws IllegalStateException if the server has no such database
     public void useDatabase(int index) {
-        client.useDatabase(index);
+        client.useDatabase(index, true);
         replicaSet.openReplicas().forEach(replica -> replica.useDatabase(index));
+    }
+
+    /// For integrations with frameworks: like [#useDatabase], but not the test's choice, so [#call] may still warn.
+    public void assumeDatabase(int index) {
+        client.useDatabase(index, false);
+        replicaSet.openReplicas().forEach(replica -> replica.assumeDatabase(index));
+    }
+
+    /// For integrations with frameworks: the last argument of [#useDatabase], unless [#assumeDatabase] came after it.
+    public OptionalInt chosenDatabase() {
+        return client.chosenDatabase();
     }
 
     /// The servers that began as replicas of this one: see [TestRedisBuilder#replicas].
@@ -255,6 +272,7 @@ public final class TestRedis implements AutoCloseable {
     /// The reply for [#call].
     Reply reply(Object... words) {
         Reply reply = client.ask(words);
+        group.clock().noteUse();
         group.awaitReplicas();
         return reply;
     }

@@ -69,33 +69,6 @@ class ClockMachineProperties {
         assertThat(REDIS.clock().instant()).isBefore(START.plusSeconds(3600));
     }
 
-    /// Without a replica, because a round trip to it often takes the millisecond in question.
-    @Example
-    void aRunningClockExpiresAKeyAtItsDeadline() {
-        try (TestRedis redis = TestRedis.start()) {
-            for (int i = 0; i < 500; i++) {
-                redis.call("SET", "k", "v", "EX", 60);
-                redis.advance(Duration.ofSeconds(60));
-                assertThat(redis.call("GET", "k")).isNull();
-                redis.call("SET", "k", "v", "EX", 60);
-                redis.setTime(Instant.ofEpochMilli((Long) redis.call("PEXPIRETIME", "k")));
-                assertThat(redis.call("GET", "k")).isNull();
-            }
-        }
-    }
-
-    @Example
-    void aRunningClockGainsOnlyWhatItIsAdvancedBy() {
-        REDIS.reset();
-        for (int i = 0; i < 50; i++) {
-            REDIS.call("SET", "k", "v", "PX", 1);
-            REDIS.advance(Duration.ofMillis(1));
-        }
-        Instant before = Instant.now();
-        Instant time = REDIS.clock().instant();
-        assertThat(time.minusMillis(50)).isBetween(before, Instant.now());
-    }
-
     @Example
     void everyCallReturnsAnEqualClock() {
         assertThat(REDIS.clock()).isEqualTo(REDIS.replicas().getFirst().clock());

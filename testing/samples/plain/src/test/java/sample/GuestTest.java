@@ -17,8 +17,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.text.NumberFormat;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -88,6 +91,22 @@ class GuestTest {
             assertTrue(http.send(metrics, HttpResponse.BodyHandlers.ofString()).body().contains("db_keys{db=\"db0\"} 1.0"));
             assertEquals(threads, stubbornThreads());
         }
+    }
+
+    @ReadisTest
+    void theWarningAboutDatabasesNeedsNoFurtherLibrary(TestRedis redis) {
+        List<String> warnings = new ArrayList<>();
+        Logger logger = Logger.getLogger(TestRedis.class.getName());
+        logger.setFilter(entry -> !warnings.add(entry.getMessage()));
+        try {
+            redis.call("SET", "a", 1);
+            redis.call("MOVE", "a", 2);
+            redis.call("GET", "a");
+        } finally {
+            logger.setFilter(null);
+        }
+        assertEquals(1, warnings.size());
+        assertTrue(warnings.getFirst().contains("useDatabase(2)"));
     }
 
     @Test

@@ -1,0 +1,119 @@
+package readis.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.params.SetParams;
+
+/// Jumps to exactly a deadline. Each is tried many times, because a millisecond often ends by itself in between. There is no
+/// replica for the same reason.
+class RunningClockTest {
+
+    private static final int TRIES = 100;
+    private static final Duration TTL = Duration.ofSeconds(60);
+
+    private final TestRedis redis = TestRedis.start();
+    private final Clock clock = redis.clock();
+
+    @AfterEach
+    void stop() {
+        redis.close();
+    }
+
+    private void assertExpires(String key, Runnable jump) {
+        for (int i = 0; i < TRIES; i++) {
+            long deadline = clock.millis() + TTL.toMillis();
+            redis.call("SET", key, "v", "PX", TTL.toMillis());
+            jump.run();
+            assertThat(clock.millis()).isGreaterThan(deadline);
+            assertThat(redis.call("GET", key)).isNull();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1, 500_000, 1_000_000, 30_000_000_000L})
+    void theKeyAndTheApplicationAgreeAfterJumpsThatSumToTheTtl(long firstNanos) {
+        assertExpires("k", () -> {
+            redis.advance(Duration.ofNanos(firstNanos));
+            redis.advance(TTL.minusNanos(firstNanos));
+        });
+    }
+
+    @Test
+    void theyAgreeAfterAJumpToTheDeadline() {
+        assertExpires("k", () -> redis.setTime(deadlineOf("k")));
+        assertExpires("k", () -> redis.advance(Duration.between(clock.instant(), deadlineOf("k"))));
+    }
+
+    private Instant deadlineOf(String key) {
+        return Instant.ofEpochMilli((Long) redis.call("PEXPIRETIME", key));
+    }
+
+    @Test
+    void theyAgreeDuringConcurrentJumps() {
+        IntStream.range(0, 3).<Runnable>mapToObj(i -> () -> assertExpires("k" + i, () -> redis.advance(TTL)))
+                .map(task -> CompletableFuture.runAsync(task, Thread::startVirtualThread)).toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    @Test
+    void theyAgreeDuringAPause() {
+        assertExpires("k", () -> {
+            redis.call("CLIENT", "PAUSE", TTL.multipliedBy(2).toMillis(), "WRITE");
+            redis.advance(TTL);
+            redis.call("CLIENT", "UNPAUSE");
+        });
+    }
+
+    @Test
+    void theKeyOfAClientExpiresToo() {
+        try (Jedis jedis = new Jedis(redis.host(), redis.port())) {
+            for (int i = 0; i < TRIES; i++) {
+                jedis.set("k", "v", SetParams.setParams().px(TTL.toMillis()));
+                redis.advance(TTL);
+                assertThat(jedis.dbSize()).isZero();
+            }
+        }
+    }
+
+    @Test
+    void aDeadlineWithoutAKeyPassesToo() {
+        for (int i = 0; i < TRIES; i++) {
+            long deadline = clock.millis() + TTL.toMillis();
+            redis.advance(TTL);
+            assertThat(clock.millis()).isGreaterThan(deadline);
+        }
+    }
+
+    @Test
+    void theClockGainsOnlyWhatItIsAdvancedBy() {
+        for (int i = 0; i < TRIES; i++) {
+            redis.call("SET", "k", "v", "PX", 1);
+            redis.advance(Duration.ofMillis(1));
+        }
+        Instant before = Instant.now();
+        Instant time = clock.instant();
+        assertThat(time.minusMillis(TRIES)).isBetween(before, Instant.now());
+    }
+
+    /// Waiting would take 100 s, and the clock would run on meanwhile.
+    @Test
+    void jumpsWithoutAUseInBetweenDoNotWait() {
+        TestClock alone = new TestClock();
+        Instant end = alone.forApplications.instant().plusSeconds(60);
+        for (int i = 0; i < 100_000; i++) {
+            alone.advance(Duration.ZERO);
+            alone.overshoot();
+            assertThat(alone.instant().isBefore(end)).isTrue();
+        }
+    }
+}
