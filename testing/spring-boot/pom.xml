@@ -15,7 +15,8 @@
     <redisson.version>3.52.0</redisson.version>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.1.3</spring-boot-4.version>
-    <!-- The version that Spring Boot 3 above uses. -->
+    <!-- The versions that Spring Boot 3 above uses. -->
+    <spring.version>6.2.19</spring.version>
     <spring-data-redis.version>3.5.13</spring-data-redis.version>
     <!-- The parent's locale, and what keeps Netty and Mockito's agent for spies of final classes from printing warnings. -->
     <test.jvm.options>
@@ -40,6 +41,12 @@
       <groupId>org.springframework.data</groupId>
       <artifactId>spring-data-redis</artifactId>
       <version>${spring-data-redis.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
+      <version>${spring.version}</version>
       <scope>provided</scope>
     </dependency>
     <!-- Used only if the project has them: to read Redisson's addresses, and to recognize mocks. -->

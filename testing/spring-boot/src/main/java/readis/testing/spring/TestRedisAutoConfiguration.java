@@ -47,13 +47,15 @@ public class TestRedisAutoConfiguration {
                 .orElseGet(() -> TestRedis.builder().config("databases", String.valueOf(databases)).start());
     }
 
-    @Bean
+    @Bean(EnvironmentOverride.NAME)
     static EnvironmentOverride testRedisEnvironment() {
         return new EnvironmentOverride();
     }
 
     /// Has the highest priority, so that it precedes the resolution of placeholders in bean definitions.
     static final class EnvironmentOverride implements BeanFactoryPostProcessor, PriorityOrdered {
+
+        static final String NAME = "testRedisEnvironment";
 
         /// Kept here, because libraries such as Jasypt replace the environment's sources with wrappers.
         private TestRedisProperties properties;
@@ -69,6 +71,10 @@ public class TestRedisAutoConfiguration {
         @Override
         public int getOrder() {
             return HIGHEST_PRECEDENCE;
+        }
+
+        DatabaseSelection selection() {
+            return properties.databases().selection();
         }
     }
 

@@ -22,6 +22,16 @@ import readis.testing.TestSentinel;
 ///
 /// A property source cannot remove a property. So one that the application sets, and that does not apply to the test server,
 /// becomes empty. The server is a bean, which the test may declare, so it is looked up when a property is first read.
+///
+/// For a `database` that the application does not set, the first matching row applies:
+///
+/// | an unset `database` | is |
+/// |---|---|
+/// | under `spring.data.redis`, beside a URL that names another database than 0 | that database |
+/// | in a placeholder whose default is only digits: `${spring.redis.database:2}` | that one, or 0 if the server lacks it |
+/// | in a placeholder with another default, unless it is empty or nested | that default, which `call` does not follow |
+/// | if no `url` or `database` property names another database than 0 | 0, which replaces other kinds of default |
+/// | otherwise | unset |
 final class TestRedisProperties extends PropertySource<BeanFactory> {
 
     /// The name of the SSL bundle with the test server's certificates.

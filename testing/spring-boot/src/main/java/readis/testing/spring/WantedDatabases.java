@@ -1,11 +1,9 @@
 package readis.testing.spring;
 
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,13 +12,16 @@ import readis.testing.TestRedis;
 
 /// The databases that the application names in its `url` and `database` properties. They are kept, so that clients which use
 /// different databases in production do not share keys in a test.
+///
+/// [TestRedis#call] uses the database of Spring Boot's factory: that of `spring.data.redis.url`, which is 0 without a path,
+/// or else `spring.data.redis.database`. Without Spring Data Redis, it also follows `spring.redis`. It uses another if all
+/// clients that [ClientCheck] has seen by the end of the start use database 0, or all use another that a property or a
+/// placeholder's default names. Other clients do not count; for those, `call` has a warning.
 final class WantedDatabases {
 
     private static final int DEFAULT_COUNT = 16;
     /// The server creates every database when it starts, so a number above 9,999 is ignored.
     private static final Pattern NUMBER = Pattern.compile("(?:.*://.*/)?(\\d{1,4})(?:\\?.*)?");
-    /// The database that was last selected here for [TestRedis#call]. A server may serve several contexts.
-    private static final Map<TestRedis, Integer> SELECTED = Collections.synchronizedMap(new WeakHashMap<>());
 
     /// The prefix that Spring Boot reads. It ignores the others.
     private final String boot;
@@ -28,6 +29,7 @@ final class WantedDatabases {
     /// In the order of precedence: Spring Boot prefers the URL.
     private final Map<String, Integer> byProperty = new LinkedHashMap<>();
     private final Set<Integer> defaults = ConcurrentHashMap.newKeySet();
+    private final DatabaseSelection selection = new DatabaseSelection();
 
     /// A value may have placeholders that only production can resolve, so those are no error.
     WantedDatabases(Environment application, List<String> prefixes, boolean hasSpringData) {
@@ -88,29 +90,18 @@ final class WantedDatabases {
 
     /// Makes [TestRedis#call] use the primary database.
     void selectPrimary(TestRedis redis) {
-        select(primary(redis), redis);
+        selection.select(primary(redis), redis);
     }
 
     /// Makes it use `database` instead, if that is 0 or the application names it.
     void selectInstead(int database, TestRedis redis) {
         if (database == 0 || byProperty.containsValue(database) || defaults.contains(database)) {
-            select(onServer(database, redis), redis);
+            selection.select(onServer(database, redis), redis);
         }
     }
 
-    /// The keys that the test has seeded so far are copied, unless it has seeded the new database itself.
-    private static void select(int to, TestRedis redis) {
-        int from = SELECTED.getOrDefault(redis, 0);
-        if (from == to) {
-            return;
-        }
-        SELECTED.put(redis, to);
-        String filled = redis.call("INFO", "keyspace").toString();
-        if (filled.contains("db" + from + ":") && !filled.contains("db" + to + ":")) {
-            redis.useDatabase(from);
-            ((List<?>) redis.call("KEYS", "*")).forEach(key -> redis.call("COPY", key, key, "DB", to));
-        }
-        redis.useDatabase(to);
+    DatabaseSelection selection() {
+        return selection;
     }
 
     /// Returns 0 for a database that the server lacks, as a cluster lacks all others.

@@ -2,6 +2,9 @@ package readis.testing.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -167,6 +170,29 @@ class DatabasesTest {
                     redis.call("SET", "seeded", "yes");
                     assertThat(redis.call("INFO", "keyspace")).asString().contains("db5:keys=1");
                 });
+    }
+
+    /// These tests have SLF4J's API but no provider, so the warning goes to the JDK's logger.
+    @ParameterizedTest
+    @CsvSource({"spring.redis.database=2, 0, 2", "spring.data.redis.database=1, 1, 0"})
+    void aClientOnAnotherDatabaseCausesAWarning(String property, int ofCall, int ofClient) {
+        application.withPropertyValues(property).run(context -> {
+            TestRedis redis = context.getBean(TestRedis.class);
+            try (Jedis own = new Jedis(redis.host(), redis.port())) {
+                own.select(ofClient);
+                own.set("session", "ann");
+            }
+            List<String> warnings = new ArrayList<>();
+            Logger logger = Logger.getLogger(TestRedis.class.getName());
+            logger.setFilter(entry -> !warnings.add(entry.getMessage()));
+            try {
+                assertThat(redis.call("GET", "session")).isNull();
+            } finally {
+                logger.setFilter(null);
+            }
+            assertThat(warnings).singleElement().asString()
+                    .contains("read from database " + ofCall, "useDatabase(" + ofClient + ")");
+        });
     }
 
     @Test
