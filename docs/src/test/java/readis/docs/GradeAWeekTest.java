@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -48,17 +49,22 @@ class GradeAWeekTest {
     void everyStudentsMarkReachesTheGradebook() throws IOException, InterruptedException {
         Project solved = YourTurnTask.bookWithSolutions(YourTurnTask.all(), folder.resolve("book"));
         Map<String, String> right = Program.before(solved, CHAPTER, Integer.MAX_VALUE).sources();
-        submit("rightada_101_9001_tiny.zip", "tiny/", right, text -> text);
+        Map<String, String> untidy = new HashMap<>(right);
+        untidy.put("Scratch.java", "class Scratch { void unfinished(");
+        untidy.put("TinyRedis copy.java", right.get("TinyRedis.java").replace("main(", "old("));
+        submit("rightada_101_9001_tiny.zip", "tiny/", untidy, text -> "\uFEFF" + text);
         submit("wrongben_102_9002_tiny.zip", "", right, text -> text.replace("Math.addExact(", "Long.sum("));
         submit("latecai_LATE_103_9003_week3-1.zip", "week3/tiny/", right, text -> text.replace("\n", "\r\n"));
         submit("typodee_104_9004_tiny.zip", "tiny/", right, text -> text.replace("Math.addExact(", "Math.addExactly("));
-        Files.writeString(folder.resolve("gradebook.csv"), GRADEBOOK.formatted("", "", "", ""));
+        Files.writeString(folder.resolve("gradebook.csv"), GRADEBOOK.formatted("", "0.50", "", "EX"));
 
         List<Fence> fences = Page.read(Repository.here().docs().resolve("check.md")).fences().stream()
                 .dropWhile(fence -> !fence.info().equals("sh")).toList();
         assertThat(run(fences.get(0)).lines()).containsSequence(fences.get(1).lines());
 
-        assertThat(folder.resolve("week3/upload/gradebook.csv")).hasContent(GRADEBOOK.formatted(1, 0, 1, 0));
+        assertThat(folder.resolve("week3/upload/gradebook.csv")).hasContent(GRADEBOOK.formatted(1, 0, 1, "EX"));
+        assertThat(folder.resolve("week3/cards/101/card.txt")).content(UTF_8)
+                .contains("Ignored Scratch.java", "Ignored TinyRedis copy.java");
         assertThat(folder.resolve("week3/cards/102/card.txt")).content(UTF_8).contains("> PEXPIRE", "03-expiration.md");
         assertThat(folder.resolve("week3/cards/104/card.txt")).content(UTF_8).contains("does not compile", "addExactly");
     }

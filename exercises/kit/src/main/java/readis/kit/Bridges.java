@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import readis.report.SubmittedFiles;
 
 /// Adapts a solution that began from an earlier release's starter to today's internals, just before it is compiled.
 ///
@@ -29,7 +30,7 @@ final class Bridges {
         String type = file.getFileName().toString().replaceFirst("\\.java$", "");
         try (InputStream bridge = Bridges.class.getResourceAsStream("bridges/" + type + ".txt")) {
             String source = Sources.read(file);
-            return bridge == null ? source : apply(Sources.decode(bridge.readAllBytes()), type, source);
+            return bridge == null ? source : apply(SubmittedFiles.text(bridge.readAllBytes()), type, source);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import readis.kit.Exercise.ExerciseTask;
 import readis.kit.ScoreCard.TaskResult;
 import readis.report.ClassList;
 import readis.report.ClassRun;
@@ -16,10 +17,11 @@ import readis.report.Student;
 record ClassGrading(Grading grading, Path results, PrintStream out) {
 
     /// Returns whether every submission has a score and a student.
-    boolean grade(Path folder, Optional<Path> roster, Optional<String> column, int jobs) throws IOException {
+    boolean grade(Path folder, Optional<Path> roster, Optional<String> column, boolean scales, int jobs)
+            throws IOException {
         List<String> columns = grading.exercise().tasks().stream().map(task -> "task_" + task.number()).toList();
         return new ClassRun(columns, grading.seed(), results, out::print)
-                .run(list(folder, roster, column), jobs, this::marks);
+                .run(list(folder, roster, column, scales), jobs, this::marks);
     }
 
     /// Call it first, so that a run that fails leaves no earlier sheet behind.
@@ -31,9 +33,10 @@ record ClassGrading(Grading grading, Path results, PrintStream out) {
         }
     }
 
-    private ClassList list(Path folder, Optional<Path> roster, Optional<String> column) {
+    private ClassList list(Path folder, Optional<Path> roster, Optional<String> column, boolean scales) {
         try {
-            return ClassList.read(folder, new LooseJavaFiles(grading.exercise()), roster, column, results);
+            return ClassList.read(folder, new LooseJavaFiles(grading.exercise()), roster, column, results)
+                    .outOf(grading.exercise().tasks().stream().mapToInt(ExerciseTask::points).sum(), scales);
         } catch (IOException mistake) {
             throw new KitException(mistake.getMessage());
         }

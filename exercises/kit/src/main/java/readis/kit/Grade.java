@@ -30,7 +30,7 @@ public final class Grade implements Callable<Integer> {
     /// The options that choose what to do, each with the other options that it takes.
     private static final Map<String, List<String>> MODES = Map.of(
             "--all", List.of("--seed", "--min", "--overlay", "--submission", "--results", "--handout"),
-            "--class", List.of("--seed", "--task", "--overlay", "--results", "--jobs", "--roster", "--column"),
+            "--class", List.of("--seed", "--task", "--overlay", "--results", "--jobs", "--roster", "--column", "--scale"),
             "--watch", List.of("--seed", "--task", "--overlay"),
             "--gradescope", List.of("--seed", "--overlay"),
             "--handout", List.of("--all", "--update"),
@@ -84,6 +84,9 @@ public final class Grade implements Callable<Integer> {
     @Option(names = "--column", paramLabel = "HEADING",
             description = "with --roster, write a copy of it with the marks in this column, for the course platform")
     private String column;
+
+    @Option(names = "--scale", description = "with --column, convert the marks to the maximum that the roster states")
+    private boolean scales;
 
     @Option(names = "--jobs", paramLabel = "N", description = "with --class, grade this many students at once (default: 1)")
     private Integer jobs;
@@ -154,8 +157,8 @@ public final class Grade implements Callable<Integer> {
         if ((roster != null && students == null) || (update && handout == null)) {
             throw new KitException(update ? "--update needs --handout" : "--roster needs --class");
         }
-        if (column != null && roster == null) {
-            throw new KitException("--column needs --roster");
+        if ((column != null && roster == null) || (scales && column == null)) {
+            throw new KitException(column == null ? "--scale needs --column" : "--column needs --roster");
         }
         if (course == null) {
             course = handedIn == null && students == null ? Course.here() : Course.ofGrader();
@@ -193,7 +196,7 @@ public final class Grade implements Callable<Integer> {
         if (students != null) {
             ClassGrading.deleteSheet(results(exercise));
             return new ClassGrading(grading(exercise), results(exercise), out).grade(students,
-                    Optional.ofNullable(roster), Optional.ofNullable(column), jobs == null ? 1 : jobs) ? 0 : 1;
+                    Optional.ofNullable(roster), Optional.ofNullable(column), scales, jobs == null ? 1 : jobs) ? 0 : 1;
         }
         if (pack != null) {
             return new Pack(grading(exercise), out).write(pack) ? 0 : 1;

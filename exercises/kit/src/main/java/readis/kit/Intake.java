@@ -124,7 +124,7 @@ final class Intake {
     }
 
     private String whyUnused(StudentFile file) {
-        return reservedIn(file).map(type -> type + " cannot be replaced").orElse("the exercise's classes do not use it");
+        return reservedIn(file).map(type -> type + " cannot be replaced").orElse("the graded code does not use it");
     }
 
     /// A missing file is replaced by a fresh starter, never by the working copy, which the instructor may have solved.
@@ -140,9 +140,9 @@ final class Intake {
         }
         Optional<StudentFile> file = versions.graded();
         if (!versions.changed().isEmpty()) {
-            versions.note().ifPresent(notes::add);
+            notes.addAll(versions.notes());
         } else if (!exercise.optional().contains(type)) {
-            versions.note().ifPresent(notes::add);
+            notes.addAll(versions.notes());
             lacking.add(type);
         }
         if (file.isPresent()) {
@@ -184,7 +184,9 @@ final class Intake {
     private StudentFile take(String type) throws Rejected {
         List<StudentFile> declaring = unused.stream().filter(file -> file.types().contains(type)).toList();
         unused.removeAll(declaring);
-        return Versions.only(type, declaring);
+        StudentFile file = Versions.only(type, declaring);
+        notes.addAll(Versions.copies(file, declaring));
+        return file;
     }
 
     private Optional<String> reservedIn(StudentFile file) {

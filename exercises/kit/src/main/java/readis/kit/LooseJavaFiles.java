@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import readis.report.ClassFolder;
+import readis.report.SubmittedFiles;
 
 /// Groups the loose Java files in a class's folder that have a student's name before the class's: `ada_HashSlot.java`.
 /// Files whose names do not say whose they are stop the run.
@@ -59,7 +60,7 @@ record LooseJavaFiles(Exercise exercise) implements ClassFolder.LooseFiles {
 
     private static List<String> types(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return StudentFile.parse("", Sources.decode(in.readNBytes(Upload.MAX_SOURCE_BYTES))).types();
+            return StudentFile.parse("", SubmittedFiles.text(in.readNBytes(Upload.MAX_SOURCE_BYTES))).types();
         } catch (IOException | RuntimeException | StackOverflowError reportedOnTheCard) {
             return List.of();
         }

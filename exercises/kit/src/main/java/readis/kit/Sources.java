@@ -4,14 +4,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import readis.report.SubmittedFiles;
 
 /// Where the right source of a class stands: in the exercise's folder `answer`, where the house has no such class or
 /// a smaller one, otherwise in a room of the house. TinyRedis is in neither: an exercise has it among its tests.
@@ -85,7 +84,7 @@ record Sources(Path root, Path exercise) {
     }
 
     static String read(Path file) {
-        return decode(bytes(file));
+        return SubmittedFiles.text(bytes(file));
     }
 
     static byte[] bytes(Path file) {
@@ -102,19 +101,6 @@ record Sources(Path root, Path exercise) {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-    }
-
-    /// Decodes a file as editors save it: UTF-8, UTF-16 with a byte order mark, or Latin-1, with any line ends.
-    static String decode(byte[] bytes) {
-        String latin1 = new String(bytes, StandardCharsets.ISO_8859_1);
-        boolean isUtf16 = latin1.startsWith("\u00FF\u00FE") || latin1.startsWith("\u00FE\u00FF");
-        String text = new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-        if (text.startsWith("\uFEFF")) {
-            text = text.substring(1);
-        } else if (!isUtf16 && !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)) {
-            text = latin1;
-        }
-        return text.replace("\r\n", "\n");
     }
 
     /// Writes `text`, making folders where there are none.

@@ -75,7 +75,7 @@ final class Upload {
                 throw new IOException("%s exceeds the limit of %s MB per source file or %s MB in total".formatted(
                         entry.name(), MAX_SOURCE_BYTES >> 20, MAX_TOTAL_BYTES >> 20));
             }
-            return Sources.decode(bytes);
+            return SubmittedFiles.text(bytes);
         }
     }
 

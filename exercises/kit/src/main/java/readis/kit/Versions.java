@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import readis.kit.Intake.Rejected;
+import readis.report.SubmittedFiles;
 
 /// The submitted files that could be one class of the starter. Students hand in copies, and leave the starter beside their
 /// solution, so the version that differs from the starter is the one to grade, whatever its file is called.
@@ -36,25 +37,38 @@ record Versions(String type, List<StudentFile> unchanged, List<StudentFile> chan
         return changed.isEmpty() ? unchanged.stream().findFirst() : Optional.of(only(type, changed));
     }
 
-    /// The first of `files`, which must all have the same code.
+    /// The version in the file that is named after the class, which is the one that the student compiled. If there are
+    /// several such files or none, they must all have the same code.
     static StudentFile only(String type, List<StudentFile> files) throws Rejected {
-        if (files.stream().map(file -> List.of(file.types(), file.imports(), file.classes())).distinct().count() > 1) {
-            throw new Rejected("it has different versions of %s: %s. Keep only one".formatted(type, names(files)));
+        List<StudentFile> best = preferred(type, files);
+        if (best.stream().map(file -> List.of(file.types(), file.imports(), file.classes())).distinct().count() > 1) {
+            throw new Rejected("it has different versions of %s: %s. Keep only one".formatted(type, names(best)));
         }
-        return files.getFirst();
+        return best.getFirst();
+    }
+
+    private static List<StudentFile> preferred(String type, List<StudentFile> files) {
+        List<StudentFile> named = files.stream().filter(file -> file.isNamedAfter(type)).toList();
+        return named.isEmpty() ? files : named;
     }
 
     /// What the card says, unless there is exactly one version and it is changed.
-    Optional<String> note() {
+    List<String> notes() {
         if (changed.isEmpty()) {
-            return Optional.of(unchanged.isEmpty()
+            return List.of(unchanged.isEmpty()
                     ? "%s.java was not submitted, so the starter's was graded.".formatted(StudentFile.simpleName(type))
                     : "%s is the unchanged starter.".formatted(unchanged.getFirst().name()));
         }
-        List<StudentFile> rest = all().subList(1, all().size());
-        return rest.isEmpty() ? Optional.empty() : Optional.of("Graded %s. Ignored %s: %s.".formatted(
-                changed.getFirst().name(), names(rest), changed.size() == 1 ? "the unchanged starter"
-                        : unchanged.isEmpty() ? "the same code" : "the same code or the unchanged starter"));
+        StudentFile graded = preferred(type, changed).getFirst();
+        Stream<String> starters = Stream.of("Graded %s. Ignored %s: the unchanged starter.".formatted(graded.name(),
+                names(unchanged))).filter(_ -> !unchanged.isEmpty());
+        return Stream.concat(starters, copies(graded, changed).stream()).toList();
+    }
+
+    /// The note on the other versions of a class, if there are any.
+    static List<String> copies(StudentFile graded, List<StudentFile> versions) {
+        return SubmittedFiles.ignored(versions.stream().filter(file -> !file.equals(graded)).map(StudentFile::name).toList(),
+                graded.name() + " has the same class, and was graded");
     }
 
     private static String names(List<StudentFile> files) {

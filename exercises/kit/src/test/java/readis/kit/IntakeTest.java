@@ -95,7 +95,7 @@ class IntakeTest {
         submit("ScratchTest.java", "package toy; class ScratchTest { does not compile");
         assertThat(accept().files())
                 .containsOnlyKeys(COUNTER, TEST, "src/main/java/toy/Unused.java", "src/main/java/toy/more/Second.java");
-        assertThat(intake.notes()).containsExactly("Ignored ScratchTest.java: the exercise's classes do not use it.");
+        assertThat(intake.notes()).containsExactly("Ignored ScratchTest.java: the graded code does not use it.");
     }
 
     @Test
@@ -112,7 +112,7 @@ class IntakeTest {
         submit("classes/Main.class", "");
         submit("Forgotten.java", "package toy; class Forgotten { }");
         assertThat(accept().files()).hasSize(4).containsKey("src/main/java/toy/Absent.java");
-        assertThat(intake.notes()).containsExactly("Ignored Forgotten.java: the exercise's classes do not use it.");
+        assertThat(intake.notes()).containsExactly("Ignored Forgotten.java: the graded code does not use it.");
         assertThat(intake.notesAfterErrors()).hasSize(2).last().asString()
                 .startsWith("Ignored Main.java, Server.java, Store.java: ");
     }
@@ -151,12 +151,17 @@ class IntakeTest {
     }
 
     @Test
-    void theGraderDoesNotGuessBetweenTwoVersions() throws Exception {
+    void onlyTheFileNameDecidesBetweenTwoVersions() throws Exception {
         submit("Counter.java", ANSWER);
         submit("same/Counter.java", ANSWER + "// a copy");
         assertThat(counter()).isEqualTo(ANSWER);
 
         submit("Counter (1).java", ANSWER.replace("return 1;", "return 0;"));
+        assertThat(counter()).isEqualTo(ANSWER);
+        assertThat(intake.notes()).containsExactly(
+                "Ignored Counter (1).java, same/Counter.java: Counter.java has the same class, and was graded.");
+
+        submit("other/Counter.java", ANSWER.replace("return 1;", "return 0;"));
         assertThatThrownBy(this::accept).hasMessageContaining("different versions of toy.Counter");
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import readis.report.ExportName.Platform;
 import readis.report.Student.Part;
 
 /// Assigns the entries of a class's folder to students.
@@ -69,30 +70,30 @@ public final class ClassFolder {
                     groups.computeIfAbsent(name.owner(), _ -> new ArrayList<>()).add(new Exported(entry, name)));
         }
         List<Exported> exported = groups.values().stream().flatMap(List::stream).toList();
-        if (onlyResembleCanvas(exported)) {
+        // `lab_9_1001_ada.zip` and `lab_9_1002_bob.zip` are not two uploads to Canvas by a student called "lab".
+        if (groups.size() == 1 && exported.getFirst().name().platform() == Platform.CANVAS
+                && exported.stream().filter(Exported::isPackage).count() > 1) {
             return;
         }
         for (List<Exported> group : groups.values()) {
             group.forEach(file -> entries.remove(file.entry()));
             add(student(group));
         }
-        if (exported.stream().anyMatch(file -> file.name().platform() == ExportName.Platform.BRIGHTSPACE)) {
+        if (exported.stream().anyMatch(file -> file.name().platform() == Platform.BRIGHTSPACE)) {
             entries.removeIf(entry -> entry.encodedStudent().equals(BRIGHTSPACE_INDEX));
         }
     }
 
-    /// `lab_9_1001_ada.zip` and `lab_9_1002_bob.zip` are not two uploads by a student called "lab".
-    private static boolean onlyResembleCanvas(List<Exported> all) {
-        return all.stream().allMatch(file -> file.name().platform() == ExportName.Platform.CANVAS)
-                && all.stream().map(file -> file.name().person()).distinct().count() == 1
-                && all.stream().filter(Exported::isPackage).count() > 1;
-    }
-
+    /// The last attempt that has source files counts, because students hand in their report afterwards.
     private static Student student(List<Exported> group) {
-        String last = group.stream().map(file -> file.name().attempt()).max(Comparator.naturalOrder()).orElseThrow();
-        List<Exported> files = group.stream().filter(file -> file.name().attempt().equals(last)).toList();
-        List<String> notes = group.stream().map(file -> file.name().attempt()).filter(time -> !time.equals(last)).distinct()
-                .map(time -> "Ignored the attempt of %s: the last one, of %s, was graded.".formatted(time, last)).toList();
+        TreeMap<String, List<Exported>> attempts = new TreeMap<>();
+        group.forEach(file -> attempts.computeIfAbsent(file.name().attempt(), _ -> new ArrayList<>()).add(file));
+        String last = attempts.descendingKeySet().stream().filter(time -> attempts.size() == 1 || attempts.get(time).stream()
+                .anyMatch(file -> SubmittedFiles.hasSources(file.entry().path()))).findFirst().orElse(attempts.lastKey());
+        List<Exported> files = attempts.remove(last);
+        List<String> notes = attempts.keySet().stream().map(time -> "Ignored the attempt of %s: %s, of %s, was graded."
+                .formatted(time, attempts.higherKey(last) == null ? "the last one" : "the last one with source files", last))
+                .toList();
         List<Exported> packages = files.stream().filter(Exported::isPackage).toList();
         String name = packages.size() == 1 ? packages.getFirst().entry().encodedStudent() : files.getFirst().name().label();
         return new Student(name, files.stream().map(file -> part(file, files)).toList(), notes);

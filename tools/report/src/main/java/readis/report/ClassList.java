@@ -2,7 +2,6 @@ package readis.report;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,10 +11,10 @@ public final class ClassList {
 
     /// @param encodedId the first column and the folder of the card, encoded as in a URI
     /// @param name the student's name in the roster
-    /// @param line where the student's row starts in the roster
+    /// @param member the student's row in the roster
     /// @param work empty if the student has no submission; the same for all members of a team
     /// @param problem why this member has no submission, or this submission no member
-    record Row(String encodedId, String name, Optional<Long> line, Optional<Student> work, Optional<String> problem) {
+    record Row(String encodedId, String name, Optional<Table.Row> member, Optional<Student> work, Optional<String> problem) {
 
         /// A row that is not from a roster.
         static Row of(String encodedId, Optional<Student> work, Optional<String> problem) {
@@ -24,6 +23,10 @@ public final class ClassList {
 
         String id() {
             return FileNames.decode(encodedId);
+        }
+
+        String label() {
+            return Report.printable((id() + " " + name).strip());
         }
     }
 
@@ -62,20 +65,16 @@ public final class ClassList {
         Gradebook gradebook = Gradebook.read(roster.get());
         Matching matching = new Matching(gradebook, students.stream().filter(student ->
                 !student.parts().getFirst().path().toAbsolutePath().normalize().equals(file)).toList());
-        return new ClassList(rows(gradebook, matching), Optional.of(matching), column.isEmpty() ? Optional.empty()
+        return new ClassList(matching.rows(), Optional.of(matching), column.isEmpty() ? Optional.empty()
                 : Optional.of(Upload.prepare(roster.get(), gradebook, column.get(), matching::isUsed, results)));
     }
 
-    private static List<Row> rows(Gradebook gradebook, Matching matching) {
-        List<Row> rows = new ArrayList<>();
-        for (Table.Row member : gradebook.table().rows()) {
-            Optional<Student> work = matching.submissionOf(member);
-            rows.add(new Row(FileNames.encode(gradebook.id(member)), gradebook.name(member), Optional.of(member.line()),
-                    work, work.isPresent() ? Optional.empty() : Optional.of(matching.whyMissing(member))));
-        }
-        matching.unmatched().forEach(student -> rows.add(Row.of("unmatched%20" + student.encodedName(),
-                Optional.of(student), Optional.of(matching.whyUnmatched(student)))));
-        return rows;
+    /// States the grader's maximum, so that the run can warn at once if the roster has another.
+    ///
+    /// @param scales whether the upload's marks are converted to the roster's maximum
+    /// @throws IOException with a message for the instructor
+    public ClassList outOf(int fullMark, boolean scales) throws IOException {
+        return upload.isEmpty() ? this : new ClassList(rows, matching, Optional.of(upload.get().outOf(fullMark, scales)));
     }
 
     List<Row> rows() {

@@ -5,16 +5,19 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import readis.report.ClassList.Row;
 
@@ -29,6 +32,20 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
     /// @param notes the skipped files, and why points were lost other than by a failed test
     public record Marks(List<Integer> points, int maxScore, String status, List<String> notes) {
 
+        /// For a student who is missing or could not be graded, which is not the same as 0 points.
+        static Marks none(String status, List<String> notes) {
+            return new Marks(List.of(), 0, status, notes);
+        }
+
+        boolean exist() {
+            return !points.isEmpty();
+        }
+
+        String text() {
+            return exist() ? "%3s / %s  %s%s".formatted(score(), maxScore, status, notes.isEmpty() ? "" : ", with notes")
+                    : status + (notes.isEmpty() ? "" : ": " + notes.getFirst());
+        }
+
         int score() {
             return points.stream().mapToInt(Integer::intValue).sum();
         }
@@ -42,51 +59,57 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
         Marks grade(Student student, Path card) throws IOException;
     }
 
-    /// Returns whether every submission has a score and a student. The order of lines and rows does not depend on `jobs`.
+    /// Returns whether every submission has a score and a student, and the set-up is not suspect. The order of lines and
+    /// rows does not depend on `jobs`.
     public boolean run(ClassList list, int jobs, Grader grader) throws IOException {
         List<Row> rows = list.rows();
         GradeSheet sheet = new GradeSheet(columns, seed, list.matching().isPresent());
         Path cards = Files.createDirectories(results.resolve("cards"));
         list.matching().ifPresent(matching -> println(matching.summary()));
-        Map<Row, Marks> graded = new HashMap<>();
+        list.upload().flatMap(Upload::warning).ifPresent(this::println);
+        Map<Student, Marks> marks = new HashMap<>();
         try (ExecutorService workers = Executors.newFixedThreadPool(Math.min(jobs, rows.size()))) {
             Map<Student, Future<Marks>> pending = submit(rows, cards, grader, workers);
             for (int i = 0; i < rows.size() && !Thread.currentThread().isInterrupted(); i++) {
                 Row row = rows.get(i);
-                out.accept("[%s/%s] %-40s ".formatted(i + 1, rows.size(), label(row)));
-                if (row.work().isEmpty()) {
-                    sheet.addWithoutScores(row, "missing", row.problem().orElseThrow());
-                    println("missing");
-                } else {
-                    record(row, pending.get(row.work().get()), sheet).ifPresent(marks -> graded.put(row, marks));
-                }
+                out.accept("[%s/%s] %-40s ".formatted(i + 1, rows.size(), row.label()));
+                Marks result = row.work().map(work -> await(pending.get(work))).orElse(Marks.none("missing", List.of()));
+                row.work().ifPresent(work -> marks.put(work, result));
+                sheet.add(row, result);
+                println(result.text());
             }
         }
         sheet.write(results);
-        boolean isMatched = listProblems(list);
+        rows.forEach(row -> row.problem().ifPresent(problem ->
+                println((row.work().isEmpty() ? "missing " : "") + row.label() + ": " + problem)));
+        Optional<String> advice = list.matching().flatMap(Matching::advice);
+        Stream.concat(list.matching().stream().flatMap(Matching::doubts), advice.stream()).forEach(this::println);
         println("written: %s, and a card per student in %s".formatted(results.resolve(GradeSheet.FILE), cards));
-        if (list.upload().isPresent()) {
-            println(list.upload().get().write(graded));
+        if (isSetUpSuspect(marks.values())) {
+            println("No submission works, so the set-up is suspect and no upload was written. Fix it, and run this again.");
+            return false;
         }
-        return isMatched && rows.stream().allMatch(row -> row.work().isEmpty() || graded.containsKey(row));
+        if (list.upload().isPresent()) {
+            list.upload().get().write(rows, marks, this::println);
+        }
+        return advice.isEmpty() && !Thread.currentThread().isInterrupted() && marks.values().stream().allMatch(Marks::exist);
     }
 
-    /// Returns whether every submission has a student.
-    private boolean listProblems(ClassList list) {
-        List<Row> problems = list.rows().stream().filter(row -> row.problem().isPresent()).toList();
-        problems.forEach(row ->
-                println((row.work().isEmpty() ? "missing " : "") + label(row) + ": " + row.problem().orElseThrow()));
-        boolean isMatched = problems.stream().allMatch(row -> row.work().isEmpty());
-        list.matching().filter(_ -> !isMatched).ifPresent(matching -> println(matching.advice()));
-        return isMatched;
+    /// Whether several submissions all got nothing, without being tested or with the same note. It prints what most of a
+    /// class failed with, also if some student's code happens to survive the fault.
+    private boolean isSetUpSuspect(Collection<Marks> all) {
+        Map<String, Long> counts = all.stream().filter(marks -> marks.score() == 0).flatMap(marks -> marks.notes().stream()
+                .distinct()).collect(Collectors.groupingBy(note -> note, TreeMap::new, Collectors.counting()));
+        long most = counts.values().stream().max(Long::compare).orElse(0L);
+        boolean isSuspect = all.size() > 1 && (most == all.size()
+                || all.stream().allMatch(marks -> marks.score() == 0 && !marks.status().equals("graded")));
+        counts.keySet().stream().filter(note -> counts.get(note) == most && (isSuspect || 2 * most > all.size())).limit(3)
+                .forEach(note -> println("%s of %s submissions got no points, with: %s".formatted(most, all.size(), note)));
+        return isSuspect;
     }
 
     private void println(String line) {
         out.accept(Report.printable(line) + "\n");
-    }
-
-    private static String label(Row row) {
-        return Report.printable((row.id() + " " + row.name()).strip());
     }
 
     /// A team's work is graded once, so that its members get the same mark even if the code is random.
@@ -110,24 +133,16 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
         return pending;
     }
 
-    /// Returns nothing if the student could not be graded.
-    private Optional<Marks> record(Row row, Future<Marks> pending, GradeSheet sheet) {
-        String reason;
+    private static Marks await(Future<Marks> pending) {
         try {
-            Marks marks = pending.get();
-            sheet.add(row, new Marks(marks.points(), marks.maxScore(), marks.status(),
-                    Stream.concat(row.problem().stream(), marks.notes().stream()).toList()));
-            println("%3s / %s  %s%s".formatted(marks.score(), marks.maxScore(), marks.status(),
-                    marks.notes().isEmpty() ? "" : ", with notes"));
-            return Optional.of(marks);
+            return pending.get();
         } catch (ExecutionException failed) {
-            reason = failed.getCause() instanceof IOException cause ? cause.getMessage() : failed.getCause().toString();
+            Throwable cause = failed.getCause();
+            return Marks.none(GradeSheet.NOT_GRADED,
+                    List.of(cause instanceof IOException && cause.getMessage() != null ? cause.getMessage() : "" + cause));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            reason = "the run was interrupted";
+            return Marks.none(GradeSheet.NOT_GRADED, List.of("the run was interrupted"));
         }
-        sheet.addWithoutScores(row, GradeSheet.NOT_GRADED, reason);
-        println("not graded: " + reason);
-        return Optional.empty();
     }
 }

@@ -42,7 +42,7 @@ final class CsvFile {
     }
 
     /// Excel writes Windows-1252 unless told otherwise, and Blackboard UTF-16.
-    private static Charset charset(byte[] bytes) {
+    static Charset charset(byte[] bytes) {
         String start = new String(bytes, 0, Math.min(bytes.length, 2), StandardCharsets.ISO_8859_1);
         return switch (start) {
             case "\u00FF\u00FE" -> StandardCharsets.UTF_16LE;
@@ -54,7 +54,7 @@ final class CsvFile {
 
     /// All lines end in LF, because the parser miscounts them after a lone CR in a quoted cell.
     private String text() {
-        return new String(bytes, charset).replaceFirst("^\uFEFF", "").replaceAll("\r\n?", "\n");
+        return SubmittedFiles.text(bytes);
     }
 
     /// The records; none if the file cannot be parsed with this separator.
@@ -81,7 +81,7 @@ final class CsvFile {
     /// not ensure for quotes, line ends and byte order marks.
     ///
     /// @param numbers by the line, counted from 1, in which the record starts
-    byte[] with(char separator, int column, Map<Long, Integer> numbers) {
+    byte[] with(char separator, int column, Map<Long, String> numbers) {
         // The file may really be in another code page, and Windows-1252 does not decode every byte.
         Charset lossless = charset.name().equals("windows-1252") ? StandardCharsets.ISO_8859_1 : charset;
         String text = new String(bytes, lossless);
@@ -99,7 +99,8 @@ final class CsvFile {
                     cell.find(cell.end() + 1);
                 }
                 result.append(text, copied, reached == column ? cell.start() : cell.end())
-                        .repeat(separator, column - reached).append(numbers.get(number));
+                        .repeat(separator, column - reached)
+                        .append(numbers.get(number).replaceFirst(".*[" + separator + "].*", "\"$0\""));
                 copied = cell.end();
             }
         }

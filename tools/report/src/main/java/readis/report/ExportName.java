@@ -25,7 +25,7 @@ record ExportName(Platform platform, String person, String number, String attemp
     private static final Pattern BRIGHTSPACE = Pattern.compile(
             "((\\d+)-\\d+ - (.+?) ?- ((?:(?! - ).){0,30}?\\b20\\d\\d\\b.*?))(?: - (.+)|\\.(?i:zip))?");
     private static final Pattern CANVAS =
-            Pattern.compile("(.+?)(?:_LATE|_late)?_(\\d+)_(?:\\d+_(.+)|(?:text|link)\\.html)");
+            Pattern.compile("(.*?)(?:_LATE|_late)?_(\\d+)_(?:\\d+_(.+)|(?:text|link)\\.html)");
 
     static Optional<ExportName> parse(String name) {
         Matcher moodle = MOODLE.matcher(name);

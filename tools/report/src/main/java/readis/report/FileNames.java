@@ -17,6 +17,10 @@ public final class FileNames {
         return name.matches("(?is).*\\.(pdf|docx?|odt|rtf|pages|pptx?|md|txt|html?|png|jpe?g)");
     }
 
+    static boolean isSource(String name) {
+        return name.matches("(?is).*\\.(java|kt|scala|clj|py|rb|php|[jt]s|c|cc|cpp|cs|go|rs|zig|swift|hs|ml|exs?|erl|sh)");
+    }
+
     public static boolean isZip(String name) {
         return name.matches("(?is).*\\.zip");
     }

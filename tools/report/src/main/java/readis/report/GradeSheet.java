@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import readis.report.ClassList.Row;
 import readis.report.ClassRun.Marks;
 
@@ -71,26 +72,20 @@ public final class GradeSheet {
     /// @deprecated [ClassRun] writes the sheet.
     @Deprecated
     public void addUngraded(String student, String reason) {
-        addWithoutScores(row(student), NOT_GRADED, reason);
+        add(row(student), Marks.none(NOT_GRADED, List.of(reason)));
     }
 
     private static Row row(String student) {
         return Row.of(FileNames.encode(student), Optional.empty(), Optional.empty());
     }
 
-    void add(Row row, Marks marks) {
-        String columns = marks.points().stream().map(number -> "," + number).collect(Collectors.joining());
-        addRow(row, marks.score() + "," + marks.maxScore() + columns, marks.status(), marks.notes());
-    }
-
-    void addWithoutScores(Row row, String status, String reason) {
-        addRow(row, ",".repeat(items + 1), status, List.of(reason));
-    }
-
     /// A roster's ID that survives as a number is written as one, so that a gradebook or a lookup formula finds it.
-    private void addRow(Row row, String scores, String status, List<String> notes) {
+    void add(Row row, Marks marks) {
         String id = hasRoster && row.id().matches("[1-9]\\d{0,10}") ? row.id() : cell(row.id());
-        rows.append(String.join(",", id, scores, String.valueOf(seed), status, cell(String.join(" ", notes))));
+        String scores = !marks.exist() ? ",".repeat(items + 1) : marks.score() + "," + marks.maxScore()
+                + marks.points().stream().map(number -> "," + number).collect(Collectors.joining());
+        String notes = Stream.concat(row.problem().stream(), marks.notes().stream()).collect(Collectors.joining(" "));
+        rows.append(String.join(",", id, scores, String.valueOf(seed), marks.status(), cell(notes)));
         if (hasRoster) {
             rows.append(',').append(cell(row.name())).append(',').append(cell(row.work().map(Student::name).orElse("")));
         }

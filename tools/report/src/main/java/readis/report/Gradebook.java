@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import readis.report.ExportName.Platform;
 import readis.report.Table.Row;
 
 /// The students of a course, from a gradebook's CSV. Columns whose headings are unknown are recognized by their cells.
@@ -62,13 +63,15 @@ record Gradebook(CsvFile file, Table table, int idColumn, List<Integer> nameColu
             return table.knownNameColumns();
         }
         List<Integer> words = table.columns().limit(table.isWorksheet() ? 2 : Long.MAX_VALUE)
-                .filter(column -> table.mostly(column, NAME) && !table.isCalledGroup(column)).toList();
+                .filter(column -> table.mostly(column, NAME) && !table.isCalledGroup(column))
+                .filter(column -> !table.isCalled(column, "e?sta[td][uo].?|статус|.*\\d.*")).toList();
         Comparator<Integer> byVariety = Comparator.comparingLong(table::distinctValues);
         List<Integer> parts = words.stream().max(byVariety).stream().flatMap(best -> Stream.concat(Stream.of(best),
                 words.stream().filter(other -> Math.abs(other - best) == 1 && table.mostly(best, "\\S+")
                         && table.mostly(other, "\\S+")).max(byVariety).stream())).sorted().toList();
         long names = table.rows().stream().map(row -> parts.stream().map(row::cell).toList()).distinct().count();
-        return table.rows().size() <= 2 || names > 0.6 * table.rows().size() ? parts : List.of();
+        return table.rows().size() <= 2 || names > 0.6 * table.rows().size()
+                || parts.stream().anyMatch(column -> table.isCalled(column, ".*(name|nom|имя).*")) ? parts : List.of();
     }
 
     private void validate() throws IOException {
@@ -106,6 +109,20 @@ record Gradebook(CsvFile file, Table table, int idColumn, List<Integer> nameColu
         return !table.knownIdColumns().contains(column) && !nameColumns.contains(column)
                 && table.columns().filter(any -> table.mostly(any, NAME)).limit(1).noneMatch(first -> first == column)
                 && (table.isWorksheet() || table.distinctValues(column) < 0.75 * table.values(column));
+    }
+
+    boolean isLikeIds(int column) {
+        return table.knownIdColumns().contains(column) || columnsLikeIds(table).anyMatch(other -> other == column);
+    }
+
+    /// Whether this is where the platform exports the numbers that are in its file names.
+    boolean hasNumbersOf(Platform platform, int column) {
+        return switch (platform) {
+            case CANVAS -> table.isCalled(column, "id") && table.mostly(column, "\\d+");
+            case MOODLE -> table.isCalled(column, "identifier") || (column == 0 && table.isWorksheet());
+            case NONE -> isLikeIds(column);
+            case BLACKBOARD, BRIGHTSPACE -> false;
+        };
     }
 
     String heading(int column) {

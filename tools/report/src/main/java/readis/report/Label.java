@@ -1,12 +1,8 @@
 package readis.report;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,10 +27,12 @@ record Label(Platform platform, String name, String number) {
         // Canvas has one label per student, so `lab_9_1001_ada` and `lab_9_1002_bob` only resemble its names.
         List<Label> labels = students.stream().map(student -> of(student).platform == Platform.CANVAS
                 && counts.get(of(student)) > 1 ? plain(student) : of(student)).toList();
-        String prefix = sharedPrefix(labels, label -> isKnown.test(label) ? 2 : isKnown.test(label.withNumber())
-                || isKnown.test(new Label(label.platform, label.withNumber().number, "")) ? 1 : 0);
-        return labels.stream().map(label -> isKnown.test(label) ? label : label.without(prefix).orElse(label))
-                .map(label -> isKnown.test(label) ? label : label.withNumber()).toList();
+        // Blackboard's prefix is the assignment's title. Any other must be shared by most of the class.
+        long onBlackboard = labels.stream().filter(label -> label.platform == Platform.BLACKBOARD).count();
+        long needed = onBlackboard > 0 ? onBlackboard : Math.max(2, labels.size() / 2 + 1);
+        Map<String, Long> shared = labels.stream().flatMap(Label::prefixes)
+                .collect(Collectors.groupingBy(prefix -> prefix, Collectors.counting()));
+        return labels.stream().map(label -> label.shortened(prefix -> shared.get(prefix) >= needed, isKnown)).toList();
     }
 
     private static Label of(Student student) {
@@ -47,20 +45,13 @@ record Label(Platform platform, String name, String number) {
         return new Label(Platform.NONE, student.name().replaceFirst("(?i)\\.(zip|java)$", ""), "");
     }
 
-    /// Of the prefixes whose removal leaves a known name: the most common, then the best fit, then the shortest.
-    /// Blackboard's is the assignment's title. Any other must be shared by most of the class.
-    ///
-    /// @param fit 2 if the roster has the whole label, 1 if it has a part, or else 0
-    private static String sharedPrefix(List<Label> labels, ToIntFunction<Label> fit) {
-        long onBlackboard = labels.stream().filter(label -> label.platform == Platform.BLACKBOARD).count();
-        long needed = onBlackboard > 0 ? onBlackboard : Math.max(2, labels.size() / 2 + 1);
-        Map<String, Long> counts = labels.stream().flatMap(Label::prefixes)
-                .collect(Collectors.groupingBy(prefix -> prefix, Collectors.counting()));
-        Function<String, Integer> known =
-                prefix -> labels.stream().flatMap(label -> label.without(prefix).stream()).mapToInt(fit).sum();
-        return counts.keySet().stream().filter(prefix -> counts.get(prefix) >= needed && known.apply(prefix) > 0)
-                .max(Comparator.<String, Long>comparing(counts::get).thenComparing(known)
-                        .thenComparing(String::length, Comparator.reverseOrder())).orElse("");
+    /// The longest rest that is known; or else, with the number split off, the longest that is known or the shortest.
+    private Label shortened(Predicate<String> isShared, Predicate<Label> isKnown) {
+        List<Label> rests = Stream.concat(Stream.of(""), prefixes().filter(isShared)).map(String::length)
+                .map(name::substring).filter(one -> platform != Platform.NONE || one.equals(name) || !one.matches("\\d\\d?"))
+                .map(rest -> new Label(platform, rest, number)).toList();
+        return Stream.concat(rests.stream(), rests.stream().map(Label::withNumber)).filter(isKnown).findFirst()
+                .orElse(rests.getLast().withNumber());
     }
 
     private Stream<String> prefixes() {
@@ -69,12 +60,6 @@ record Label(Platform platform, String name, String number) {
             case BLACKBOARD -> Pattern.compile("_").matcher(name).results().map(end -> name.substring(0, end.end()));
             case CANVAS, MOODLE, BRIGHTSPACE -> Stream.empty();
         };
-    }
-
-    private Optional<Label> without(String prefix) {
-        return prefixes().filter(prefix::equals).map(_ -> name.substring(prefix.length()))
-                .filter(rest -> platform == Platform.BLACKBOARD || !rest.matches("\\d{1,2}"))
-                .map(rest -> new Label(platform, rest, number)).findFirst();
     }
 
     /// Splits `Ida Voss_70417` or `70417-ivoss`.

@@ -7,14 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import readis.report.ExportName.Platform;
 import readis.report.Table.Row;
 
-/// Looks up the name of a submission in a [Gradebook]: among the IDs, the students' names, and then the other cells.
+/// Looks up the name of a submission in a [Gradebook], among the students' IDs and names.
 final class NameIndex {
 
     private final Gradebook gradebook;
@@ -22,45 +19,14 @@ final class NameIndex {
     private final Map<String, List<Row>> otherIds;
     private final Map<String, List<Row>> names;
     private final Map<String, List<Row>> usernames;
-    private final List<Column> columns;
-
-    /// A column, with its rows by the [key][Table#key] of their cell.
-    record Column(int number, Map<String, List<Row>> rows) {
-
-        /// A platform drops punctuation from file names, so `Team 1.1` and `Team 11` may be the same to it.
-        List<Row> find(Label label) {
-            for (String name : label.names()) {
-                List<Row> similar = rows.getOrDefault(Table.key(name), List.of());
-                List<Row> exact = similar.stream().filter(row -> row.cell(number).equalsIgnoreCase(name)).toList();
-                if (!similar.isEmpty()) {
-                    return exact.isEmpty() || label.platform() == Platform.CANVAS ? similar : exact;
-                }
-            }
-            return List.of();
-        }
-    }
 
     NameIndex(Gradebook gradebook) {
         this.gradebook = gradebook;
-        Table table = gradebook.table();
-        knownIds = ids(table.knownIdColumns());
-        otherIds = ids(Gradebook.columnsLikeIds(table).toList());
+        knownIds = ids(gradebook.table().knownIdColumns());
+        otherIds = ids(Gradebook.columnsLikeIds(gradebook.table()).toList());
         names = index(row -> spellings(gradebook.name(row)));
-        usernames = index(row -> table.knownIdColumns().stream()
+        usernames = index(row -> gradebook.table().knownIdColumns().stream()
                 .map(column -> Table.key(row.cell(column).replaceFirst("@.*", ""))));
-        columns = table.columns().map(this::column).toList();
-    }
-
-    /// Team 3 is `3` in a column `Team`. Under another heading, that is a score.
-    private Column column(int column) {
-        boolean isGroup = gradebook.table().isCalledGroup(column);
-        return new Column(column, index(row -> {
-            String cell = row.cell(column);
-            boolean isNumber = Gradebook.SCORE.matcher(cell).matches();
-            return cell.isEmpty() || (isNumber && !isGroup) ? Stream.empty()
-                    : Stream.of(cell.replaceFirst("@\\S+\\.\\w+$", ""), isNumber ? gradebook.heading(column) + cell : "")
-                            .map(Table::key);
-        }));
     }
 
     /// The students that have this ID or name. More than one means that it is ambiguous.
@@ -92,33 +58,6 @@ final class NameIndex {
                 : similar.stream().flatMap(username -> usernames.get(username).stream()).distinct().toList();
     }
 
-    boolean isInAnyCell(Label label) {
-        return !students(label).isEmpty() || columns.stream().anyMatch(column -> !column.find(label).isEmpty());
-    }
-
-    /// The column that has the most of the labels that are not just a student, such as that of the groups. There is none
-    /// if two columns are as good and lead to different rows.
-    ///
-    /// One submission by a tutor must not give its mark to all rows that name the tutor. So the column must explain most
-    /// labels, unless its heading says that it has the groups, or Canvas's numbers confirm it.
-    Optional<Column> columnOfTheRest(List<Label> labels) {
-        List<Label> rest = labels.stream().filter(label -> students(label).isEmpty() || label.names().size() > 1).toList();
-        TreeMap<Integer, List<Column>> ranked = new TreeMap<>();
-        for (Column column : columns) {
-            List<Label> hits = rest.stream()
-                    .filter(label -> !column.find(label).isEmpty() && !column.find(label).equals(students(label))).toList();
-            boolean isGroup = gradebook.table().isCalledGroup(column.number());
-            boolean isConfirmed = hits.stream().allMatch(label -> label.platform() == Platform.CANVAS
-                    && column.find(label).stream().anyMatch(row -> row.cells().contains(label.number())));
-            if (!hits.isEmpty() && (isGroup || isConfirmed || hits.size() > labels.size() - rest.size())) {
-                ranked.computeIfAbsent(2 * hits.size() + (isGroup ? 1 : 0), _ -> new ArrayList<>()).add(column);
-            }
-        }
-        return Optional.ofNullable(ranked.lastEntry()).map(Map.Entry::getValue).filter(best ->
-                best.stream().map(column -> rest.stream().map(column::find).toList()).distinct().count() == 1)
-                .map(List::getFirst);
-    }
-
     private Map<String, List<Row>> ids(List<Integer> columns) {
         return index(row -> columns.stream().map(row::cell).flatMap(id -> Stream.of(id, id.replaceFirst("@.*", "")))
                 .map(NameIndex::comparable));
@@ -141,7 +80,7 @@ final class NameIndex {
         return spellings.stream();
     }
 
-    private Map<String, List<Row>> index(Function<Row, Stream<String>> keys) {
+    Map<String, List<Row>> index(Function<Row, Stream<String>> keys) {
         Map<String, List<Row>> index = new HashMap<>();
         for (Row row : gradebook.table().rows()) {
             keys.apply(row).filter(key -> !key.isEmpty()).distinct()

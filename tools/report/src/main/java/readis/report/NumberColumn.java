@@ -2,121 +2,88 @@ package readis.report;
 
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import readis.report.ExportName.Platform;
 import readis.report.Table.Row;
 
-/// The column of a [Gradebook] that holds the numbers in the submissions' names.
+/// The column of a [Gradebook] that holds the numbers in the names of one platform's submissions. Such a number may equal
+/// a student ID or a score by chance, so the column is the platform's own, or one that the names confirm.
 ///
-/// A platform's numbers are unrelated to student IDs and scores, but may equal one by chance. So a column counts only if
-/// it is the one that the platform exports them in, or if the students' names confirm it.
-final class NumberColumn {
+/// @param isTrusted whether a number suffices if its name is not in the roster
+/// @param hasEveryStudent whether a number that is not in it is another person's, even if a student has the same name
+record NumberColumn(String heading, Map<Label, Row> rows, boolean isTrusted, boolean hasEveryStudent) {
 
-    private final Gradebook gradebook;
-    private final int column;
-    private final List<Label> labels;
-    private final Platform platform;
-    private final boolean isLikeIds;
-    private final boolean isExpected;
-    private final boolean isReliable;
-    private final Map<String, List<Row>> rows;
-    private int found;
-    private int named;
-    private int agreeing;
-    private int disagreeing;
-    private int familiar;
+    /// What `unzip` makes of a name that is not ASCII: symbols, question marks, or escapes such as `#U0418`.
+    private static final String GARBLED = "(?s).*([^\\p{L}\\p{M}\\p{ASCII}’]|[?_]|#U).*";
 
-    private NumberColumn(Gradebook gradebook, int column, boolean isLikeIds, Map<Label, List<Row>> byName) {
-        this.gradebook = gradebook;
-        this.column = column;
-        this.isLikeIds = isLikeIds;
-        labels = List.copyOf(byName.keySet());
-        platform = labels.getFirst().platform();
-        String heading = Table.key(heading());
-        isExpected = switch (platform) {
-            case CANVAS -> heading.equals("id") && gradebook.table().mostly(column, "\\d+");
-            case MOODLE -> heading.equals("identifier") || (column == 0 && gradebook.table().isWorksheet());
-            case NONE -> isLikeIds;
-            case BLACKBOARD, BRIGHTSPACE -> false;
-        };
-        rows = gradebook.table().rows().stream().filter(row -> row.cell(column).matches("\\D*\\d+"))
+    /// @param named the labels, all from one platform and with a number, and the students that their names fit
+    static Optional<NumberColumn> find(Gradebook gradebook, Platform platform, Map<Label, List<Row>> named) {
+        return gradebook.table().columns().filter(gradebook.table()::isUnique)
+                .flatMap(column -> of(gradebook, column, platform, named).stream())
+                .max(Comparator.comparing(NumberColumn::isTrusted).thenComparing(NumberColumn::hasEveryStudent)
+                        .thenComparingInt(column -> column.rows.size()));
+    }
+
+    private static Optional<NumberColumn> of(Gradebook gradebook, int column, Platform platform,
+            Map<Label, List<Row>> named) {
+        Map<String, List<Row>> all = gradebook.table().rows().stream().filter(row -> row.cell(column).matches("\\D*\\d+"))
                 .collect(Collectors.groupingBy(row -> NameIndex.comparable(row.cell(column).replaceAll("\\D", ""))));
-        byName.forEach((label, names) -> {
-            named += names.size() == 1 ? 1 : 0;
-            find(label).ifPresent(row -> {
-                found++;
-                agreeing += names.equals(List.of(row)) ? 1 : 0;
-                disagreeing += names.isEmpty() || names.contains(row) ? 0 : 1;
-                familiar += names.contains(row) || resembles(label, row) ? 1 : 0;
-            });
-        });
-        // Moodle numbers teams as it does students. If the roster lacks the teams, only the names show which they are.
-        isReliable = agreeing >= disagreeing && (platform != Platform.MOODLE || 2 * familiar > found || mustBeStudents());
+        // `A101` and `B101` have the same number, so it is neither's.
+        Map<Label, Row> rows = new HashMap<>();
+        named.keySet().forEach(label -> Optional.ofNullable(all.get(NameIndex.comparable(label.number())))
+                .filter(same -> same.size() == 1).ifPresent(same -> rows.put(label, same.getFirst())));
+        List<Label> known = named.keySet().stream().filter(label -> !named.get(label).isEmpty()).toList();
+        long agreeing = rows.keySet().stream().filter(label -> named.get(label).contains(rows.get(label))).count();
+        boolean fitsNames = 2 * agreeing >= known.size();
+        // Short numbers agree by chance too often for one or two to confirm a column.
+        boolean areLong = gradebook.isLikeIds(column) && named.keySet().stream().allMatch(one -> one.number().length() > 3);
+        boolean isConfirmed = fitsNames && agreeing == known.stream().filter(rows::containsKey).count()
+                && (agreeing >= (areLong ? 1 : 3) || (areLong && rows.size() == named.size()));
+        boolean isOwn = gradebook.hasNumbersOf(platform, column);
+        boolean isTrusted = (platform == Platform.CANVAS && isOwn && gradebook.table().headings().contains("SIS Login ID"))
+                || (fitsNames && !rows.isEmpty() && (platform != Platform.MOODLE || cannotBeTeams(gradebook, rows)));
+        return Optional.of(new NumberColumn(gradebook.heading(column), rows, isTrusted,
+                isTrusted && isOwn && platform != Platform.NONE)).filter(_ -> isOwn || isConfirmed);
     }
 
-    /// @param labels all from one platform, and with a number
-    static Optional<NumberColumn> of(Gradebook gradebook, List<Label> labels, Function<Label, List<Row>> byName) {
+    /// Moodle numbers teams as it does students, so most names must resemble their students'. If the roster has no names,
+    /// they must be unlike `Team Blue` and `Team Red`, and the numbers too many or too long to be in it by chance.
+    private static boolean cannotBeTeams(Gradebook gradebook, Map<Label, Row> rows) {
         Table table = gradebook.table();
-        List<Integer> ids = Stream.concat(table.knownIdColumns().stream(), Gradebook.columnsLikeIds(table)).toList();
-        Map<Label, List<Row>> names = labels.stream().distinct().collect(Collectors.toMap(label -> label, byName));
-        return table.columns().filter(table::isUnique)
-                .map(column -> new NumberColumn(gradebook, column, ids.contains(column), names)).filter(NumberColumn::counts)
-                .max(Comparator.comparingInt((NumberColumn column) -> column.agreeing - column.disagreeing)
-                        .thenComparing(column -> column.isExpected).thenComparingInt(column -> column.found));
+        List<String> names = rows.keySet().stream().map(Label::name).toList();
+        boolean mayBeGarbledGroups = names.stream().allMatch(name -> name.matches(GARBLED))
+                && table.columns().anyMatch(any -> table.isCalledGroup(any) && table.distinctValues(any) >= names.size());
+        boolean shareAWord = table.rows().size() > 1 && words(shape(names.getFirst())).stream()
+                .anyMatch(word -> names.stream().allMatch(name -> words(name).contains(word)));
+        boolean areLikePeople = !shareAWord && names.stream().allMatch(name -> shape(name).matches("\\D+[-. ]\\D+"));
+        boolean isNoChance = 2 * rows.size() > table.rows().size()
+                || rows.keySet().stream().allMatch(label -> label.number().length() > 2);
+        long resembling = rows.keySet().stream().filter(label -> resembles(gradebook, label, rows.get(label))).count();
+        return !mayBeGarbledGroups && (2 * resembling > rows.size()
+                || (areLikePeople && isNoChance && table.rows().stream().map(gradebook::name).distinct().count() == 1));
     }
 
-    /// Short numbers agree by chance too often for one or two to confirm a column.
-    private boolean counts() {
-        boolean isTelling = isLikeIds && labels.stream().allMatch(label -> label.number().length() > 3);
-        boolean isOnlyClue = isTelling && gradebook.nameColumns().isEmpty() && platform != Platform.MOODLE
-                && found == labels.size();
-        return isExpected ? found > 0 : isOnlyClue || (agreeing >= (isTelling ? 1 : 3) && 2 * agreeing >= named);
-    }
-
-    /// Whether a number suffices if its name is not in the roster.
-    boolean isReliable() {
-        return isReliable;
-    }
-
-    /// Whether a number that is not in the column is another person's, even if a student has the same name.
-    boolean isExhaustive() {
-        return platform != Platform.NONE && isExpected && isReliable;
-    }
-
-    /// A name may lack a middle name, follow a group's, or be just `Participant`.
-    private boolean resembles(Label label, Row row) {
+    /// A name may lack a middle name, follow a group's, be just `Participant`, or be garbled.
+    static boolean resembles(Gradebook gradebook, Label label, Row row) {
         String ids = gradebook.table().knownIdColumns().stream().map(row::cell).map(id -> id.replaceFirst("@.*", ""))
                 .collect(Collectors.joining(" "));
-        String title = Table.key(row.cell(column).replaceAll("\\d", ""));
-        return (title.length() > 1 && Table.key(label.name()).endsWith(title))
-                || !Collections.disjoint(words(label.name()), words(gradebook.name(row) + " " + ids));
+        return row.cells().stream().filter(cell -> cell.matches(".*\\p{L}{2}.?" + label.number()))
+                .anyMatch(cell -> Table.key(label.name()).endsWith(Table.key(cell.replaceAll("\\d", ""))))
+                || !Collections.disjoint(words(label.name()), words(gradebook.name(row) + " " + ids))
+                || (label.name().matches(GARBLED) && shape(label.name()).equals(shape(gradebook.name(row))));
     }
 
-    /// For a roster without names: there are too many submissions for teams, and their names are not like `Team Blue`.
-    private boolean mustBeStudents() {
-        List<Row> all = gradebook.table().rows();
-        return 2 * found > all.size() && all.stream().map(gradebook::name).allMatch(gradebook.name(all.getFirst())::equals)
-                && labels.stream().allMatch(label -> words(label.name()).size() > 1)
-                && (all.size() == 1 || words(labels.getFirst().name()).stream()
-                        .noneMatch(word -> labels.stream().allMatch(label -> words(label.name()).contains(word))));
+    /// What survives garbling: the words in ASCII, and the number of the others.
+    private static String shape(String name) {
+        return name.replaceAll("[^ ]*([^\\p{ASCII}]|[?_#])[^ ]*", "?");
     }
 
     private static List<String> words(String text) {
         return Stream.of(text.split("[-_.,\\s\\d]+")).map(Table::key).filter(word -> !word.isEmpty()).toList();
-    }
-
-    String heading() {
-        return gradebook.heading(column);
-    }
-
-    /// `A101` and `B101` have the same number, so it is neither's.
-    Optional<Row> find(Label label) {
-        return Optional.ofNullable(rows.get(NameIndex.comparable(label.number()))).filter(same -> same.size() == 1)
-                .map(List::getFirst);
     }
 }

@@ -72,6 +72,20 @@ public final class SubmittedFiles implements Closeable {
         return files;
     }
 
+    /// Whether this file, folder or zip has a program's source code that can be read.
+    static boolean hasSources(Path path) {
+        try (SubmittedFiles submitted = of(Student.of(path))) {
+            while (submitted.entries.keySet().stream().noneMatch(FileNames::isSource)) {
+                if (!submitted.openZips(_ -> true)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
     /// Sorted by name, without the files that operating systems add.
     public List<Entry> files() {
         return List.copyOf(entries.values());
@@ -159,6 +173,11 @@ public final class SubmittedFiles implements Closeable {
         if (!entry.name().matches(SYSTEM_FILES)) {
             entries.put(entry.name(), entry);
         }
+    }
+
+    /// Decodes a file as editors and spreadsheets save it: UTF-8, UTF-16 or Windows-1252, with any line ends.
+    public static String text(byte[] bytes) {
+        return new String(bytes, CsvFile.charset(bytes)).replaceFirst("^\uFEFF", "").replaceAll("\r\n?", "\n");
     }
 
     /// A note that names skipped files and the reason; none if there are no files.

@@ -11,18 +11,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The headings and the students' rows of a gradebook. Columns are counted from 0.
-record Table(char separator, List<String> headings, List<Row> rows) {
+///
+/// @param pointsPossible Canvas's row of that name; without cells if there is none
+record Table(char separator, List<String> headings, Row pointsPossible, List<Row> rows) {
 
     /// The headings of columns that identify a student, as [#key] writes them, in order of preference.
     private static final List<String> ID_COLUMNS = List.of("id", "identifier", "username", "idnumber", "studentid",
             "studentnumber", "sid", "sisuserid", "sisloginid", "userid", "netid", "login", "emailaddress", "email");
     private static final String NAME_COLUMN = "student|(student|full|first|last|given|family|sur|vor|nach)?name";
     /// `Team`, `group_name`, `Gruppe` or `Project group`, but not `Group project`.
-    private static final String GROUP_COLUMN = "\\p{L}*(team|gr[oue]+p)\\p{L}{0,2}(name|id|n[or]|number)?";
+    private static final String GROUP_COLUMN = "\\p{L}*(team|gr[oue]+p|гр[уо]п)\\p{L}{0,2}(name|id|n[or]|number)?";
     /// `Participant 1042` in any language, but not `user1042` or `S1042`.
     private static final String PARTICIPANT = "[\\p{L}&&\\P{Ll}][^\\p{Lu}\\d]\\D*\\d+";
     /// Canvas puts these rows below the headings.
-    private static final List<String> NOT_A_STUDENT = List.of("pointspossible", "manualposting", "muted");
+    private static final String NOT_A_STUDENT = "pointspossible|manualposting.*|muted";
+    private static final Row NO_ROW = new Row(0, List.of());
     private static final Pattern NOT_IN_KEY = Pattern.compile("[^\\p{L}\\p{N}]");
 
     /// @param line where the row starts in the file, counted from 1
@@ -30,6 +33,10 @@ record Table(char separator, List<String> headings, List<Row> rows) {
 
         String cell(int column) {
             return column < cells.size() ? cells.get(column) : "";
+        }
+
+        private boolean has(String regex) {
+            return cells.stream().map(Table::key).anyMatch(Pattern.compile(regex).asMatchPredicate());
         }
     }
 
@@ -41,7 +48,7 @@ record Table(char separator, List<String> headings, List<Row> rows) {
             List<Row> rows = records.stream().filter(record -> !key(String.join("", record.getFields())).isEmpty())
                     .map(record -> new Row(record.getStartingLineNumber(), record.getFields())).toList();
             return IntStream.range(0, Math.min(rows.size(), 20))
-                    .mapToObj(i -> new Table(separator, rows.get(i).cells(), rows.subList(i + 1, rows.size())));
+                    .mapToObj(i -> new Table(separator, rows.get(i).cells(), NO_ROW, rows.subList(i + 1, rows.size())));
         }).toList();
         return tables.stream().max(Comparator.comparingInt(Table::knownColumns))
                 .filter(table -> !table.knownIdColumns().isEmpty())
@@ -58,11 +65,14 @@ record Table(char separator, List<String> headings, List<Row> rows) {
                 rows.isEmpty() ? 0 : rows.getFirst().cells().size());
     }
 
-    /// The headings may be repeated further down.
+    /// The headings may be repeated further down. A row with an ID is a student's, even if a remark in it says `Muted`.
     private Table cleaned() {
-        return new Table(separator, clean(headings), rows.stream().filter(row -> !row.cells().equals(headings)
-                        && row.cells().stream().map(Table::key).noneMatch(NOT_A_STUDENT::contains))
-                .map(row -> new Row(row.line(), clean(row.cells()))).toList());
+        List<Integer> ids = knownIdColumns();
+        List<Row> all = rows.stream().filter(row -> !row.cells().equals(headings))
+                .map(row -> new Row(row.line(), clean(row.cells()))).toList();
+        return new Table(separator, clean(headings), all.stream().filter(row -> row.has("pointspossible")).findFirst()
+                .orElse(NO_ROW), all.stream().filter(row -> !row.has(NOT_A_STUDENT)
+                        || ids.stream().anyMatch(id -> !key(row.cell(id)).matches("|" + NOT_A_STUDENT))).toList());
     }
 
     /// Removes what keeps a spreadsheet from converting `00417` to a number, invisible padding, and the `.0` of `417.0`.
@@ -82,11 +92,15 @@ record Table(char separator, List<String> headings, List<Row> rows) {
     }
 
     List<Integer> knownNameColumns() {
-        return columns().filter(column -> key(headings.get(column)).matches(NAME_COLUMN)).toList();
+        return columns().filter(column -> isCalled(column, NAME_COLUMN)).toList();
     }
 
     boolean isCalledGroup(int column) {
-        return key(headings.get(column)).matches(GROUP_COLUMN);
+        return isCalled(column, GROUP_COLUMN);
+    }
+
+    boolean isCalled(int column, String regex) {
+        return key(headings.get(column)).matches(regex);
     }
 
     /// Moodle's grading worksheet starts with the participants' numbers. Their names follow, unless marking is anonymous.

@@ -1,23 +1,31 @@
 package readis.report;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import readis.report.ClassRun.Marks;
+import readis.report.Table.Row;
 
 /// A copy of the roster with the marks in one column, for the course platform to import.
 ///
 /// @param file `upload/NAME` below the results, where NAME is the roster's own
-record Upload(Gradebook gradebook, int column, Path file) {
+/// @param fullMark the grader's maximum; 0 if it has not been stated
+record Upload(Gradebook gradebook, int column, Path file, int fullMark, boolean scales) {
 
-    /// What Canvas and Brightspace append to an assignment's title in a heading.
-    private static final String AFTER_TITLE = " \\(\\d+\\)$| Points Grade( <.*>)?$";
+    /// What Canvas, Brightspace and Blackboard append to an assignment's title in a heading.
+    private static final String AFTER_TITLE = " \\(\\d+\\)$| Points Grade( <.*>)?$| \\[Total Pts: .*";
+    /// A heading of Moodle's gradebook or of Blackboard's, and what that platform exports for a student without a mark.
+    private static final String NO_MARK = "(.*\\(Real\\)|.*: .* \\(\\D+\\))=-|.*\\[Total Pts: .*=Needs Grading";
 
     /// Checks the column before anyone is graded, and deletes the upload of an earlier run.
     ///
@@ -35,8 +43,23 @@ record Upload(Gradebook gradebook, int column, Path file) {
         if (isUsed.test(column)) {
             throw new IOException("the column '%s' tells who the students are. Give --column the assignment's heading"
                     .formatted(Report.printable(gradebook.heading(column))));
+        } else if (gradebook.table().pointsPossible().cell(column).matches("\\D+")) {
+            throw new IOException(Report.printable("Canvas marks the column '%s' as %s. Give --column an assignment"
+                    .formatted(gradebook.heading(column), gradebook.table().pointsPossible().cell(column))));
         }
-        return new Upload(gradebook, column, file);
+        return new Upload(gradebook, column, file, 0, false);
+    }
+
+    Upload outOf(int points, boolean scaled) throws IOException {
+        if (scaled && Maximum.of(gradebook, column).filter(maximum -> maximum.points().signum() > 0).isEmpty()) {
+            throw new IOException("--scale needs a maximum above 0 in the roster. Add a row with Points Possible in its "
+                    + "first cell, and the maximum in the assignment's column");
+        }
+        return new Upload(gradebook, column, file, points, scaled);
+    }
+
+    Optional<String> warning() {
+        return Maximum.of(gradebook, column).filter(_ -> fullMark > 0).flatMap(maximum -> maximum.warning(fullMark, scales));
     }
 
     private static int column(Gradebook gradebook, String wanted) throws IOException {
@@ -56,14 +79,40 @@ record Upload(Gradebook gradebook, int column, Path file) {
                         .formatted(wanted, headings)));
     }
 
-    /// Writes the file, and returns what to print about it.
-    String write(Map<ClassList.Row, Marks> graded) throws IOException {
-        Map<Long, Integer> scores = new HashMap<>();
-        graded.forEach((row, marks) -> row.line().ifPresent(line -> scores.put(line, marks.score())));
+    static Optional<BigDecimal> number(String text) {
+        return Optional.of(text.replace(',', '.')).filter(plain -> plain.matches("-?\\d+(\\.\\d+)?"))
+                .map(plain -> new BigDecimal(plain).stripTrailingZeros());
+    }
+
+    /// Writes the file, and prints a line for each cell that held something other than its student's mark.
+    void write(List<ClassList.Row> rows, Map<Student, Marks> graded, Consumer<String> out) throws IOException {
+        Optional<Maximum> scale = Maximum.of(gradebook, column).filter(_ -> scales);
+        Map<Long, String> changes = new HashMap<>();
+        List<Marks> written = new ArrayList<>();
+        for (ClassList.Row row : rows.stream().filter(any -> any.member().isPresent()).toList()) {
+            String old = row.member().orElseThrow().cell(column);
+            Optional<Marks> marks = row.work().map(graded::get).filter(Marks::exist);
+            String mark = marks.map(Marks::score).map(score -> scale.map(maximum -> maximum.scale(score, fullMark))
+                    .orElse(score.toString())).orElse("");
+            boolean isBlank = old.isEmpty() || (gradebook.heading(column) + "=" + old).matches(NO_MARK);
+            if (marks.isPresent() && (isBlank || number(old).isPresent())) {
+                written.add(marks.get());
+                if (old.isEmpty()) {
+                    changes.put(row.member().orElseThrow().line(), mark);
+                } else if (!number(old).equals(number(mark))) {
+                    changes.put(row.member().orElseThrow().line(), mark);
+                    out.accept("replaced %s: %s by %s".formatted(row.label(), old, mark));
+                }
+            } else if (!isBlank) {
+                out.accept("kept %s: %s, because %s".formatted(row.label(), old,
+                        marks.isEmpty() ? "there is no new mark" : "it is not a number. The mark would be " + mark));
+            }
+        }
         Files.createDirectories(file.getParent());
-        Files.write(file, gradebook.file().with(gradebook.table().separator(), column, scores));
-        return "written: %s, with marks for %s of %s students in the column '%s'%s".formatted(file, scores.size(),
+        Files.write(file, gradebook.file().with(gradebook.table().separator(), column, changes));
+        out.accept("written: %s, with marks for %s of %s students in the column '%s'%s".formatted(file, written.size(),
                 gradebook.table().rows().size(), gradebook.heading(column),
-                graded.values().stream().findAny().map(marks -> ". The full mark is " + marks.maxScore()).orElse(""));
+                written.isEmpty() || scales ? "" : ". The full mark is " + written.getFirst().maxScore()));
+        warning().ifPresent(out);
     }
 }

@@ -102,6 +102,26 @@ class ClassRunTest {
     }
 
     @Test
+    void theSetUpIsSuspectOnlyIfSeveralSubmissionsAllFail() throws IOException {
+        ClassRun.Marks uncompiled = new ClassRun.Marks(List.of(0), 1, "compile error", List.of("no _ in Java 17"));
+        ClassRun.Marks wrong = new ClassRun.Marks(List.of(0), 1, "graded", List.of());
+        ClassRun.Marks starter = new ClassRun.Marks(List.of(0), 1, "graded", List.of("A.java was not submitted"));
+        assertThat(succeeds(uncompiled)).isTrue();
+        assertThat(succeeds(uncompiled, new ClassRun.Marks(List.of(0), 1, "stopped", List.of("no start")))).isFalse();
+        assertThat(succeeds(starter, starter)).isFalse();
+        assertThat(succeeds(wrong, wrong)).isTrue();
+        assertThat(succeeds(uncompiled, uncompiled, wrong)).isTrue();
+        assertThat(printed).contains("2 of 3 submissions got no points, with: no _ in Java 17");
+    }
+
+    private boolean succeeds(ClassRun.Marks... marks) throws IOException {
+        export((marks.length - 1) + "/a");
+        ClassList list = ClassList.read(root.resolve("class"), _ -> Map.of(), Optional.empty(), root);
+        return new ClassRun(List.of("a"), 1, root, printed::append)
+                .run(list, 1, (student, _) -> marks[Integer.parseInt(student.name())]);
+    }
+
+    @Test
     void namesThatOnlyResembleCanvasAreNotMerged() throws IOException {
         export("lab_9_1001_ada.zip", "lab_9_1002_bob.zip");
         assertThat(rows(Optional.empty())).hasSize(2);

@@ -38,12 +38,12 @@ class MatchingTest {
         }
         list = ClassList.read(folder, _ -> Map.of(), Optional.of(Files.writeString(root.resolve("roster.csv"), roster)),
                 root.resolve("marks"));
-        return list.rows().stream().filter(row -> row.line().isPresent()).map(row -> row.id() + "="
+        return list.rows().stream().filter(row -> row.member().isPresent()).map(row -> row.id() + "="
                 + row.work().map(work -> work.name().replace("_assignsubmission_file", "")).orElse("-")).toList();
     }
 
     private List<String> unmatched() {
-        return list.rows().stream().filter(row -> row.line().isEmpty()).map(row -> row.problem().orElseThrow()).toList();
+        return list.rows().stream().filter(row -> row.member().isEmpty()).map(row -> row.problem().orElseThrow()).toList();
     }
 
     private void assertNoMarks(String roster, String... names) throws IOException {
@@ -95,7 +95,7 @@ class MatchingTest {
     void theAdviceCanBeFollowed() throws IOException {
         String roster = "ID,Name\nTeilnehmer/in801,Ida Voss\n";
         match(roster, "unknown");
-        assertThat(list.matching().orElseThrow().advice()).contains("'Teilnehmer_in801'");
+        assertThat(advice()).contains("'Teilnehmer_in801'");
         assertThat(match(roster, "Teilnehmer_in801")).containsExactly("Teilnehmer/in801=Teilnehmer_in801");
     }
 
@@ -170,6 +170,40 @@ class MatchingTest {
     }
 
     @Test
+    void aHeadingDoesNotDecideBetweenTwoColumnsButCanvassNumbersDo() throws IOException {
+        String roster = "Student,ID,Tutorial group,Project pair\nIda Voss,1041,Group 1,Group 1\n"
+                + "Bo Kim,1042,Group 1,Group 2\nAda Lee,1043,Group 2,Group 1\nCy Ng,1044,Group 2,Group 2\n";
+        assertThat(match(roster, "group1_1041_9_a", "group2_1044_8_a"))
+                .containsExactly("1041=group1_1041_9_a", "1042=-", "1043=-", "1044=group2_1044_8_a");
+        assertThat(advice()).contains("'Tutorial group' and 'Project pair'", "delete the wrong one");
+        assertThat(match(roster, "group1_1043_9_a", "group2_1044_8_a")).contains("1041=group1_1043_9_a");
+    }
+
+    @Test
+    void theCauseIsNamed() throws IOException {
+        assertNoMarks("Student,ID\nIda Voss,417\n", "anon_aB3xZ_417_a", "LATE_anon_12345_418_a");
+        assertThat(unmatched()).allMatch(reason -> reason.contains("anonymous grading"));
+        assertNoMarks(BRIGHTSPACE, "Participant_1*", "Participant_2*");
+        assertThat(advice()).contains("anonymous", "grading worksheet");
+        assertNoMarks(WORKSHEET.replaceAll(",(Group|Team.*)", ""), "Team Blue_1*");
+        assertThat(advice()).contains("may be a team's", "call it Group");
+    }
+
+    @Test
+    void aMatchThatMayBeWrongIsListed() throws IOException {
+        match("OrgDefinedId,Username\n#1,#ivoss\n#2,#bkim\n", "52011-9034 - Ida Voss - Oct 5, 2026 1224 PM", "bkim");
+        assertThat(list.matching().orElseThrow().doubts()).singleElement().asString().contains("#ivoss", "Ida Voss");
+        match("Student,ID\nIda Voss,17\nBo Kim,18\nAda Lee,19\n", "teamblue_18_901_a", "leeada_19_902_a");
+        assertThat(list.matching().orElseThrow().doubts()).singleElement().asString().contains("check 18", "a team's");
+        match(WORKSHEET, "Ida Voss_801*");
+        assertThat(list.matching().orElseThrow().doubts()).singleElement().asString().contains("another assignment's");
+    }
+
+    private String advice() {
+        return list.matching().orElseThrow().advice().orElseThrow();
+    }
+
+    @Test
     void aColumnThatNamesOtherPeopleIsNotAGroup() throws IOException {
         String roster = "Username,Name,Partner\nada,Ada Lee,Bo Kim\nbo,Bo Kim,Ada Lee\ncy,Cy Ng,Di Fox\n";
         assertThat(match(roster, "Ada Lee_7*", "Bo Kim_8*", "Di Fox_9*"))
@@ -234,7 +268,7 @@ class MatchingTest {
         assertNoMarks(roster.formatted("ivoss", "bkim"), ida, "52012-9034 - Ivan Voss - Oct 5, 2026 1224 PM");
         assertNoMarks("Username,Last Name,First Name\n#ivoss,Voss,Ivan\n", ida);
         assertNoMarks(roster.formatted("ivan.voss", "bkim"), ida);
-        assertThat(list.matching().orElseThrow().advice()).contains("with Last Name and First Name");
+        assertThat(advice()).contains("with Last Name and First Name");
     }
 
     @Test

@@ -23,6 +23,8 @@ class UploadTest {
 
     @TempDir
     private Path root;
+    private final StringBuilder output = new StringBuilder();
+    private boolean scales;
 
     private Path grade(Path roster, String column, String... folders) throws IOException {
         for (String folder : folders) {
@@ -31,8 +33,8 @@ class UploadTest {
         Path results = root.resolve("marks");
         AtomicInteger score = new AtomicInteger(70);
         ClassList list = ClassList.read(root.resolve("class"), _ -> Map.of(), Optional.of(roster), Optional.of(column),
-                results);
-        new ClassRun(List.of("a"), 1, results, _ -> { }).run(list, 1, (student, card) -> {
+                results).outOf(100, scales);
+        new ClassRun(List.of("a"), 1, results, output::append).run(list, 1, (student, card) -> {
             if (student.name().equals("eve")) {
                 throw new IOException("the grader failed");
             }
@@ -61,12 +63,58 @@ class UploadTest {
     }
 
     @Test
+    void whatIsNotANumberStaysAndEveryChangeIsListed() throws IOException {
+        String roster = "ID,Lab\na,EX\nb,%s\nc,72.00\nd,N/A\ne,-\nf,85%%\ng,55.5\n";
+        assertThat(grade(roster(roster.formatted("87.50")), "Lab", "a", "b", "c", "d", "e", "f"))
+                .hasContent(roster.formatted("71"));
+        assertThat(output.toString().lines()).containsSequence(
+                "kept a: EX, because it is not a number. The mark would be 70",
+                "replaced b: 87.50 by 71", "kept d: N/A, because it is not a number. The mark would be 73")
+                .contains("kept g: 55.5, because there is no new mark");
+    }
+
+    @Test
+    void aPlatformsOwnSignForNoMarkIsReplaced() throws IOException {
+        String roster = "ID,Assignment: Lab (Real),Quiz [Total Pts: 100 Score] |31\nada,%s,%s\n";
+        Path file = roster(roster.formatted("-", "Needs Grading"));
+        assertThat(grade(file, "Assignment: Lab (Real)", "ada")).hasContent(roster.formatted(70, "Needs Grading"));
+        assertThat(grade(file, "Quiz", "ada")).hasContent(roster.formatted("-", 70));
+    }
+
+    @Test
+    void marksAreScaledOnlyOnRequest() throws IOException {
+        String roster = "Student,ID,Lab\nPoints Possible,,\"37,50\"\nAda,a,%s\nBo,b,%s\n";
+        Path file = roster(roster.formatted("", ""));
+        assertThat(grade(file, "Lab", "a", "b")).hasContent(roster.formatted(70, 71));
+        assertThat(output).containsSubsequence("maximum is 37.5, but the grader's is 100", "[1/2]", "add --scale");
+        scales = true;
+        assertThat(grade(file, "Lab", "a", "b")).hasContent(roster.formatted("\"26,25\"", "\"26,63\""));
+        for (String without : List.of("ID,Lab\na,\n", "ID,Lab\nPoints Possible,0.00\na,\n")) {
+            assertThatThrownBy(() -> grade(roster(without), "Lab", "a")).hasMessageContaining("--scale needs a maximum");
+        }
+    }
+
+    @Test
+    void aReadOnlyColumnIsRefusedInAnyLanguage() {
+        for (String mark : List.of("(read only)", "(schreibgeschützt)")) {
+            assertThatThrownBy(() -> grade(roster("Student,ID,Final Score\nPoints Possible,," + mark + "\nAda,a,5\n"),
+                    "Final Score", "a")).hasMessageContaining("marks the column 'Final Score' as " + mark);
+        }
+    }
+
+    @Test
+    void aRemarkDoesNotHideAStudent() throws IOException {
+        String roster = "ID,Notes,Lab\n,,Muted\nada,muted,%s\n";
+        assertThat(grade(roster(roster.formatted("")), "Lab", "ada")).hasContent(roster.formatted(70));
+    }
+
+    @Test
     void allOtherBytesStay() throws IOException {
         String text = "Noten\r\n\r\nID;Text;Note;Rest\r\n"
                 + "ada;\"a;\"\"b\"\"\r\nbob;c\n\u0081é\";%s;=1\rbob;5\" x%s\n;;\ncy%s";
         for (Charset charset : List.of(ISO_8859_1, UTF_8, UTF_16LE, UTF_16BE)) {
             String whole = (charset.equals(ISO_8859_1) ? "" : "\uFEFF") + text;
-            Path roster = Files.write(root.resolve("roster.csv"), whole.formatted("\"1;5\"", "", "").getBytes(charset));
+            Path roster = Files.write(root.resolve("roster.csv"), whole.formatted("\"1,5\"", "", "").getBytes(charset));
             assertThat(grade(roster, "note", "ada", "bob", "cy"))
                     .hasBinaryContent(whole.formatted("70", ";71", ";;72").getBytes(charset));
         }

@@ -64,6 +64,9 @@ public final class CheckCommand implements Callable<Integer> {
             description = "With --roster, write a copy of it with the marks in this column, for the course platform.")
     private String column;
 
+    @Option(names = "--scale", description = "With --column, convert the marks to the maximum that the roster states.")
+    private boolean scales;
+
     @Option(names = "--submission", paramLabel = "PATH", description = "Check one student's folder or zip as --class does.")
     private Path submission;
 
@@ -136,6 +139,7 @@ public final class CheckCommand implements Callable<Integer> {
         require(submissions == null || !resumes, "--resume does not apply to --class.");
         require(submissions != null || roster == null, "--roster needs --class.");
         require(roster != null || column == null, "--column needs --roster.");
+        require(column != null || !scales, "--scale needs --column.");
         require(submission == null || (submissions == null && !resumes), "--submission excludes --class and --resume.");
         Daemons daemons = Daemons.adopt();
         try (Interruption _ = new Interruption()) {
@@ -169,8 +173,8 @@ public final class CheckCommand implements Callable<Integer> {
         try {
             ClassCheck check = new ClassCheck(checker(CLASS_SEED), build(), command, stages);
             if (submissions != null) {
-                return check.check(submissions, Optional.ofNullable(roster), Optional.ofNullable(column), jobs, results,
-                        this::print) ? 0 : 1;
+                return check.check(submissions, Optional.ofNullable(roster), Optional.ofNullable(column), scales, jobs,
+                        results, this::print) ? 0 : 1;
             }
             Scorecard card = check.check(Student.of(submission), results, this::print);
             print(Report.printable(card.notice(card.summary() + "\n")) + "The reports are in " + results + ".\n");

@@ -24,10 +24,10 @@ import readis.server.nodes.TemporaryFolder;
 record ClassCheck(Checker checker, Optional<Build> build, List<String> command, List<Stage> stages) {
 
     /// Writes `cards/STUDENT/` and `grades.csv` into `results`, and returns whether every submission has a score.
-    boolean check(Path folder, Optional<Path> roster, Optional<String> column, int jobs, Path results, Consumer<String> out)
-            throws IOException {
+    boolean check(Path folder, Optional<Path> roster, Optional<String> column, boolean scales, int jobs, Path results,
+            Consumer<String> out) throws IOException {
         GradeSheet.delete(results);
-        ClassList list = ClassList.read(folder, _ -> Map.of(), roster, column, results);
+        ClassList list = ClassList.read(folder, _ -> Map.of(), roster, column, results).outOf(stages.size(), scales);
         return new ClassRun(stages.stream().map(stage -> "stage_" + stage.id()).toList(), checker.seed(), results, out)
                 .run(list, jobs, (student, reports) -> marks(check(student, reports, _ -> { })));
     }
@@ -38,10 +38,11 @@ record ClassCheck(Checker checker, Optional<Build> build, List<String> command, 
             // A file that the build names, such as `build.sh`, also shows where the project begins.
             List<String> words = Stream.concat(command.stream(), build.map(Build::command).stream()).toList();
             Workspace workspace = Workspace.create(student, copy.path(), words);
+            List<String> skipped = JavaSources.prepare(workspace.folder(), command, build.map(Build::command).orElse(""));
             Checker own = new Checker(ChildProcess.launcher(command, workspace.folder()), checker.reference(),
                     checker.seed(), checker.timeout());
             Scorecard card = new Scorecard(stages, own, build.map(any -> any.in(workspace.folder())), command);
-            card.describe(workspace);
+            card.describe(workspace, skipped);
             new CheckRun(own, true, true, reports, out, () -> { }).run(stages, card);
             return card;
         }
@@ -51,7 +52,7 @@ record ClassCheck(Checker checker, Optional<Build> build, List<String> command, 
         String status = card.status();
         List<String> notes = new ArrayList<>(card.notes());
         if (!status.equals("graded")) {
-            notes.add(card.summary());
+            notes.add(card.startFailure().orElseGet(card::summary));
         }
         return new Marks(card.report().items().stream().map(Report.Item::score).toList(), stages.size(), status, notes);
     }

@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import readis.report.Report;
 
 /// The results of the chosen stages. Each stage is worth one point, and one that has not run earns none.
@@ -14,12 +17,18 @@ final class Scorecard {
     private static final String REFUSAL = "The program is Redis, Valkey or Readis, or passes requests on to one of them, "
             + "so no stage earns a point. Submit a server of your own.";
 
+    /// How [Target] says that it could never connect, and what the program printed.
+    private static final Pattern NO_START = Pattern.compile("(?ms)^The program (?<how>ended before it accepted a connection|"
+            + "did not listen) on (?:.*?^The program's recent output:\n(?<output>.*))?");
+
     private final List<Stage> stages;
     private final Map<String, Report.Item> items = new LinkedHashMap<>();
     private final Checker checker;
     private final Optional<Build> build;
     private final List<String> command;
     private Optional<Workspace> workspace = Optional.empty();
+    private List<String> sourceNotes = List.of();
+    private final List<String> startFailures = new ArrayList<>();
     private String firstFailure = "";
     private Optional<LastFailure> failure = Optional.empty();
     private int finished;
@@ -48,16 +57,24 @@ final class Scorecard {
         if (compileErrors.isPresent()) {
             return "compile error";
         }
-        return isRefused ? "refused" : finished < items.size() ? "stopped" : "graded";
+        return isRefused ? "refused" : finished < items.size() || startFailure().isPresent() ? "stopped" : "graded";
     }
 
-    void describe(Workspace submitted) {
+    /// Why the program never accepted a connection in any stage, with what it printed about that.
+    Optional<String> startFailure() {
+        return startFailures.size() == finished ? startFailures.stream().findFirst() : Optional.empty();
+    }
+
+    /// @param sources the notes on its Java files
+    void describe(Workspace submitted, List<String> sources) {
         workspace = Optional.of(submitted);
+        sourceNotes = sources;
     }
 
     /// What the student should know about the submitted files.
     List<String> notes() {
         List<String> notes = new ArrayList<>(workspace.map(Workspace::notes).orElse(List.of()));
+        notes.addAll(sourceNotes);
         if (items.values().stream().noneMatch(Report.Item::passed)) {
             workspace.map(Workspace::missing).filter(files -> !files.isEmpty())
                     .ifPresent(files -> notes.addFirst("The submission has no " + String.join(" and no ", files) + "."));
@@ -92,6 +109,11 @@ final class Scorecard {
                 build.map(used -> " --build " + quote(used.command())).orElse(""),
                 command.stream().map(Scorecard::quote).collect(Collectors.joining(" "))));
         finished++;
+        Matcher start = NO_START.matcher(problem);
+        if (start.find()) {
+            startFailures.add("The program does not start: " + (start.group("output") == null
+                    ? "it printed nothing, and " + start.group("how") + "." : firstError(start.group("output"))));
+        }
         put(stage, false, text.toString(), millis);
         if (firstFailure.isEmpty()) {
             firstFailure = "\n" + stage.name() + "\n\n" + text;
@@ -132,8 +154,9 @@ final class Scorecard {
     }
 
     private static String firstError(String errors) {
-        return errors.lines().filter(line -> line.matches("(?i).*\\berror\\b.*")).findFirst()
-                .orElseGet(() -> errors.strip().lines().findFirst().orElseThrow()).strip();
+        // The JVM's first line, such as `Error: LinkageError occurred`, leaves the cause to the next.
+        return Stream.of("[^\"]*java\\.lang\\.\\w+: .*", "(?i).*\\berror\\b.*", ".*\\S.*")
+                .flatMap(pattern -> errors.lines().filter(line -> line.matches(pattern))).findFirst().orElse("").strip();
     }
 
     /// The notes, and then `ending`.

@@ -98,6 +98,17 @@ class CheckCommandTest {
     }
 
     @Test
+    void aClassInWhichNoProgramStartsGetsNoUpload() throws IOException {
+        for (String student : List.of("ada", "bob")) {
+            Files.writeString(Files.createDirectories(folder.resolve("class/" + student)).resolve("run.sh"),
+                    "echo Error: LinkageError; echo java.lang.UnsupportedClassVersionError: 69.0; exit 1");
+        }
+        assertThat(runClass(1, "true", "--stage=qq0,la7", "--", "sh", "run.sh")).contains("0 / 2  stopped",
+                "with: The program does not start: java.lang.UnsupportedClassVersionError");
+        assertThat(folder.resolve("upload/roster.csv")).doesNotExist();
+    }
+
+    @Test
     void aBuildThatDoesNotEndIsStopped() {
         assertThatIOException().isThrownBy(new Build("sleep 600", folder, Duration.ofMillis(50))::run)
                 .withMessageContaining("did not end within 50 ms");

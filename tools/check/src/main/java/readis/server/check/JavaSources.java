@@ -1,0 +1,142 @@
+package readis.server.check;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import readis.report.FileNames;
+import readis.report.Student;
+import readis.report.SubmittedFiles;
+import readis.report.SubmittedFiles.Entry;
+
+/// Prepares the Java files in the copy of a submission, by the rules and with the notes of the exercises' grader.
+///
+/// Every file is converted to UTF-8. If `--build` runs `javac`, a class is also found under any file name, and a file that
+/// the program does not use is emptied, so that a scratch file or a copy cannot break the build. Another build tool has
+/// its own list of sources, and a framework may load classes that no code mentions.
+final class JavaSources {
+
+    private static final int MAX_BYTES = 1 << 20;
+
+    private final List<JavaSource> all = new ArrayList<>();
+    private final List<JavaSource> used = new ArrayList<>();
+    /// Why each other version of a used class is skipped.
+    private final Map<JavaSource, String> copies = new LinkedHashMap<>();
+
+    private JavaSources() {
+    }
+
+    /// Returns the notes for the card.
+    ///
+    /// @param build the command of `--build`, or an empty string
+    /// @throws IOException if it is not clear which of several versions of a class counts
+    static List<String> prepare(Path folder, List<String> command, String build) throws IOException {
+        JavaSources sources = new JavaSources();
+        String commands = String.join(" ", command) + " " + build;
+        List<String> arguments = List.of(commands.replace("./", "").split("[\\s;&|'\"]+", -1));
+        Set<String> named = new HashSet<>(JavaSource.words(commands));
+        try (SubmittedFiles files = SubmittedFiles.of(Student.of(folder))) {
+            for (Entry entry : files.files()) {
+                Path file = FileNames.resolve(folder, entry.name());
+                if (!entry.isFile() || Files.size(file) > MAX_BYTES) {
+                    continue;
+                }
+                if (entry.name().endsWith(".java")) {
+                    sources.read(file, entry.name());
+                } else if (arguments.contains(entry.name()) || entry.name().contains("META-INF/")) {
+                    // A script or a manifest may be what names the main class.
+                    named.addAll(JavaSource.words(SubmittedFiles.text(Files.readAllBytes(file))));
+                }
+            }
+        }
+        if (!JavaSource.words(build).contains("javac")) {
+            return List.of();
+        }
+        sources.use(named);
+        if (sources.mention("forName") || sources.mention("loadClass")) {
+            // Reflection can load any class.
+            sources.use(sources.all.stream().flatMap(source -> source.types().stream()).collect(Collectors.toSet()));
+        }
+        return sources.mention("main") ? sources.keepUsed() : List.of();
+    }
+
+    private boolean mention(String word) {
+        return used.stream().anyMatch(source -> source.words().contains(word));
+    }
+
+    private void read(Path file, String name) throws IOException {
+        String text = SubmittedFiles.text(Files.readAllBytes(file));
+        write(file, text);
+        if (!name.matches("(?s)(.*/)?(\\..*|(module|package)-info\\.java)")) {
+            all.add(JavaSource.scan(file, name, text));
+        }
+    }
+
+    /// Keeps the time of the file, on which a build tool may rely.
+    private static void write(Path file, String text) throws IOException {
+        long modified = file.toFile().lastModified();
+        Files.writeString(file, text);
+        file.toFile().setLastModified(modified);
+    }
+
+    private void use(Set<String> roots) throws IOException {
+        Set<String> seen = new HashSet<>(roots);
+        Deque<String> pending = new ArrayDeque<>(roots.stream().sorted().toList());
+        while (!pending.isEmpty()) {
+            String type = pending.remove();
+            Map<String, List<JavaSource>> byPackage = all.stream().filter(source -> source.provides(type))
+                    .collect(Collectors.groupingBy(JavaSource::packageName));
+            for (List<JavaSource> versions : byPackage.values()) {
+                JavaSource source = only(type, versions);
+                versions.forEach(other -> copies.putIfAbsent(other, source.name() + " has the same class, and was graded"));
+                if (!used.contains(source)) {
+                    used.add(source);
+                    source.words().stream().sorted().filter(seen::add).forEach(pending::add);
+                }
+            }
+        }
+    }
+
+    /// The outermost file that is named after the class, which is the one that the student compiled. If there is none,
+    /// a file that is used anyway; or else all versions must have the same code.
+    private JavaSource only(String type, List<JavaSource> versions) throws IOException {
+        List<JavaSource> named = versions.stream().filter(source -> source.isNamedAfter(type)).toList();
+        List<JavaSource> best = !named.isEmpty() ? named : versions.stream().anyMatch(used::contains)
+                ? versions.stream().filter(used::contains).limit(1).toList() : versions;
+        int depth = best.stream().mapToInt(source -> source.file().getNameCount()).min().orElseThrow();
+        List<JavaSource> outermost = best.stream().filter(source -> source.file().getNameCount() == depth).toList();
+        if (outermost.stream().map(JavaSource::code).distinct().count() > 1) {
+            throw new IOException("it has different versions of %s: %s. Keep only one".formatted(type,
+                    outermost.stream().map(JavaSource::name).collect(Collectors.joining(", "))));
+        }
+        return outermost.getFirst();
+    }
+
+    /// Files are emptied and not deleted, because the build may name them.
+    private List<String> keepUsed() throws IOException {
+        Map<String, List<String>> skipped = new LinkedHashMap<>();
+        for (JavaSource source : all) {
+            if (!used.contains(source)) {
+                write(source.file(), "");
+                skipped.computeIfAbsent(copies.getOrDefault(source, "the graded code does not use it"),
+                        _ -> new ArrayList<>()).add(source.name());
+            } else if (source.publicType().filter(type -> !source.isNamedAfter(type)).isPresent()) {
+                Path proper = FileNames.resolve(source.file().getParent(), source.publicType().orElseThrow() + ".java");
+                if (!Files.exists(proper, LinkOption.NOFOLLOW_LINKS)) {
+                    Files.createFile(Files.move(source.file(), proper).resolveSibling(source.file().getFileName()));
+                }
+            }
+        }
+        return skipped.entrySet().stream()
+                .flatMap(group -> SubmittedFiles.ignored(group.getValue(), group.getKey()).stream()).toList();
+    }
+}

@@ -1,0 +1,43 @@
+package readis.report;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The points that a gradebook says an assignment is worth, and the conversion of marks to them for `--scale`.
+///
+/// @param hasDecimalComma whether the gradebook writes `87,50`
+record Maximum(BigDecimal points, boolean hasDecimalComma) {
+
+    /// As Brightspace and Blackboard write it.
+    private static final Pattern IN_HEADING = Pattern.compile("(?:MaxPoints:|\\[Total Pts: )(\\d+(?:[.,]\\d+)?)");
+
+    /// Canvas has a row for the maximum, and Moodle's worksheet the column after the marks.
+    static Optional<Maximum> of(Gradebook gradebook, int column) {
+        Table table = gradebook.table();
+        Matcher heading = IN_HEADING.matcher(gradebook.heading(column));
+        boolean isNextColumn = table.isWorksheet() && table.distinctValues(column + 1) == 1 && table.isComplete(column + 1);
+        String text = heading.find() ? heading.group(1)
+                : isNextColumn ? table.rows().getFirst().cell(column + 1) : table.pointsPossible().cell(column);
+        // The table's cells have lost the `,00` of whole numbers.
+        boolean hasComma = gradebook.file().records(table.separator()).stream().flatMap(row -> row.getFields().stream())
+                .filter(cell -> cell.matches("\\d+[.,]\\d\\d")).findFirst().orElse(text).contains(",");
+        return Upload.number(text).map(points -> new Maximum(points, hasComma));
+    }
+
+    /// Rounds half up to two decimals, which is what the platforms show.
+    String scale(int score, int fullMark) {
+        return points.multiply(BigDecimal.valueOf(score)).divide(BigDecimal.valueOf(fullMark), 2, RoundingMode.HALF_UP)
+                .min(points).stripTrailingZeros().toPlainString().replace('.', hasDecimalComma ? ',' : '.');
+    }
+
+    /// What to tell the instructor, if this is not the grader's maximum.
+    Optional<String> warning(int fullMark, boolean scales) {
+        return Optional.of("The roster's maximum is %s, but the grader's is %s. %s".formatted(
+                points.toPlainString(), fullMark,
+                scales ? "The upload's marks are scaled." : "The marks are not scaled: add --scale, or change the maximum."))
+                .filter(_ -> points.compareTo(BigDecimal.valueOf(fullMark)) != 0);
+    }
+}
