@@ -64,7 +64,7 @@ class GradeAWeekTest {
 
         assertThat(folder.resolve("week3/upload/gradebook.csv")).hasContent(GRADEBOOK.formatted(1, 0, 1, "EX"));
         assertThat(folder.resolve("week3/cards/101/card.txt")).content(UTF_8)
-                .contains("Ignored Scratch.java", "Ignored TinyRedis copy.java");
+                .contains("Ignored Scratch.java, TinyRedis copy.java");
         assertThat(folder.resolve("week3/cards/102/card.txt")).content(UTF_8).contains("> PEXPIRE", "03-expiration.md");
         assertThat(folder.resolve("week3/cards/104/card.txt")).content(UTF_8).contains("does not compile", "addExactly");
     }
