@@ -112,7 +112,8 @@ public final class Examiner {
         System.setProperty(FewTries.TRIES, String.valueOf(order.thoroughness().tries()));
         System.setProperty(FewTries.FACTOR, String.valueOf(order.thoroughness().factor()));
         System.setProperty(Trial.CLASSES_PROPERTY, String.join(File.pathSeparator, order.classes()));
-        if (!wanted.equals(loadedFrom)) {
+        // A trial that is repeated must not see the static fields of its last run.
+        if (!wanted.equals(loadedFrom) || !order.only().isEmpty()) {
             if (loader != null) {
                 loader.close();
             }

@@ -49,7 +49,23 @@ final class Grader implements AutoCloseable {
             }
             results.add(result);
         }
+        if (submission.exercise().kind() == Exercise.Kind.PROVE) {
+            cancelCatches(submission, results, thoroughness);
+        }
         return new ScoreCard(submission.exercise(), results, errors);
+    }
+
+    /// A test class that fails on the reference in one task loses its catches in earlier tasks too. [Trial] remembers both,
+    /// so running such a task again costs little.
+    private void cancelCatches(Submission submission, List<TaskResult> results, Thoroughness thoroughness) {
+        boolean hasLaterFailure = false;
+        for (int i = results.size() - 1; i >= 0; i--) {
+            TaskResult result = results.get(i);
+            if (hasLaterFailure && result.isPassed()) {
+                results.set(i, run(submission, result.task(), thoroughness));
+            }
+            hasLaterFailure |= !result.isPassed();
+        }
     }
 
     /// Prepares [#run]. The test JVM starts meanwhile.

@@ -11,6 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import readis.kit.Order.Thoroughness;
@@ -21,6 +23,8 @@ import readis.kit.Order.Thoroughness;
 /// For exercises in which the student writes properties (Prove) or a regression test (Repair). All trials of a program
 /// share one process, each with classes of its own, and a bug is compiled once. They always use the default seed, so the
 /// seed of a grading cannot change what a student's tests find.
+///
+/// A catch must repeat, as [Confirmation] defines it. A test class that has once failed on the reference catches nothing.
 ///
 /// @param testClass the full name of the student's test class
 /// @param where on what it runs, for people
@@ -34,8 +38,15 @@ public record Trial(String testClass, String where, List<Path> classes) {
     private static final Thoroughness PERSISTENT = new Thoroughness(0, false, 10);
     private static final Map<Path, Examination> EXAMINATIONS = new HashMap<>();
     private static final Map<Path, Path> PLANTED = new HashMap<>();
-    /// The seed fixes the result, so a trial is repeated only when its classes have changed.
+    /// The result of each first run, so that tasks can share it.
     private static final Map<List<Object>, Examination.Result> RESULTS = new HashMap<>();
+    private static final Map<List<Object>, History> HISTORIES = new ConcurrentHashMap<>();
+
+    /// What one version of a test class has shown so far.
+    ///
+    /// @param catches each confirmed catch, with the thoroughness that it needed
+    private record History(List<Outcome> failuresOnReference, Map<List<Object>, Thoroughness> catches) {
+    }
 
     /// The class to run; say on what.
     public static Trial of(String testClass) {
@@ -65,7 +76,7 @@ public record Trial(String testClass, String where, List<Path> classes) {
         if (result.outcomes().isEmpty() && result.trouble().isEmpty()) {
             throw new AssertionError(testClass + " has no test");
         }
-        assertNoFailure(result);
+        assertNoFailure(result.outcomes());
         if (!result.trouble().isEmpty()) {
             throw new AssertionError("%s on %s: %s".formatted(testClass, where, result.trouble()));
         }
@@ -86,36 +97,73 @@ public record Trial(String testClass, String where, List<Path> classes) {
         }
     }
 
-    /// A generator that rarely draws the decisive value gets more tries, so that the mark is not left to chance.
     private boolean detects(String tests) {
+        onTheHouse().assertNoFailure(history().failuresOnReference());
+        List<Object> key = List.of(tests, code());
+        Optional<Thoroughness> needed = Optional.ofNullable(history().catches().get(key)).or(() -> findCatch(tests));
+        needed.ifPresent(thoroughness -> history().catches().put(key, thoroughness));
+        if (needed.equals(Optional.of(PERSISTENT))) {
+            System.out.printf("Note from the grader: your tests detect %s only with %s times their tries.%n"
+                    + "Make their generators draw the decisive values more often.%n", where, PERSISTENT.factor());
+        }
+        return needed.isPresent();
+    }
+
+    /// A generator that rarely draws the decisive value gets more tries, so that the mark is not left to chance. The gates,
+    /// which limit the tries to save time, get neither those nor a confirmation.
+    private Optional<Thoroughness> findCatch(String tests) {
         Thoroughness usual = usual(false);
         Examination.Result result = runWritten(tests, usual);
         if (!result.trouble().isEmpty()) {
             throw new AssertionError("%s on %s: %s".formatted(testClass, where, result.trouble()));
         }
-        if (failure(result).isPresent()) {
-            return true;
+        boolean fails = failure(result.outcomes()).isPresent();
+        if (usual.tries() > 0) {
+            return fails ? Optional.of(usual) : Optional.empty();
         }
-        if (usual.tries() > 0 || failure(runWritten(tests, PERSISTENT)).isEmpty()) {
-            return false;
+        if (fails && isConfirmed(tests, usual)) {
+            return Optional.of(usual);
         }
+        boolean failsWithMoreTries = failure(runWritten(tests, PERSISTENT).outcomes()).isPresent();
+        if (failsWithMoreTries && isConfirmed(tests, PERSISTENT)) {
+            return Optional.of(PERSISTENT);
+        }
+        if (fails || failsWithMoreTries) {
+            throw new AssertionError(("%s fails on %s in some runs and passes in others, but a catch must repeat.\n"
+                    + "Take all random values from jqwik or from a seed, and do not depend on the time.")
+                    .formatted(testClass, where));
+        }
+        return Optional.empty();
+    }
+
+    private boolean isConfirmed(String tests, Thoroughness thoroughness) {
         Trial reference = onTheHouse();
-        reference.assertNoFailure(reference.runWritten(tests, PERSISTENT));
-        System.out.printf("Note from the grader: your tests detect %s only with %s times their tries.%n"
-                + "Make their generators draw the decisive values more often.%n", where, PERSISTENT.factor());
-        return true;
+        return new Confirmation(() -> failure(runAgain(tests, thoroughness).outcomes()).isPresent(),
+                () -> reference.assertNoFailure(reference.runAgain(tests, thoroughness).outcomes()))
+                .succeeds(history().catches().isEmpty() ? Confirmation.FIRST_ROUNDS : Confirmation.LATER_ROUNDS);
+    }
+
+    /// Runs with limited tries have a history of their own, because a coverage check may fail for lack of tries.
+    private History history() {
+        return HISTORIES.computeIfAbsent(List.of(testClass, usual(false), onTheHouse().code()),
+                _ -> new History(new CopyOnWriteArrayList<>(), new ConcurrentHashMap<>()));
     }
 
     private static Thoroughness usual(boolean shrinks) {
         return new Thoroughness(Integer.getInteger(FewTries.TRIES, 0), shrinks);
     }
 
-    private static Optional<Outcome> failure(Examination.Result result) {
-        return result.outcomes().stream().filter(outcome -> !outcome.passed()).findFirst();
+    private static Optional<Outcome> failure(List<Outcome> outcomes) {
+        return outcomes.stream().filter(outcome -> !outcome.passed()).findFirst();
     }
 
-    private void assertNoFailure(Examination.Result result) {
-        failure(result).ifPresent(outcome -> {
+    /// On the reference, the failures of earlier runs count too.
+    private void assertNoFailure(List<Outcome> outcomes) {
+        List<Outcome> failures = classes.isEmpty() ? history().failuresOnReference() : new ArrayList<>();
+        if (failures.isEmpty()) {
+            failure(outcomes).ifPresent(failures::add);
+        }
+        failure(failures).ifPresent(outcome -> {
             throw new AssertionError("%s should hold on %s, but fails:\n%s".formatted(outcome.test(), where, told(outcome)));
         });
     }
@@ -135,17 +183,23 @@ public record Trial(String testClass, String where, List<Path> classes) {
     }
 
     private Examination.Result run(String tests, Thoroughness thoroughness) {
-        Order order = new Order(classes.stream().map(Path::toString).toList(), tests().toString(), Order.ANY,
-                tests, thoroughness);
-        List<Object> key = List.of(tests, order.thoroughness(), code());
+        List<Object> key = List.of(tests, thoroughness, code());
         synchronized (EXAMINATIONS) {
-            Examination.Result result = RESULTS.containsKey(key) ? RESULTS.get(key) : EXAMINATIONS.computeIfAbsent(
-                    workFolder(), folder -> new Examination(ClassPath.current(), folder, Examination.DEFAULT_SEED))
-                    .run(order, TimeLimit.ofCpuSeconds(MOST_SECONDS));
+            Examination.Result result = RESULTS.containsKey(key) ? RESULTS.get(key) : runAgain(tests, thoroughness);
             if (result.trouble().isEmpty()) {
                 RESULTS.put(key, result);
             }
             return result;
+        }
+    }
+
+    private Examination.Result runAgain(String tests, Thoroughness thoroughness) {
+        Order order = new Order(classes.stream().map(Path::toString).toList(), tests().toString(), Order.ANY,
+                tests, thoroughness);
+        synchronized (EXAMINATIONS) {
+            return EXAMINATIONS.computeIfAbsent(workFolder(),
+                    folder -> new Examination(ClassPath.current(), folder, Examination.DEFAULT_SEED))
+                    .run(order, TimeLimit.ofCpuSeconds(MOST_SECONDS));
         }
     }
 

@@ -135,4 +135,67 @@ class TrialTest {
         toy.write("src/test/java/toy/CounterProperties.java", rarely("true"));
         assertThat(toy.card()).contains(" 50 / 100", "should hold on the reference implementation");
     }
+
+    /// Grades a test that fails if `failure` is true, in an exercise with one bug per task. `run` counts the test's runs.
+    private String cardOfTwoBugs(String failure) {
+        ToyCourse toy = prove();
+        toy.write("mutants/other.md", "# Bug\n\nIn `toy.Counter`:\n\n```java\nreturn 2;\n```\n\n```java\nreturn 4;\n```\n");
+        toy.write("src/test/java/toy/GradeTest.java", """
+                package toy;
+
+                import org.junit.jupiter.api.*;
+                import readis.kit.Task;
+                import readis.kit.Trial;
+
+                class GradeTest {
+                    static final Trial YOURS = Trial.of("toy.CounterProperties");
+
+                    @BeforeEach void hold() { YOURS.onYours().assertHolds(); }
+                    @Test @Task(1) void first() { YOURS.on("bug").assertFails(); }
+                    @Test @Task(2) void second() { YOURS.on("other").assertFails(); }
+                }
+                """);
+        toy.write("src/test/java/toy/CounterProperties.java", """
+                package toy;
+
+                class CounterProperties {
+                    static int runsOfThisClass;
+
+                    @net.jqwik.api.Example
+                    boolean twoIsTwo() {
+                        int run = Integer.getInteger("run", 0) + 1;
+                        System.setProperty("run", "" + run);
+                        return !(%s);
+                    }
+                }
+                """.formatted(failure));
+        return toy.card();
+    }
+
+    @Test
+    void aCatchThatDoesNotRepeatEarnsNothing() {
+        assertThat(cardOfTwoBugs("run == 2")).contains("  0 / 100", "a catch must repeat");
+    }
+
+    @Test
+    void aFailureOnTheReferenceCancelsTheCatchOfAnEarlierTask() {
+        String failsOnceItHasSeenTheOtherBug = "Counter.two() == 4 && System.setProperty(\"seen\", \"true\") == null"
+                + " || Boolean.getBoolean(\"seen\") || Counter.two() == 3";
+        assertThat(cardOfTwoBugs(failsOnceItHasSeenTheOtherBug)).contains("  0 / 100", "should hold on the reference");
+    }
+
+    @Test
+    void aFailureOnTheReferenceCancelsTheCatchOfALaterTask() {
+        assertThat(cardOfTwoBugs("Counter.two() != 2 || run == 4")).contains("  0 / 100", "should hold on the reference");
+    }
+
+    @Test
+    void aTestThatMissesOnceKeepsItsPoints() {
+        assertThat(cardOfTwoBugs("Counter.two() != 2 && run != 3")).contains("100 / 100").doesNotContain("Note");
+    }
+
+    @Test
+    void everyRunBeginsWithFreshStaticFields() {
+        assertThat(cardOfTwoBugs("++runsOfThisClass == 1 && Counter.two() != 2")).contains("100 / 100");
+    }
 }
