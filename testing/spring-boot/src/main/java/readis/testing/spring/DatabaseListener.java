@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.function.Consumer;
 import org.springframework.context.ApplicationContext;
 import org.springframework.test.context.TestContext;
+import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.test.context.support.AbstractTestExecutionListener;
 import readis.testing.spring.TestRedisAutoConfiguration.EnvironmentOverride;
 
@@ -12,8 +13,9 @@ import readis.testing.spring.TestRedisAutoConfiguration.EnvironmentOverride;
 /// registers it for all tests that keep the default listeners, so it never loads a context.
 final class DatabaseListener extends AbstractTestExecutionListener {
 
-    /// After the listener that injects dependencies, which may have to load the context again.
-    private static final int ORDER = 2010;
+    /// After the listener that injects dependencies, which may have to load the context again. Also after the one for
+    /// `@DirtiesContext`: when a test ends the order is reversed, and the selection must be saved before its context closes.
+    private static final int ORDER = 3010;
     /// The running test classes, innermost first: the `@AfterAll` methods of a class run after its nested classes.
     private static final ThreadLocal<Deque<TestContext>> RUNNING = ThreadLocal.withInitial(ArrayDeque::new);
 
@@ -25,6 +27,10 @@ final class DatabaseListener extends AbstractTestExecutionListener {
     @Override
     public void beforeTestClass(TestContext test) {
         RUNNING.get().push(test);
+        if (TestContextAnnotationUtils.hasAnnotation(test.getTestClass(), AutoConfigureTestRedis.class)
+                && !test.hasApplicationContext()) {
+            DatabaseSelection.prepareStart();
+        }
         apply(test, DatabaseSelection::restore);
     }
 

@@ -1,6 +1,7 @@
 package readis.testing.spring;
 
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -21,6 +22,8 @@ final class DatabaseSelection {
     private static final State INITIAL = new State(0, OptionalInt.empty());
     /// The state of the context that used each server last.
     private static final Map<TestRedis, State> LATEST = Collections.synchronizedMap(new WeakHashMap<>());
+    /// The database of the context that started last on each server.
+    private static final Map<TestRedis, Integer> STARTED = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final Map<TestRedis, State> own = new ConcurrentHashMap<>();
 
@@ -29,6 +32,7 @@ final class DatabaseSelection {
     void select(int to, TestRedis redis) {
         State state = new State(to, OptionalInt.empty());
         own.put(redis, state);
+        STARTED.put(redis, to);
         int from = latest(redis).database();
         if (from == to) {
             return;
@@ -56,15 +60,31 @@ final class DatabaseSelection {
     /// For the start of a test. It copies nothing, and keeps a choice that was made since the last test ended, as in the
     /// constructor of the test class.
     void restore() {
-        own.forEach((redis, state) -> {
-            State latest = latest(redis);
-            if (latest.database() != state.database()) {
-                OptionalInt chosen = redis.chosenDatabase();
-                OptionalInt choice = chosen.equals(latest.chosenByTest()) ? state.chosenByTest() : chosen;
-                choice.ifPresentOrElse(redis::useDatabase, () -> redis.assumeDatabase(state.database()));
-                LATEST.put(redis, new State(state.database(), choice));
+        own.forEach(DatabaseSelection::switchTo);
+    }
+
+    /// For a test class whose context has yet to start. It undoes [#restore], so that the reuse of other contexts does not
+    /// decide where `@BeforeAll` methods seed, or what [#select] copies.
+    static void prepareStart() {
+        Map<TestRedis, Integer> started = new HashMap<>();
+        STARTED.forEach(started::put);
+        started.forEach((redis, database) -> {
+            try {
+                switchTo(redis, new State(database, OptionalInt.empty()));
+            } catch (IllegalStateException closedOrPaused) {
+                // The class may not even use this server.
             }
         });
+    }
+
+    private static void switchTo(TestRedis redis, State state) {
+        State latest = latest(redis);
+        if (latest.database() != state.database()) {
+            OptionalInt chosen = redis.chosenDatabase();
+            OptionalInt choice = chosen.equals(latest.chosenByTest()) ? state.chosenByTest() : chosen;
+            choice.ifPresentOrElse(redis::useDatabase, () -> redis.assumeDatabase(state.database()));
+            LATEST.put(redis, new State(state.database(), choice));
+        }
     }
 
     private static State latest(TestRedis redis) {

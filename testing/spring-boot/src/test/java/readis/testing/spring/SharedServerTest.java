@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestInstance;
 import org.springframework.context.annotation.Bean;
+import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.ContextHierarchy;
 import org.springframework.test.context.NestedTestConfiguration;
@@ -164,5 +165,45 @@ class SharedServerTest {
     @Nested
     @Order(7)
     class TheHierarchyAgain extends InAHierarchy {
+    }
+
+    /// The context that started last has database 3 too, and has left a key there, so nothing would be copied.
+    @Nested
+    @Order(8)
+    @TestPropertySource(properties = "spring.data.redis.database=3")
+    class ANewContextAfterAReusedOne {
+
+        @BeforeAll
+        static void seed() {
+            redis.call("SET", "seeded", "v");
+        }
+
+        @Test
+        void findsWhatItHasSeeded() {
+            assertThat(redis.call("GET", "seeded")).isEqualTo("v");
+        }
+    }
+
+    @Nested
+    @Order(9)
+    @TestPropertySource(properties = "spring.data.redis.database=4")
+    @DirtiesContext(classMode = DirtiesContext.ClassMode.AFTER_EACH_TEST_METHOD)
+    class ADirtiedContext {
+
+        @Test
+        void mayChooseAnother() {
+            redis.useDatabase(8);
+            assertUses(8);
+        }
+    }
+
+    @Nested
+    @Order(10)
+    class TheFirstContextAfterADirtiedOne {
+
+        @Test
+        void doesNotInheritItsChoice() {
+            assertUses(1);
+        }
     }
 }
