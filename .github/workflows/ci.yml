@@ -4,6 +4,9 @@ name: ci
 on:
   push:
   pull_request:
+  schedule:
+    - cron: '17 1 * * *'
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -12,12 +15,11 @@ jobs:
   verify:
     if: vars.READIS_CI == 'true'
     runs-on: ubuntu-24.04
-    # .ci/run takes about 70 minutes on two cores.
-    timeout-minutes: 105
+    timeout-minutes: 150
     steps:
       - uses: actions/checkout@v5
         with:
-          # RollingUpgradeTest compiles the earlier releases.
+          # .ci/run compares with the last release, and RollingUpgradeTest compiles earlier ones.
           fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
@@ -30,8 +32,10 @@ jobs:
           "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/oracle" \
             --override-channels --channel conda-forge redis-server=7.2
           echo "$RUNNER_TEMP/oracle/bin" >>"$GITHUB_PATH"
-      # It installs Redis 8 and Valkey with the runner's conda.
-      - run: CONDA_EXE="$CONDA/bin/conda" bash .ci/run
+      # It installs Redis 8 and Valkey with the runner's conda. The nightly run and one started by hand leave nothing out.
+      - run: CONDA_EXE="$CONDA/bin/conda" bash .ci/run $SCOPE
+        env:
+          SCOPE: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'all' || '' }}
 
   containers:
     if: vars.READIS_CI == 'true'

@@ -17,6 +17,7 @@ import readis.seed.Seed;
 
 /// Checks the figure of bus traffic against a simulation. `-Dregenerate=true` redraws it.
 @Tag("ci")
+@Tag("slow")
 class GossipFigureTest {
 
     private static final List<Integer> SIZES = List.of(3, 10, 20, 40, 70, 100);

@@ -22,6 +22,7 @@ import readis.seed.Seed;
 /// The pictures of the chapter: drawn anew with `-Dregenerate=true`, and otherwise compared with new trials.
 /// Chance is another one each time, so it is the lines that must agree, within a few points, and not the bytes.
 @Tag("ci")
+@Tag("slow")
 class FiguresTest {
 
     private static final int REQUESTS = 80_000;

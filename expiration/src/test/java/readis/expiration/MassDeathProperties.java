@@ -46,6 +46,7 @@ class MassDeathProperties {
 
     @Property(tries = 3)
     @Tag("ci")
+    @Tag("slow")
     void theSameHoldsForAMillionKeys(@ForAll("disasters") Disaster disaster) {
         keepsItsBudget(disaster, MILLION);
     }

@@ -18,6 +18,7 @@ import readis.protocol.Request;
 
 /// A process with a heap of 256 MB survives large keys and replicas that stop reading.
 @Tag("ci")
+@Tag("slow")
 class BoundedMemoryTest {
 
     /// Values stay below 16 KB, the size from which buffers share them instead of copying.

@@ -20,6 +20,7 @@ import readis.seed.Seed;
 /// A kill does not prove that anything was synced, since the system survives it: what a machine loses is the business of law
 /// PER-20. It proves that the real disk, the real loop and the real files go together.
 @Tag("ci")
+@Tag("slow")
 class CrashProcessTest {
 
     private static final int ROUNDS = Integer.getInteger("crash.rounds", 3);

@@ -20,6 +20,7 @@ import readis.protocol.Reply;
 
 /// A process that runs out of heap exits, and all acknowledged writes are in its AOF.
 @Tag("ci")
+@Tag("slow")
 class MemoryEndProcessTest {
 
     private static final int CLIENTS = 4;

@@ -115,6 +115,7 @@ class SolutionsTest {
     }
 
     @Tag("ci")
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("mutants")
     void aMutantLosesTheTaskThatStatesItsGuarantee(Mutant mutant) {

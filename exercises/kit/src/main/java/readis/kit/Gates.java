@@ -82,8 +82,12 @@ final class Gates implements AutoCloseable {
     private List<String> wrongPoints(String who, Submission submission, Set<Integer> losses) {
         int few = Integer.getInteger(TRIES, FEW_TRIES);
         List<String> complaints = wrongPoints(who, grader.grade(submission, new Thoroughness(few, false)), losses);
-        return complaints.isEmpty() || few == 0 ? complaints
-                : wrongPoints(who, grader.grade(submission, new Thoroughness(0, false)), losses);
+        if (complaints.isEmpty() || few == 0) {
+            return complaints;
+        }
+        System.out.printf("%s: retrying with all tries, because with %s tries %s%n", exercise.id(), few,
+                complaints.getFirst().lines().findFirst().orElseThrow().replaceFirst(":$", ""));
+        return wrongPoints(who, grader.grade(submission, new Thoroughness(0, false)), losses);
     }
 
     private List<String> wrongPoints(String who, ScoreCard card, Set<Integer> losses) {

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/// Every exercise passes its gates. With `-Dexercise=02a` only that one is looked at.
+/// Every exercise passes its gates. With `-Dexercise=02a,03b` only those are graded; the others get the checks that
+/// run no program.
 ///
 /// Two exercises are graded at the same time, each in a process of its own.
 @Tag("ci")
@@ -31,9 +32,20 @@ class GatesTest {
     @TestFactory
     Stream<DynamicContainer> everyExercisePassesItsGates() {
         String wanted = System.getProperty("exercise", "");
-        return course.exercises().stream().filter(exercise -> wanted.isEmpty() || exercise.id().equals(wanted))
-                .map(exercise -> new Pending(exercise, WORKERS.submit(() -> verdicts(exercise)))).toList().stream()
-                .map(Pending::container);
+        List<Exercise> graded = wanted.isEmpty() ? course.exercises()
+                : Stream.of(wanted.split(",")).map(course::exercise).toList();
+        return graded.stream().map(exercise -> new Pending(exercise, WORKERS.submit(() -> verdicts(exercise)))).toList()
+                .stream().map(Pending::container);
+    }
+
+    /// A change to a chapter or a module can break these without touching the exercise's folder.
+    @TestFactory
+    Stream<DynamicTest> everyExerciseHasTheFixedFormAndMutantsThatApply() {
+        return course.exercises().stream().map(exercise -> DynamicTest.dynamicTest(exercise.heading(), () -> {
+            assertThat(ExerciseForm.complaints(course, exercise)).as(exercise.id()).isEmpty();
+            assertThat(course.mutants(exercise)).allSatisfy(mutant ->
+                    assertThat(mutant.sources(course.sources(exercise))).as(mutant.name()).isNotEmpty());
+        }));
     }
 
     private record Pending(Exercise exercise, Future<List<Verdict>> verdicts) {
@@ -56,7 +68,6 @@ class GatesTest {
     private List<Verdict> verdicts(Exercise exercise) {
         List<Verdict> verdicts = new ArrayList<>();
         try (Gates gates = new Gates(course, exercise)) {
-            verdicts.add(new Verdict("its pages have the fixed form", ExerciseForm.complaints(course, exercise)));
             verdicts.add(new Verdict("the starter compiles and has no points", gates.starter()));
             verdicts.add(new Verdict("the reference solution has all points, in time", gates.solution()));
             verdicts.add(new Verdict("each task is lost by some mutant", gates.toothless()));

@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Checks that a handout, unpacked outside the repository, behaves like the repository. `.ci/run handout` runs it for
-/// all exercises; arguments select some.
+/// Checks that a handout, unpacked outside the repository, behaves like the repository. `.ci/run handout` runs it.
+/// Arguments select exercises; the default is all.
 ///
 /// It is a program that calls `./readis`, not a JUnit test, because a handout is made of the grader's class path, and
 /// under Surefire that has libraries which students do not get.
@@ -111,7 +111,11 @@ final class HandoutCheck {
     /// A fault of the handout repeats, because all inputs are seeded. A warning about a download does not, nor does a time
     /// limit that a busy machine reached.
     private static boolean reportWithRetry(String claim, Runnable check) {
-        return report(claim, check) || report(claim + ", at the second try", check);
+        if (report(claim, check)) {
+            return true;
+        }
+        System.out.printf("retry   %s: a download or a busy machine may have caused the failure above%n", claim);
+        return report(claim + ", at the second try", check);
     }
 
     /// @param check throws a [KitException] if the claim is false

@@ -24,6 +24,7 @@ import readis.protocol.Request;
 
 /// The console page in a real browser.
 @Tag("ci")
+@Tag("slow")
 class ConsoleBrowserTest {
 
     private static final int WIDE = 1440;

@@ -23,6 +23,7 @@ import readis.protocol.SurrogateEscape;
 
 /// Law SRV-22: neither large data nor stalled connections overwhelm the admin pages.
 @Tag("ci")
+@Tag("slow")
 class AdminLimitsProperties {
 
     private static final int FOUR_MB = 4 << 20;

@@ -23,6 +23,7 @@ import readis.server.config.NodeSettings;
 
 /// One file, one command, two servers.
 @Tag("ci")
+@Tag("slow")
 class NodeGroupTest {
 
     @TempDir

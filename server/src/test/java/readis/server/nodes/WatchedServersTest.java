@@ -22,6 +22,7 @@ import redis.clients.jedis.JedisSentinelPool;
 @Timeout(120)
 @SuppressWarnings("deprecation") // people still use this pool
 @Tag("ci")
+@Tag("slow")
 class WatchedServersTest {
 
     /// Jedis's default of two seconds is too short on a busy machine.

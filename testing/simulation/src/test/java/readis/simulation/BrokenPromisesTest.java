@@ -9,6 +9,7 @@ import readis.laws.Rejects;
 
 /// Each check of messages and disks finds a bug planted in the real source, before any data is lost.
 @Tag("ci")
+@Tag("slow")
 class BrokenPromisesTest {
 
     private static void assertCaught(String test, String verdict, PlantedBug bug) {

@@ -39,6 +39,7 @@ class SimulateCommandTest {
     }
 
     @Test
+    @Tag("slow")
     @Law("SIM-1")
     void aTraceDependsNeitherOnTheProcessNorOnEarlierRuns() throws IOException, InterruptedException {
         for (String scenario : List.of("sentinel", "cluster")) {

@@ -32,6 +32,7 @@ import readis.workload.Workload;
 ///
 /// Allocation stands in for time, because it does not depend on the machine's load. A walk that allocates nothing is missed.
 @Tag("ci")
+@Tag("slow")
 class CostTest {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -20,6 +20,7 @@ import readis.server.WireClient;
 ///
 /// An exception in a command would cost its connection, and so an [Attacker] would miss a reply.
 @Tag("ci")
+@Tag("slow")
 class NoiseFuzzTest {
 
     private static final int INPUTS = 1_000_000;

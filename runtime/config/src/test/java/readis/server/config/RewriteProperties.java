@@ -78,6 +78,7 @@ class RewriteProperties {
     /// Each try waits for several fsyncs, so the full number is left to CI.
     @Property
     @Tag("ci")
+    @Tag("slow")
     void theSameHoldsForManyMoreFiles(@ForAll("stories") Story story) {
         whatIsWrittenIsReadBack(story);
     }

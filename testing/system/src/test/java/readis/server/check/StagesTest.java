@@ -73,6 +73,7 @@ class StagesTest {
 
     @TestFactory
     @Tag("ci")
+    @Tag("slow")
     List<DynamicTest> everyStageDetectsItsFault() {
         return checkAll(stage -> faulty(stage, Duration.ofSeconds(2)), failure -> assertThat(failure).isPresent());
     }
