@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
@@ -95,8 +96,8 @@ class WeeklyStagesTest {
     }
 
     /// The rows of a syllabus.
-    private static TreeMap<Integer, String> weeks(String syllabus) {
-        TreeMap<Integer, String> rows = new TreeMap<>();
+    private static NavigableMap<Integer, String> weeks(String syllabus) {
+        NavigableMap<Integer, String> rows = new TreeMap<>();
         Pattern.compile("(?m)^\\| (\\d+) \\|(.*)").matcher(section(syllabus)).results()
                 .forEach(row -> rows.put(Integer.valueOf(row.group(1)), row.group(2)));
         return rows;
