@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import readis.report.ExportName.Platform;
@@ -79,9 +78,8 @@ public final class ClassFolder {
             group.forEach(file -> entries.remove(file.entry()));
             add(student(group));
         }
-        if (exported.stream().anyMatch(file -> file.name().platform() == Platform.BRIGHTSPACE)) {
-            entries.removeIf(entry -> entry.encodedStudent().equals(BRIGHTSPACE_INDEX));
-        }
+        entries.removeIf(entry -> entry.encodedStudent().equals(BRIGHTSPACE_INDEX)
+                && exported.stream().anyMatch(file -> file.name().platform() == Platform.BRIGHTSPACE));
     }
 
     /// The last attempt that has source files counts, because students hand in their report afterwards.
@@ -121,27 +119,17 @@ public final class ClassFolder {
                 .filter(entry -> Files.isRegularFile(entry.path()) && FileNames.isDocument(entry.encodedStudent())).toList();
         entries.removeAll(documents);
         for (ClassEntry entry : entries) {
-            add(alone(entry));
+            add(new Student(entry.encodedStudent(), List.of(Part.of(entry.path())), List.of()));
         }
-        List<Student> authors = List.copyOf(students.values());
+        List<String> authors = List.copyOf(students.keySet());
         for (ClassEntry document : documents) {
-            Optional<String> author = authors.stream().map(Student::encodedName)
-                    .filter(name -> document.encodedStudent().startsWith(name)
+            Student author = authors.stream().filter(name -> document.encodedStudent().startsWith(name)
                             && document.encodedStudent().substring(name.length()).matches("([-_.]|%20).*"))
-                    .max(Comparator.comparingInt(String::length));
-            if (author.isPresent()) {
-                Student student = students.get(author.get());
-                students.put(author.get(), new Student(author.get(),
-                        Stream.concat(student.parts().stream(), Stream.of(Part.of(document.path()))).toList(),
-                        student.notes()));
-            } else {
-                add(alone(document));
-            }
+                    .max(Comparator.comparingInt(String::length)).map(students::remove)
+                    .orElse(new Student(document.encodedStudent(), List.of(), List.of()));
+            add(new Student(author.encodedName(),
+                    Stream.concat(author.parts().stream(), Stream.of(Part.of(document.path()))).toList(), author.notes()));
         }
-    }
-
-    private static Student alone(ClassEntry entry) {
-        return new Student(entry.encodedStudent(), List.of(Part.of(entry.path())), List.of());
     }
 
     private void add(Student student) throws IOException {

@@ -30,9 +30,10 @@ public final class ClassList {
         }
     }
 
-    private final List<Row> rows;
-    private final Optional<Matching> matching;
-    private final Optional<Upload> upload;
+    final List<Row> rows;
+    /// Empty without a roster.
+    final Optional<Matching> matching;
+    final Optional<Upload> upload;
 
     private ClassList(List<Row> rows, Optional<Matching> matching, Optional<Upload> upload) {
         this.rows = rows;
@@ -75,18 +76,5 @@ public final class ClassList {
     /// @throws IOException with a message for the instructor
     public ClassList outOf(int fullMark, boolean scales) throws IOException {
         return upload.isEmpty() ? this : new ClassList(rows, matching, Optional.of(upload.get().outOf(fullMark, scales)));
-    }
-
-    List<Row> rows() {
-        return rows;
-    }
-
-    /// Empty without a roster.
-    Optional<Matching> matching() {
-        return matching;
-    }
-
-    Optional<Upload> upload() {
-        return upload;
     }
 }

@@ -62,11 +62,11 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
     /// Returns whether every submission has a score and a student, and the set-up is not suspect. The order of lines and
     /// rows does not depend on `jobs`.
     public boolean run(ClassList list, int jobs, Grader grader) throws IOException {
-        List<Row> rows = list.rows();
-        GradeSheet sheet = new GradeSheet(columns, seed, list.matching().isPresent());
+        List<Row> rows = list.rows;
+        GradeSheet sheet = new GradeSheet(columns, seed, list.matching.isPresent());
         Path cards = Files.createDirectories(results.resolve("cards"));
-        list.matching().ifPresent(matching -> println(matching.summary()));
-        list.upload().flatMap(Upload::warning).ifPresent(this::println);
+        list.matching.ifPresent(matching -> println(matching.summary()));
+        list.upload.flatMap(Upload::warning).ifPresent(this::println);
         Map<Student, Marks> marks = new HashMap<>();
         try (ExecutorService workers = Executors.newFixedThreadPool(Math.min(jobs, rows.size()))) {
             Map<Student, Future<Marks>> pending = submit(rows, cards, grader, workers);
@@ -82,15 +82,15 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
         sheet.write(results);
         rows.forEach(row -> row.problem().ifPresent(problem ->
                 println((row.work().isEmpty() ? "missing " : "") + row.label() + ": " + problem)));
-        Optional<String> advice = list.matching().flatMap(Matching::advice);
-        Stream.concat(list.matching().stream().flatMap(Matching::doubts), advice.stream()).forEach(this::println);
+        Optional<String> advice = list.matching.flatMap(Matching::advice);
+        Stream.concat(list.matching.stream().flatMap(Matching::doubts), advice.stream()).forEach(this::println);
         println("written: %s, and a card per student in %s".formatted(results.resolve(GradeSheet.FILE), cards));
         if (isSetUpSuspect(marks.values())) {
             println("No submission works, so the set-up is suspect and no upload was written. Fix it, and run this again.");
             return false;
         }
-        if (list.upload().isPresent()) {
-            list.upload().get().write(rows, marks, this::println);
+        if (list.upload.isPresent()) {
+            list.upload.get().write(rows, marks, this::println);
         }
         return advice.isEmpty() && !Thread.currentThread().isInterrupted() && marks.values().stream().allMatch(Marks::exist);
     }

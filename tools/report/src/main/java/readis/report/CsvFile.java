@@ -22,11 +22,12 @@ final class CsvFile {
     private static final Pattern LINE = Pattern.compile("[^\r\n]*+(\r\n?|\n)?");
 
     private final byte[] bytes;
-    private final Charset charset;
+    /// All lines end in LF, because the parser miscounts them after a lone CR in a quoted cell.
+    private final String text;
 
     private CsvFile(byte[] bytes) {
         this.bytes = bytes;
-        charset = charset(bytes);
+        text = SubmittedFiles.text(bytes);
     }
 
     /// @throws IOException with a message for the instructor
@@ -35,7 +36,7 @@ final class CsvFile {
             throw new IOException("there is no roster at %s. --roster takes a CSV file of up to 16 MB".formatted(file));
         }
         CsvFile csv = new CsvFile(Files.readAllBytes(file));
-        if (csv.text().indexOf('\0') >= 0) {
+        if (csv.text.indexOf('\0') >= 0) {
             throw new IOException(file + " is not a text file. In the spreadsheet, save it as CSV");
         }
         return csv;
@@ -52,19 +53,14 @@ final class CsvFile {
         };
     }
 
-    /// All lines end in LF, because the parser miscounts them after a lone CR in a quoted cell.
-    private String text() {
-        return SubmittedFiles.text(bytes);
-    }
-
     /// The records; none if the file cannot be parsed with this separator.
     List<CsvRecord> records(char separator) {
-        return records(text(), separator);
+        return records(text, separator);
     }
 
     /// The line in which a record starts whose quote is never closed. The parser takes the rest of the file for its cell.
     Optional<Long> unclosedQuote(char separator) {
-        return records(text() + "\n\0", separator).reversed().stream().limit(1)
+        return records(text + "\n\0", separator).reversed().stream().limit(1)
                 .filter(last -> !last.getField(0).equals("\0")).map(CsvRecord::getStartingLineNumber).findFirst();
     }
 
@@ -83,7 +79,7 @@ final class CsvFile {
     /// @param numbers by the line, counted from 1, in which the record starts
     byte[] with(char separator, int column, Map<Long, String> numbers) {
         // The file may really be in another code page, and Windows-1252 does not decode every byte.
-        Charset lossless = charset.name().equals("windows-1252") ? StandardCharsets.ISO_8859_1 : charset;
+        Charset lossless = charset(bytes).name().equals("windows-1252") ? StandardCharsets.ISO_8859_1 : charset(bytes);
         String text = new String(bytes, lossless);
         // A quote is special only in a cell that starts with one.
         Matcher cell = Pattern.compile("\"[^\"]*+\"?(?:[^\"%1$s\r\n]++|\"[^\"]*+\"?)*+|[^%1$s\r\n]*+".formatted(separator))

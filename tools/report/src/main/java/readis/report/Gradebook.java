@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,12 +32,8 @@ record Gradebook(CsvFile file, Table table, int idColumn, List<Integer> nameColu
         Gradebook gradebook = Table.find(file)
                 .flatMap(table -> idColumn(table).map(column -> new Gradebook(file, table, column, nameColumns(table))))
                 .orElseThrow(() -> new IOException(path + " has no column of IDs. Give that column the heading ID"));
-        try {
-            gradebook.validate();
-            return gradebook;
-        } catch (IOException mistake) {
-            throw new IOException(path + ": " + mistake.getMessage(), mistake);
-        }
+        gradebook.validate(mistake -> new IOException(path + ": " + mistake));
+        return gradebook;
     }
 
     private static Optional<Integer> idColumn(Table table) {
@@ -74,10 +71,10 @@ record Gradebook(CsvFile file, Table table, int idColumn, List<Integer> nameColu
                 || parts.stream().anyMatch(column -> table.isCalled(column, ".*(name|nom|имя).*")) ? parts : List.of();
     }
 
-    private void validate() throws IOException {
+    private void validate(Function<String, IOException> error) throws IOException {
         Optional<Long> unclosed = file.unclosedQuote(table.separator());
         if (unclosed.isPresent()) {
-            throw new IOException("line %s has a quote that is never closed. Close it, or delete it"
+            throw error.apply("line %s has a quote that is never closed. Close it, or delete it"
                     .formatted(unclosed.get()));
         }
         String heading = heading(idColumn);
@@ -86,20 +83,20 @@ record Gradebook(CsvFile file, Table table, int idColumn, List<Integer> nameColu
             String id = id(row);
             Long earlier = lines.put(id.toLowerCase(Locale.ROOT), row.line());
             if (id.isEmpty()) {
-                throw new IOException("line %s has no %s. Add one, or delete the line".formatted(row.line(), heading));
+                throw error.apply("line %s has no %s. Add one, or delete the line".formatted(row.line(), heading));
             } else if (id.matches("\\d[.,]\\d+[Ee]\\+\\d+")) {
-                throw new IOException("a spreadsheet has rounded the %s in line %s to %s. Export the gradebook again"
+                throw error.apply("a spreadsheet has rounded the %s in line %s to %s. Export the gradebook again"
                         .formatted(heading, row.line(), id));
             } else if (earlier != null) {
-                throw new IOException("lines %s and %s have the same %s, %s. Keep only one"
+                throw error.apply("lines %s and %s have the same %s, %s. Keep only one"
                         .formatted(earlier, row.line(), heading, id));
             } else if (row.cells().stream().skip(table.headings().size()).anyMatch(cell -> !cell.isEmpty())) {
-                throw new IOException("line %s has more cells than there are headings. Put quotes around a name with a comma"
+                throw error.apply("line %s has more cells than there are headings. Put quotes around a name with a comma"
                         .formatted(row.line()));
             }
         }
         if (table.rows().isEmpty()) {
-            throw new IOException("there are no students below the headings");
+            throw error.apply("there are no students below the headings");
         }
     }
 

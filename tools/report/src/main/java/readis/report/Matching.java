@@ -17,6 +17,7 @@ import readis.report.Table.Row;
 /// Finds the rows of a [Gradebook] that each submission belongs to, by the rules in the package's description.
 final class Matching {
 
+    private static final String ANONYMOUS_ON_CANVAS = "(LATE_)?anon_\\w{5}(_.*)?";
     private static final String TEAMS = "For teams, the roster needs one column with each student's group; call it Group.";
 
     /// @param rows the students whose submission it is or may be
@@ -54,7 +55,7 @@ final class Matching {
         Optional<NumberColumn> column = hasStudentsNumber(label) ? numbers.get(label.platform()) : Optional.empty();
         List<Row> numbered = column.map(found -> found.rows().get(label)).stream().toList();
         List<Row> named = byName(label);
-        if (student.isAnonymous()) {
+        if (student.name().matches(ANONYMOUS_ON_CANVAS)) {
             return none("Canvas's anonymous grading hides whose it is. Turn that off, and export both files again.");
         } else if (label.names().size() > 1 && contradict(index.students(label), other.find(label))) {
             return conflict(index.students(label), "the rest", other.find(label));
@@ -122,8 +123,9 @@ final class Matching {
         List<ClassList.Row> rows = new ArrayList<>();
         gradebook.table().rows().forEach(row -> rows.add(new ClassList.Row(FileNames.encode(gradebook.id(row)),
                 gradebook.name(row), Optional.of(row), submissionOf(row), whyMissing(row))));
-        submissions(false).forEach(work ->
-                rows.add(ClassList.Row.of("unmatched%20" + work.encodedName(), Optional.of(work), whyUnmatched(work))));
+        submissions(false).forEach(work -> rows.add(ClassList.Row.of("unmatched%20" + work.encodedName(), Optional.of(work),
+                Optional.of(matches.get(work)).map(match -> !match.isCertain() ? match.text()
+                        : "It is one of several submissions that fit %s.".formatted(ids(match.rows()))))));
         return rows;
     }
 
@@ -131,12 +133,6 @@ final class Matching {
         return submissionOf(row).isPresent() ? Optional.empty() : Optional.of(!fitting.containsKey(row)
                 ? "No submission was found." : "No submission is certainly this student's. See the row of %s.".formatted(
                         fitting.get(row).stream().map(Student::name).collect(Collectors.joining(" and of "))));
-    }
-
-    private Optional<String> whyUnmatched(Student student) {
-        Match match = matches.get(student);
-        return Optional.of(match.isCertain() ? "It is one of several submissions that fit %s.".formatted(ids(match.rows()))
-                : match.text());
     }
 
     /// One line on how the class was matched.
@@ -168,7 +164,7 @@ final class Matching {
     }
 
     private String cause() {
-        if (other.holdsTeams() || matches.keySet().stream().anyMatch(Student::isAnonymous)) {
+        if (other.holdsTeams() || matches.keySet().stream().anyMatch(one -> one.name().matches(ANONYMOUS_ON_CANVAS))) {
             return "";
         } else if (labels.stream().allMatch(label -> label.platform() == Platform.MOODLE && byName(label).isEmpty()
                 && label.name().equals(labels.getFirst().name())) && !gradebook.table().isWorksheet()) {

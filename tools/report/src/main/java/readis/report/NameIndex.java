@@ -34,12 +34,12 @@ final class NameIndex {
         return label.names().stream().flatMap(name -> {
             String id = comparable(name);
             return switch (label.platform()) {
-                case NONE -> Stream.of(find(knownIds, id), find(names, Table.key(name)), find(otherIds, id));
-                case BLACKBOARD -> Stream.of(find(knownIds, id), find(otherIds, id));
-                case CANVAS, MOODLE -> Stream.of(find(names, Table.key(name)));
-                case BRIGHTSPACE -> Stream.of(names.isEmpty() ? byUsername(name) : find(names, Table.key(name)));
+                case NONE -> Stream.of(knownIds.get(id), names.get(Table.key(name)), otherIds.get(id));
+                case BLACKBOARD -> Stream.of(knownIds.get(id), otherIds.get(id));
+                case CANVAS, MOODLE -> Stream.ofNullable(names.get(Table.key(name)));
+                case BRIGHTSPACE -> Stream.ofNullable(names.isEmpty() ? byUsername(name) : names.get(Table.key(name)));
             };
-        }).filter(found -> !found.isEmpty()).findFirst().orElse(List.of());
+        }).filter(found -> found != null && !found.isEmpty()).findFirst().orElse(List.of());
     }
 
     /// Brightspace's folders have only names, and its roster may have none. Ida Voss is then `ivoss` or `ida.voss`, but
@@ -87,9 +87,5 @@ final class NameIndex {
                     .forEach(key -> index.computeIfAbsent(key, _ -> new ArrayList<>()).add(row));
         }
         return index;
-    }
-
-    private static List<Row> find(Map<String, List<Row>> index, String key) {
-        return index.getOrDefault(key, List.of());
     }
 }

@@ -24,11 +24,6 @@ public record Student(String encodedName, List<Part> parts, List<String> notes) 
         return new Student(ClassEntry.encodedName(submission), List.of(Part.of(submission)), List.of());
     }
 
-    /// Canvas then writes `anon_` and five characters in place of the name and the number.
-    boolean isAnonymous() {
-        return encodedName.matches("(LATE_)?anon_\\w{5}(_.*)?");
-    }
-
     public String name() {
         return FileNames.decode(encodedName);
     }

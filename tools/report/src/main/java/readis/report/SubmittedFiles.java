@@ -75,12 +75,11 @@ public final class SubmittedFiles implements Closeable {
     /// Whether this file, folder or zip has a program's source code that can be read.
     static boolean hasSources(Path path) {
         try (SubmittedFiles submitted = of(Student.of(path))) {
-            while (submitted.entries.keySet().stream().noneMatch(FileNames::isSource)) {
-                if (!submitted.openZips(_ -> true)) {
-                    return false;
-                }
+            boolean hasMore = true;
+            while (hasMore && submitted.entries.keySet().stream().noneMatch(FileNames::isSource)) {
+                hasMore = submitted.openZips(_ -> true);
             }
-            return true;
+            return hasMore;
         } catch (IOException unreadable) {
             return false;
         }

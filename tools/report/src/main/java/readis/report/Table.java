@@ -50,14 +50,11 @@ record Table(char separator, List<String> headings, Row pointsPossible, List<Row
             return IntStream.range(0, Math.min(rows.size(), 20))
                     .mapToObj(i -> new Table(separator, rows.get(i).cells(), NO_ROW, rows.subList(i + 1, rows.size())));
         }).toList();
-        return tables.stream().max(Comparator.comparingInt(Table::knownColumns))
+        return tables.stream().max(Comparator.comparingInt(one -> one.knownIdColumns().size()
+                        + one.knownNameColumns().size()))
                 .filter(table -> !table.knownIdColumns().isEmpty())
                 .or(() -> tables.stream().max(Comparator.comparingLong(Table::width)
                         .thenComparingInt(table -> table.rows().size()))).map(Table::cleaned);
-    }
-
-    private int knownColumns() {
-        return knownIdColumns().size() + knownNameColumns().size();
     }
 
     private long width() {

@@ -40,12 +40,10 @@ record Upload(Gradebook gradebook, int column, Path file, int fullMark, boolean 
         }
         Files.deleteIfExists(file);
         int column = column(gradebook, heading.strip());
-        if (isUsed.test(column)) {
-            throw new IOException("the column '%s' tells who the students are. Give --column the assignment's heading"
-                    .formatted(Report.printable(gradebook.heading(column))));
-        } else if (gradebook.table().pointsPossible().cell(column).matches("\\D+")) {
-            throw new IOException(Report.printable("Canvas marks the column '%s' as %s. Give --column an assignment"
-                    .formatted(gradebook.heading(column), gradebook.table().pointsPossible().cell(column))));
+        String points = gradebook.table().pointsPossible().cell(column);
+        if (isUsed.test(column) || points.matches("\\D+")) {
+            throw new IOException(Report.printable("the column '%s' %s. Give --column the assignment's heading".formatted(
+                    gradebook.heading(column), isUsed.test(column) ? "tells who the students are" : "is marked " + points)));
         }
         return new Upload(gradebook, column, file, 0, false);
     }

@@ -38,12 +38,12 @@ class MatchingTest {
         }
         list = ClassList.read(folder, _ -> Map.of(), Optional.of(Files.writeString(root.resolve("roster.csv"), roster)),
                 root.resolve("marks"));
-        return list.rows().stream().filter(row -> row.member().isPresent()).map(row -> row.id() + "="
+        return list.rows.stream().filter(row -> row.member().isPresent()).map(row -> row.id() + "="
                 + row.work().map(work -> work.name().replace("_assignsubmission_file", "")).orElse("-")).toList();
     }
 
     private List<String> unmatched() {
-        return list.rows().stream().filter(row -> row.member().isEmpty()).map(row -> row.problem().orElseThrow()).toList();
+        return list.rows.stream().filter(row -> row.member().isEmpty()).map(row -> row.problem().orElseThrow()).toList();
     }
 
     private void assertNoMarks(String roster, String... names) throws IOException {
@@ -55,7 +55,7 @@ class MatchingTest {
     void usage() throws IOException {
         assertThat(match(WORKSHEET, "Team Blue_1*", "Team Red_2*"))
                 .containsExactly("Participant 1=Team Red_2", "Participant 2=Team Blue_1", "Participant 3=Team Blue_1");
-        assertThat(list.matching().orElseThrow().summary())
+        assertThat(list.matching.orElseThrow().summary())
                 .startsWith("Matched 2 of 2 submissions, 2 by the column 'Group'");
     }
 
@@ -192,15 +192,15 @@ class MatchingTest {
     @Test
     void aMatchThatMayBeWrongIsListed() throws IOException {
         match("OrgDefinedId,Username\n#1,#ivoss\n#2,#bkim\n", "52011-9034 - Ida Voss - Oct 5, 2026 1224 PM", "bkim");
-        assertThat(list.matching().orElseThrow().doubts()).singleElement().asString().contains("#ivoss", "Ida Voss");
+        assertThat(list.matching.orElseThrow().doubts()).singleElement().asString().contains("#ivoss", "Ida Voss");
         match("Student,ID\nIda Voss,17\nBo Kim,18\nAda Lee,19\n", "teamblue_18_901_a", "leeada_19_902_a");
-        assertThat(list.matching().orElseThrow().doubts()).singleElement().asString().contains("check 18", "a team's");
+        assertThat(list.matching.orElseThrow().doubts()).singleElement().asString().contains("check 18", "a team's");
         match(WORKSHEET, "Ida Voss_801*");
-        assertThat(list.matching().orElseThrow().doubts()).singleElement().asString().contains("another assignment's");
+        assertThat(list.matching.orElseThrow().doubts()).singleElement().asString().contains("another assignment's");
     }
 
     private String advice() {
-        return list.matching().orElseThrow().advice().orElseThrow();
+        return list.matching.orElseThrow().advice().orElseThrow();
     }
 
     @Test

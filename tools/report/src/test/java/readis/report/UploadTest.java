@@ -98,7 +98,7 @@ class UploadTest {
     void aReadOnlyColumnIsRefusedInAnyLanguage() {
         for (String mark : List.of("(read only)", "(schreibgeschützt)")) {
             assertThatThrownBy(() -> grade(roster("Student,ID,Final Score\nPoints Possible,," + mark + "\nAda,a,5\n"),
-                    "Final Score", "a")).hasMessageContaining("marks the column 'Final Score' as " + mark);
+                    "Final Score", "a")).hasMessageContaining("column 'Final Score' is marked " + mark);
         }
     }
 
