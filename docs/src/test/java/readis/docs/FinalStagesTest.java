@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +39,7 @@ class FinalStagesTest {
 
     @TestFactory
     @Tag("ci")
+    @Tag("slow")
     Stream<DynamicTest> theSolutionsPass() throws IOException {
         return passOn(2);
     }
@@ -54,7 +54,8 @@ class FinalStagesTest {
     @Tag("ci")
     void aRenameThatIsNotRoutedLosesTheStage() throws IOException {
         assertThat(failureWith("yt92", "Strings", "\"RENAME key key\"", "\"RENAME key value\""))
-                .contains("RENAME {user-", "docs/02-storage-keyspace.md: RENAME", "docs/09-cluster.md");
+                .contains("RENAME {user-", "docs/02-storage-keyspace.md: RENAME", "docs/09-cluster.md",
+                        "Compare: SlotRouter");
     }
 
     @ParameterizedTest
@@ -80,12 +81,7 @@ class FinalStagesTest {
     }
 
     private static String failureWith(String id, String file, String text, String replacement) throws IOException {
-        TinyProgram program = compile();
-        Path source = program.folder().resolve(file + ".java");
-        assertThat(Files.readString(source)).containsOnlyOnce(text);
-        Files.writeString(source, Files.readString(source).replace(text, replacement));
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none",
-                "-sourcepath", "", "-cp", program.folder().toString(), source.toString())).isZero();
+        TinyProgram program = compile().replacing(file, text, replacement, folder);
         Optional<String> failure = OneStage.failure(id, program.command(), SHORT, Seed.random().nextLong());
         return failure.orElse("the stage passed");
     }

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import readis.site.Program;
@@ -36,6 +39,29 @@ record TinyProgram(Path folder) {
                 Stream.concat(options, files).toArray(String[]::new));
         assertThat(status).as(messages.toString(UTF_8)).isZero();
         return new TinyProgram(folder);
+    }
+
+    /// Copies the program into a new subfolder of `parent`, and compiles only the file that is replaced.
+    ///
+    /// @return empty if it does not compile
+    Optional<TinyProgram> with(String file, String source, Path parent) throws IOException {
+        Path copy = Files.createTempDirectory(parent, "changed");
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path original : files.filter(Files::isRegularFile).toList()) {
+                Files.copy(original, copy.resolve(original.getFileName()));
+            }
+        }
+        int status = ToolProvider.getSystemJavaCompiler().run(null, null, OutputStream.nullOutputStream(), "-proc:none",
+                "-sourcepath", "", "-cp", copy.toString(), Files.writeString(copy.resolve(file), source).toString());
+        return status == 0 ? Optional.of(new TinyProgram(copy)) : Optional.empty();
+    }
+
+    /// Like [#with], for a text that occurs once in a class, and a replacement that compiles.
+    TinyProgram replacing(String type, String text, String replacement, Path parent) throws IOException {
+        String source = Files.readString(folder.resolve(type + ".java"));
+        assertThat(source).containsOnlyOnce(text);
+        return with(type + ".java", source.replace(text, replacement), parent)
+                .orElseThrow(() -> new AssertionError("does not compile: " + replacement));
     }
 
     /// What stands for `java -cp tiny/classes TinyRedis`.

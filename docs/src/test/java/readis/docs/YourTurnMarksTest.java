@@ -3,7 +3,6 @@ package readis.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,13 +15,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import readis.seed.Seed;
 import readis.server.check.OneStage;
 import readis.site.Program;
 import readis.site.Project;
@@ -62,8 +61,21 @@ class YourTurnMarksTest {
         pool.close();
     }
 
+    /// A sample of the tests below, which take minutes.
     @TestFactory
     @Tag("ci")
+    List<DynamicTest> threeSolutionsPassAndTheirFirstMistakesFail() throws IOException {
+        List<DynamicTest> tests = new ArrayList<>();
+        for (String id : List.of("yt07", "yt21", "yt09")) {
+            tests.add(passes(id, solvedAlone(id)));
+            tests.addAll(allFail(List.of(firstMistake(id))));
+        }
+        return tests;
+    }
+
+    @TestFactory
+    @Tag("ci")
+    @Tag("slow")
     List<DynamicTest> thePrintedProgramPassesNoStage() throws IOException {
         TinyProgram printed = TinyProgram.finished(folder.resolve("printed"));
         return TASKS.stream().map(task -> check(task.id(), printed, GENEROUS, failure ->
@@ -72,6 +84,7 @@ class YourTurnMarksTest {
 
     @TestFactory
     @Tag("ci")
+    @Tag("slow")
     List<DynamicTest> aSolutionPassesAloneAtTheEndOfItsChapter() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         for (YourTurnTask task : TASKS) {
@@ -82,8 +95,22 @@ class YourTurnMarksTest {
 
     @TestFactory
     @Tag("ci")
+    @Tag("slow")
     List<DynamicTest> allSolutionsStillPassAtTheEndOfTheBook() {
         return TASKS.stream().map(task -> passes(task.id(), solved)).toList();
+    }
+
+    @TestFactory
+    @Tag("long")
+    List<DynamicTest> aSolutionPassesAloneOnManySeeds() throws IOException {
+        List<DynamicTest> tests = new ArrayList<>();
+        for (long seed : Seed.random().longs(100).toArray()) {
+            for (YourTurnTask task : TASKS) {
+                tests.add(check(task.id(), solvedAlone(task.id()), GENEROUS, seed,
+                        failure -> assertThat(failure).isEmpty()));
+            }
+        }
+        return tests;
     }
 
     @TestFactory
@@ -96,15 +123,19 @@ class YourTurnMarksTest {
 
     @TestFactory
     @Tag("ci")
+    @Tag("slow")
     List<DynamicTest> theFirstMistakeInEachTaskLosesItsStage() throws IOException {
-        return allFail(TASKS.stream().map(task ->
-                mistakes().filter(mistake -> mistake.stage.equals(task.id())).findFirst().orElseThrow()).toList());
+        return allFail(TASKS.stream().map(task -> firstMistake(task.id())).toList());
     }
 
     @TestFactory
     @Tag("long")
     List<DynamicTest> everyMistakeLosesItsStage() throws IOException {
         return allFail(mistakes().toList());
+    }
+
+    private static Mistake firstMistake(String id) {
+        return mistakes().filter(mistake -> mistake.stage.equals(id)).findFirst().orElseThrow();
     }
 
     private static Stream<Mistake> mistakes() {
@@ -122,29 +153,15 @@ class YourTurnMarksTest {
         return tests;
     }
 
-    /// Copies the solved program, and compiles only the file with the mistake.
     private static TinyProgram with(Mistake mistake) throws IOException {
-        Path copy = Files.createTempDirectory(folder, "wrong");
-        try (Stream<Path> files = Files.list((mistake.showsLater ? solved : solvedAlone(mistake.stage)).folder())) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Files.copy(file, copy.resolve(file.getFileName()));
-            }
-        }
-        Path file = copy.resolve(mistake.file + ".java");
-        assertThat(Files.readString(file)).containsOnlyOnce(mistake.text);
-        Files.writeString(file, Files.readString(file).replace(mistake.text, mistake.replacement));
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none",
-                "-sourcepath", "", "-cp", copy.toString(), file.toString())).as(mistake.toString()).isZero();
-        return new TinyProgram(copy);
+        return (mistake.showsLater ? solved : solvedAlone(mistake.stage))
+                .replacing(mistake.file, mistake.text, mistake.replacement, folder);
     }
 
-    /// The program of a reader who joins at the task's chapter, and does only this task.
     private static TinyProgram solvedAlone(String id) throws IOException {
         if (!solvedAlone.containsKey(id)) {
             YourTurnTask task = TASKS.stream().filter(other -> other.id().equals(id)).findFirst().orElseThrow();
-            Project book = YourTurnTask.bookWithSolutions(List.of(task), folder.resolve(id + "-book"));
-            Program program = Program.before(book, task.page(), Integer.MAX_VALUE);
-            solvedAlone.put(id, TinyProgram.compile(program, folder.resolve(id)));
+            solvedAlone.put(id, TinyProgram.compile(task.solvedAlone(folder), folder.resolve(id)));
         }
         return solvedAlone.get(id);
     }
@@ -154,7 +171,12 @@ class YourTurnMarksTest {
     }
 
     private static DynamicTest check(String id, TinyProgram program, Duration timeout, Consumer<Optional<String>> verdict) {
-        Future<Optional<String>> failure = pool.submit(() -> OneStage.failure(id, program.command(), timeout));
-        return DynamicTest.dynamicTest(id, () -> verdict.accept(failure.get()));
+        return check(id, program, timeout, Seed.random().nextLong(), verdict);
+    }
+
+    private static DynamicTest check(String id, TinyProgram program, Duration timeout, long seed,
+            Consumer<Optional<String>> verdict) {
+        Future<Optional<String>> failure = pool.submit(() -> OneStage.firstFailure(id, program.command(), timeout, seed));
+        return DynamicTest.dynamicTest(id + " with seed " + seed, () -> verdict.accept(failure.get()));
     }
 }

@@ -40,6 +40,14 @@ record YourTurnTask(String id, Path page, String specification) {
         return new Project(folder);
     }
 
+    /// The program of a reader who joins at the task's chapter, and does only this task.
+    ///
+    /// @param folder gets a new subfolder
+    Program solvedAlone(Path folder) throws IOException {
+        Project book = bookWithSolutions(List.of(this), Files.createTempDirectory(folder, id));
+        return Program.before(book, page, Integer.MAX_VALUE);
+    }
+
     static String read(Path file) {
         return Repository.read(TinyProgram.BOOK.root().resolve(file));
     }

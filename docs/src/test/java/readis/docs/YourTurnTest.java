@@ -52,6 +52,14 @@ class YourTurnTest {
     }
 
     @Test
+    @Tag("ci")
+    void theLinesThatASolutionAddsAreMutated() throws IOException, ReflectiveOperationException {
+        YourTurnTask rename = tasks.stream().filter(task -> task.id().equals("yt22")).findFirst().orElseThrow();
+        assertThat(YourTurnMutant.of(rename, folder)).extracting(YourTurnMutant::name)
+                .anyMatch(name -> name.endsWith("store.remove(source); => { }")).noneMatch(name -> name.contains("ECHO"));
+    }
+
+    @Test
     @Tag("long")
     void aReaderMayDoAnyOneTaskAlone() throws IOException {
         for (YourTurnTask task : tasks) {

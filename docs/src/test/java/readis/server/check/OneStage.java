@@ -28,7 +28,16 @@ public final class OneStage {
     }
 
     public static Optional<String> failure(String id, List<String> command, Duration timeout, long seed) throws IOException {
-        return new Checker(ChildProcess.launcher(command), ChildProcess.launcher(ServerCommandLine.readis()), seed, timeout)
-                .check(new Selection().stage(id));
+        return checker(command, timeout, seed).check(new Selection().stage(id));
+    }
+
+    /// Like [#failure], without the time that shrinking a random sequence takes.
+    public static Optional<String> firstFailure(String id, List<String> command, Duration timeout, long seed)
+            throws IOException {
+        return checker(command, timeout, seed).check(new Selection().stage(id), _ -> { }, Duration.ZERO);
+    }
+
+    private static Checker checker(List<String> command, Duration timeout, long seed) {
+        return new Checker(ChildProcess.launcher(command), ChildProcess.launcher(ServerCommandLine.readis()), seed, timeout);
     }
 }

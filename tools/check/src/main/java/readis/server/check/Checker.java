@@ -18,6 +18,9 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
 
     /// Lets a crashing program print its stack trace and exit.
     private static final long GRACE_MILLIS = 150;
+    /// Shrinking may take this many times as long as a reply.
+    private static final int SHRINKING_TIMEOUTS = 3;
+    private static final int FINAL_SHRINKING_TIMEOUTS = 8;
 
     /// @param step the index of the step that has failed
     /// @param output what the program has printed
@@ -39,11 +42,25 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
 
     /// @param afterPassing may inspect the program while it still runs
     Optional<String> check(Stage stage, Consumer<Target> afterPassing) throws IOException {
+        int timeouts = isFinal(stage) ? FINAL_SHRINKING_TIMEOUTS : SHRINKING_TIMEOUTS;
+        return check(stage, afterPassing, timeout.multipliedBy(timeouts));
+    }
+
+    /// @param shrinkingTime how long to shrink a sequence that differs from the model
+    Optional<String> check(Stage stage, Consumer<Target> afterPassing, Duration shrinkingTime) throws IOException {
         Random random = new Random(31 * seed + stage.id().hashCode());
-        List<Step> steps = stage.steps();
-        return ModelSequences.areIn(steps)
-                ? ModelSequences.check(steps, random, timeout, attempt -> run(attempt, random, afterPassing))
-                : run(steps, random, afterPassing).map(failure -> failure.report(""));
+        ModelSequences.Runner runner = steps -> run(steps, random, afterPassing);
+        List<Step> fixed = ModelSequences.fixedSteps(stage.steps());
+        Optional<Failure> failure = fixed.isEmpty() ? Optional.empty() : runner.run(fixed);
+        if (failure.isPresent()) {
+            return failure.map(found -> found.report(""));
+        }
+        ModelSequences sequences = new ModelSequences(runner, shrinkingTime, isFinal(stage) ? Chapters::of : _ -> "");
+        return sequences.check(stage.steps(), random);
+    }
+
+    private static boolean isFinal(Stage stage) {
+        return Selection.FINAL_STAGES.contains(stage.id());
     }
 
     private Optional<Failure> run(List<Step> steps, Random random, Consumer<Target> afterPassing) throws IOException {
@@ -56,10 +73,11 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
                 ParallelSteps parallel = new ParallelSteps(run);
                 CopySteps copies = new CopySteps(run, replicas)) {
             List<Step.Rule> rules = new ArrayList<>();
-            Stream.of(run.rules(), master.rules(), parallel.rules(), copies.rules(), replicas.rules(),
-                    new FileSteps(run, folder.path()).rules(), new RandomSequences(run).rules(),
-                    new WireSteps(run).rules(), new RetrySteps(run, rules).rules()).forEach(rules::addAll);
-            rules.add(new Step.Rule("-- unless (.*) is an error --", step -> run.performIfKnown(step, rules)));
+            FileSteps files = new FileSteps(run, folder.path());
+            Stream.of(run.rules(), master.rules(), parallel.rules(), copies.rules(), replicas.rules(), files.rules(),
+                    new RandomSequences(run).rules(), new WireSteps(run).rules(), new RetrySteps(run, rules).rules(),
+                    new ConditionalSteps(run, rules).rules(), new KeySteps(run).rules(),
+                    new RewriteSteps(run, files.folder()).rules()).forEach(rules::addAll);
             failure = runSteps(steps, rules, run, master);
             if (failure.isEmpty()) {
                 afterPassing.accept(run.target());

@@ -86,10 +86,17 @@ final class ChildProcess implements Program {
         return process.isAlive() ? OptionalInt.empty() : OptionalInt.of(process.exitValue());
     }
 
+    /// Finding the descendants takes milliseconds.
+    @Override
+    public Runnable prepareKill() {
+        List<ProcessHandle> processes = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+        return () -> kill(processes);
+    }
+
     @Override
     public void close() throws IOException {
         if (process.isAlive()) {
-            kill(Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList());
+            prepareKill().run();
         }
         process.getOutputStream().close();
         try {

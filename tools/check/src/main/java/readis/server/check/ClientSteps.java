@@ -1,11 +1,13 @@
 package readis.server.check;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import readis.protocol.Reply;
 
 /// The steps in which the checker is an ordinary client.
 final class ClientSteps {
@@ -28,6 +30,7 @@ final class ClientSteps {
                 new Step.Rule("-- client (\\d) connects --", step -> run.target().client(step.number(1))),
                 new Step.Rule("-- client (\\d) disconnects --", step -> run.target().disconnect(step.number(1))),
                 new Step.Rule("-- client (\\d) receives --", step -> expect(step.number(1), step.body())),
+                new Step.Rule("-- client (\\d) receives in any order --", this::expectInAnyOrder),
                 new Step.Rule("-- client (\\d) (?:waits|receives nothing more) --", step -> expectSilence(step.number(1))),
                 new Step.Rule("-- that took at least (\\d+) ms --", step -> expectDelay(step.number(1))),
                 new Step.Rule("-- repeat (.*) until the reply is --", step -> poll(step.text(1), step.body())),
@@ -79,9 +82,26 @@ final class ClientSteps {
         check(client, run.target().client(client).receive(run.deadline()), reply);
     }
 
+    /// The body is an array of the messages.
+    private void expectInAnyOrder(Step.Arguments step) throws IOException {
+        List<Reply> missing = new ArrayList<>(Resp.items(run.expectation(step.body()).nearest(Reply.NONE)));
+        while (!missing.isEmpty()) {
+            Received received = run.target().client(step.number(1)).receive(run.deadline());
+            run.transcript().add(received.reply());
+            received.require("The message to client " + step.number(1),
+                    actual -> missing.contains(actual) ? actual : missing.getFirst());
+            missing.remove(received.reply());
+        }
+    }
+
     private void check(int client, Received received, List<String> reply) {
         run.transcript().add(received.reply());
-        boolean isPattern = reply.size() == 1 && reply.getFirst().matches("\\((has line|number|current id).*|.*\\.\\.\\.");
+        if (ReplyNotation.hasChoice(reply)) {
+            received.requireOneOf("The reply to client " + client, run.expectation(reply),
+                    reply.stream().map(run.values()::show).toList());
+            return;
+        }
+        boolean isPattern = reply.size() == 1 && reply.getFirst().matches("\\((has line|current id).*|.*\\.\\.\\.");
         String pattern = isPattern && !received.isDropped()
                 ? ", which should match `" + run.values().show(reply.getFirst()) + "`," : "";
         received.require("The reply to client " + client + pattern, run.expectation(reply));

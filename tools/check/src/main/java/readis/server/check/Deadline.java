@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 /// The end of a wait. Every wait in the checker has one, and an interrupt ends them all.
 record Deadline(Duration length, long endNanos) {
 
-    private static final long POLL_MILLIS = 10;
+    static final long POLL_MILLIS = 10;
 
     static Deadline after(Duration length) {
         return new Deadline(length, System.nanoTime() + length.toNanos());

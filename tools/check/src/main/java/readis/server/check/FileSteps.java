@@ -30,6 +30,10 @@ final class FileSteps {
         run.values().bind("folder", Bytes.of(folder.toString()).toLatin1());
     }
 
+    Path folder() {
+        return folder;
+    }
+
     List<Step.Rule> rules() {
         return List.of(
                 new Step.Rule("-- write the snapshot (\\S+) --", this::writeSnapshot),

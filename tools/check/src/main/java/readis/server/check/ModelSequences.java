@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,47 +14,40 @@ import readis.server.check.model.Model;
 
 /// Model-based testing: draws a sequence of requests and faults, lets the [Model] write the transcript that a correct
 /// server gives, and runs it. Every attempt starts the program again in an empty folder, so a shrunk failure is complete.
-final class ModelSequences {
+///
+/// @param shrinkingTime how long to look for a shorter sequence that fails
+/// @param advice what a report says about the steps that led to the failure
+record ModelSequences(Runner runner, Duration shrinkingTime, Function<List<Step>, String> advice) {
 
     private static final String DEFINITIONS = "-- define --";
     private static final Pattern COMPARISON = Pattern.compile("-- compare a random sequence with the model of (.*) --");
-    /// Shrinking may take this many times as long as a reply.
-    private static final int SHRINKING_TIMEOUTS = 8;
 
     interface Runner {
         Optional<Checker.Failure> run(List<Step> steps) throws IOException;
+    }
+
+    /// @param setUp starts the server in that role
+    private record Subject(List<Step> setUp, String role) {
     }
 
     /// @param sequence the steps that were performed, of which the last has failed; empty if the set-up has
     private record Difference(List<String> sequence, String report) {
     }
 
-    private final Runner runner;
-    private final Duration timeout;
-    private final List<Step> setUp;
-    private final String role;
-
-    private ModelSequences(Runner runner, Duration timeout, List<Step> setUp, String role) {
-        this.runner = runner;
-        this.timeout = timeout;
-        this.setUp = setUp;
-        this.role = role;
+    /// The steps of a stage that come before its random sequences.
+    static List<Step> fixedSteps(List<Step> stage) {
+        return stage.stream().takeWhile(step -> !step.line().equals(DEFINITIONS)).toList();
     }
 
-    static boolean areIn(List<Step> stage) {
-        return stage.getFirst().line().equals(DEFINITIONS);
-    }
-
-    /// Runs a stage that consists of definitions, and then of comparisons, each after the steps that set it up.
-    static Optional<String> check(List<Step> stage, RandomGenerator random, Duration timeout, Runner runner)
-            throws IOException {
-        Templates templates = new Templates(stage.getFirst().body(), random);
-        int from = 1;
-        for (int i = 1; i < stage.size(); i++) {
+    /// Runs the rest of a stage: definitions, and then comparisons, each after the steps that set it up.
+    Optional<String> check(List<Step> stage, RandomGenerator random) throws IOException {
+        int definitions = fixedSteps(stage).size();
+        int from = definitions + 1;
+        for (int i = from; i < stage.size(); i++) {
             Matcher comparison = COMPARISON.matcher(stage.get(i).line());
             if (comparison.matches()) {
-                ModelSequences search = new ModelSequences(runner, timeout, stage.subList(from, i), comparison.group(1));
-                Optional<String> failure = search.compare(templates.draw(stage.get(i).body()));
+                List<String> sequence = new Templates(stage.get(definitions).body(), random).draw(stage.get(i).body());
+                Optional<String> failure = compare(new Subject(stage.subList(from, i), comparison.group(1)), sequence);
                 if (failure.isPresent()) {
                     return failure;
                 }
@@ -63,39 +57,40 @@ final class ModelSequences {
         return Optional.empty();
     }
 
-    private Optional<String> compare(List<String> sequence) throws IOException {
+    private Optional<String> compare(Subject subject, List<String> sequence) throws IOException {
         try {
-            return attempt(sequence).map(first -> first.sequence().isEmpty() ? first.report() : shrink(first));
+            return attempt(subject, sequence)
+                    .map(first -> first.sequence().isEmpty() ? first.report() : shrink(subject, first));
         } catch (UncheckedIOException failed) {
             throw failed.getCause();
         }
     }
 
-    private String shrink(Difference first) {
-        Deadline budget = Deadline.after(timeout.multipliedBy(SHRINKING_TIMEOUTS));
-        List<Difference> found = new ArrayList<>(List.of(first));
+    private String shrink(Subject subject, Difference first) {
+        Deadline budget = Deadline.after(shrinkingTime);
+        Function<List<String>, Optional<Difference>> retry =
+                shorter -> budget.isOver() ? Optional.empty() : sameFailure(subject, shorter, first);
         List<String> all = first.sequence();
         // An attempt costs a start of the program, and the cause is usually near the end.
-        for (int length = 2; length < all.size() && found.size() == 1; length *= 2) {
-            failsAlike(all.subList(all.size() - length, all.size()), found, budget);
+        Optional<Difference> atTheEnd = Optional.empty();
+        for (int length = 2; length < all.size() && atTheEnd.isEmpty(); length *= 2) {
+            atTheEnd = retry.apply(all.subList(all.size() - length, all.size()));
         }
-        Shrinker.shrink(found.getLast().sequence(), shorter -> failsAlike(shorter, found, budget));
-        Difference shortest = found.getLast();
-        return "  -- shrunk from %s steps to %s%s --\n".formatted(all.size(), shortest.sequence().size(),
+        Difference shortest = Shrinker.shrink(atTheEnd.orElse(first), Difference::sequence, retry);
+        return "  -- a random sequence, shrunk from %s steps to %s%s --\n".formatted(all.size(), shortest.sequence().size(),
                 budget.isOver() ? ", until the time for that ran out" : "") + shortest.report();
     }
 
     /// The same step must fail, so that a slow start of the program cannot replace the failure that was found.
-    private boolean failsAlike(List<String> shorter, List<Difference> found, Deadline budget) {
-        String failed = found.getFirst().sequence().getLast();
-        return !budget.isOver() && shorter.contains(failed) && attempt(shorter)
-                .filter(next -> !next.sequence().isEmpty() && next.sequence().getLast().equals(failed))
-                .map(found::add).orElse(false);
+    private Optional<Difference> sameFailure(Subject subject, List<String> shorter, Difference first) {
+        String failed = first.sequence().getLast();
+        return !shorter.contains(failed) ? Optional.empty() : attempt(subject, shorter)
+                .filter(next -> !next.sequence().isEmpty() && next.sequence().getLast().equals(failed));
     }
 
-    private Optional<Difference> attempt(List<String> sequence) {
-        Model model = new Model(role, setUp.stream().filter(Step::startsProgram).findFirst().orElseThrow().line());
-        List<Step> steps = new ArrayList<>(setUp);
+    private Optional<Difference> attempt(Subject subject, List<String> sequence) {
+        List<Step> steps = new ArrayList<>(subject.setUp());
+        Model model = new Model(subject.role(), steps.stream().filter(Step::startsProgram).findFirst().orElseThrow().line());
         List<Integer> firstSteps = new ArrayList<>();
         for (String step : sequence) {
             firstSteps.add(steps.size());
@@ -104,7 +99,8 @@ final class ModelSequences {
         try {
             return runner.run(steps).map(failure -> new Difference(
                     sequence.subList(0, (int) firstSteps.stream().filter(first -> first <= failure.step()).count()),
-                    failure.report(Chapters.of(steps.stream().limit(failure.step() + 1L).skip(setUp.size()).toList()))));
+                    failure.report(advice.apply(
+                            steps.stream().limit(failure.step() + 1L).skip(subject.setUp().size()).toList()))));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -25,6 +25,11 @@ interface Program extends Closeable {
     /// Empty while it runs.
     OptionalInt exitStatus();
 
+    /// Returns an action that kills it with the least delay, if there is a quicker way than [#close], which must follow.
+    default Runnable prepareKill() {
+        return () -> { };
+    }
+
     /// Kills it, without letting it save anything. May be called twice.
     @Override
     void close() throws IOException;

@@ -2,7 +2,6 @@ package readis.server.check;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -20,8 +19,8 @@ final class RandomSequences {
     private record Request(int client, String command) {
     }
 
-    /// @param length how many requests were sent
-    private record Difference(int length, Transcript transcript, String message) {
+    /// @param sent the requests up to the one that failed
+    private record Difference(List<Request> sent, Transcript transcript, String message) {
     }
 
     private final StageRun run;
@@ -43,7 +42,7 @@ final class RandomSequences {
                 List<Request> sequence = Stream.generate(() -> generate(step.number(2), step.body())).limit(LENGTH).toList();
                 Optional<Difference> difference = attempt(sequence, reference);
                 if (difference.isPresent()) {
-                    throw shrink(sequence.subList(0, difference.get().length()), difference.get(), reference);
+                    throw shrink(difference.get(), reference);
                 }
             }
         }
@@ -53,9 +52,9 @@ final class RandomSequences {
         return new Request(1 + run.random().nextInt(clients), chooseWords(pick(templates, run.random()), run.random()));
     }
 
-    /// Picks one of the `a|b` alternatives for each word.
+    /// Picks one of the `a|b` alternatives for each word. A name such as `<read all>` is part of one word.
     static String chooseWords(String template, RandomGenerator random) {
-        return Stream.of(template.split(" ")).map(word -> pick(List.of(word.split("\\|")), random))
+        return Stream.of(template.split(" (?![a-z ]+>)")).map(word -> pick(List.of(word.split("\\|")), random))
                 .collect(Collectors.joining(" "));
     }
 
@@ -63,13 +62,13 @@ final class RandomSequences {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    private StageFailure shrink(List<Request> sequence, Difference first, Reference reference) {
+    private StageFailure shrink(Difference first, Reference reference) {
         Deadline budget = Deadline.after(run.checker().timeout().multipliedBy(2));
-        List<Difference> found = new ArrayList<>(List.of(first));
-        Shrinker.shrink(sequence, shorter -> !budget.isOver() && attempt(shorter, reference).map(found::add).orElse(false));
-        run.transcript().add("-- shrunk from %s commands to %s --".formatted(first.length(), found.getLast().length()));
-        found.getLast().transcript().text().lines().forEach(run.transcript()::add);
-        return new StageFailure(found.getLast().message());
+        Difference shortest = Shrinker.shrink(first, Difference::sent,
+                shorter -> budget.isOver() ? Optional.empty() : attempt(shorter, reference));
+        run.transcript().add("-- shrunk from %s commands to %s --".formatted(first.sent().size(), shortest.sent().size()));
+        shortest.transcript().text().lines().forEach(run.transcript()::add);
+        return new StageFailure(shortest.message());
     }
 
     private Optional<Difference> attempt(List<Request> sequence, Reference reference) {
@@ -99,7 +98,7 @@ final class RandomSequences {
             if (!received.satisfies(actual -> nearest(model, actual))) {
                 needsRestart = !received.isComplete();
                 StageFailure failure = received.mismatch("The last reply", Resp.encode(nearest(model, received.reply())));
-                return Optional.of(new Difference(i + 1, transcript, failure.getMessage()));
+                return Optional.of(new Difference(sequence.subList(0, i + 1), transcript, failure.getMessage()));
             }
         }
         return Optional.empty();

@@ -41,6 +41,20 @@ record Received(Reply reply, String bytes, String problem) {
         }
     }
 
+    /// Like [#require], and shows all the replies that are allowed instead of the nearest one.
+    ///
+    /// @param allowed the expectation in the notation of the transcripts
+    void requireOneOf(String subject, Expectation expectation, List<String> allowed) {
+        if (isDropped() || satisfies(expectation)) {
+            require(subject, expectation);
+            return;
+        }
+        String indent = "\n" + " ".repeat("  expected  ".length());
+        boolean isWellFormed = isComplete() && Resp.encode(reply).equals(bytes) && !(reply instanceof Reply.Error);
+        throw new StageFailure(verdict(subject) + "\n  expected  " + String.join(indent, allowed) + "\n  received  "
+                + (isWellFormed ? String.join(indent, Resp.show(reply)) : ByteDiff.window(bytes, 0)));
+    }
+
     /// Like [#require], and names a wrong command in words, which are easier to compare than its bytes.
     void requireCommand(String subject, List<String> words) {
         String sent = Resp.items(reply).stream().map(Resp::text).collect(Collectors.joining(" "));

@@ -14,8 +14,13 @@ record ReplyNotation(Values values) {
 
     private static final Pattern TAGGED = Pattern.compile("\\(([a-z ]+)\\) ?(.*)");
     private static final Pattern WILDCARD = Pattern.compile("\\.\\.\\.|<replid>|<offset>");
-    private static final int INDENT = "1) ".length();
+    private static final Pattern CHOICE = Pattern.compile("( *\\d+[)~] )*\\((integer from|one of|any \\w+|number)\\).*");
     private static final long CLOCK_TOLERANCE_MILLIS = 60_000;
+
+    /// Whether a part of the reply is one of several values, so that no single one of them may be shown as expected.
+    static boolean hasChoice(List<String> lines) {
+        return lines.stream().anyMatch(CHOICE.asMatchPredicate());
+    }
 
     Expectation parse(List<String> lines) {
         String first = lines.getFirst();
@@ -40,6 +45,7 @@ record ReplyNotation(Values values) {
             case "empty array" -> Reply.EMPTY_ARRAY;
             case "integer" -> Reply.integer(Long.parseLong(values.expand(rest)));
             case "error" -> Reply.error(fit(rest, Resp.text(actual)));
+            case "any reply" -> actual instanceof Reply.None ? Reply.OK : actual;
             case "any integer" -> actual instanceof Reply.Int ? actual : Reply.integer(1);
             case "integer from" -> Reply.integer(inRange(values.words(rest), actual));
             case "one of" -> Resp.bulk(oneOf(values.words(rest), Resp.text(actual)));
@@ -69,11 +75,13 @@ record ReplyNotation(Values values) {
 
     private static List<List<String>> elements(List<String> lines) {
         List<List<String>> elements = new ArrayList<>();
+        int indent = 0;
         for (String line : lines) {
             if (!line.startsWith(" ")) {
                 elements.add(new ArrayList<>());
+                indent = line.indexOf(' ') + 1;
             }
-            elements.getLast().add(line.substring(INDENT));
+            elements.getLast().add(line.substring(indent));
         }
         return elements;
     }

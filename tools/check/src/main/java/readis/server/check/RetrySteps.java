@@ -1,6 +1,7 @@
 package readis.server.check;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,24 +18,38 @@ record RetrySteps(StageRun run, List<Step.Rule> nestedRules) {
 
     List<Step.Rule> rules() {
         return List.of(
-                new Step.Rule("-- repeat these steps until they pass --", step -> retry(step.nestedSteps())),
+                new Step.Rule("-- repeat these steps until they pass --",
+                        step -> retry(step.nestedSteps(), run.deadline())),
+                new Step.Rule("-- repeat these steps until they pass, for at most (\\d+) ms --",
+                        step -> retry(step.nestedSteps(), Deadline.after(Duration.ofMillis(step.number(1))))),
+                new Step.Rule("-- repeat these steps (\\d+) times --", this::repeat),
                 new Step.Rule("-- repeat (.*) until it has returned all (\\d+) of (\\S+) --", this::drawAll),
                 new Step.Rule("-- remove with DEL what (.*) returns, until that is nil --", step -> drain(step.text(1))));
     }
 
-    private void retry(List<Step> steps) throws IOException {
-        Deadline deadline = run.deadline();
+    /// `{round}` counts from 1.
+    private void repeat(Step.Arguments step) throws IOException {
+        for (int round = 1; round <= step.number(1); round++) {
+            run.values().bind("round", round);
+            run.perform(step.nestedSteps(), nestedRules);
+        }
+    }
+
+    /// The last attempt begins after the deadline, so a pause of the checker cannot cost the program its time.
+    private void retry(List<Step> steps, Deadline deadline) throws IOException {
         Runnable forgetAttempt = run.transcript().checkpoint();
         while (true) {
             forgetAttempt.run();
+            boolean isLast = deadline.isOver();
             try {
                 run.perform(steps, nestedRules);
                 return;
             } catch (StageFailure failure) {
-                if (!deadline.allowsRetry()) {
+                if (isLast) {
                     throw new StageFailure("The steps did not pass " + deadline.within() + ". In the last attempt:\n"
                             + failure.getMessage());
                 }
+                Deadline.pause(Deadline.POLL_MILLIS);
             }
         }
     }

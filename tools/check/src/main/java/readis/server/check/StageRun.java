@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
-import readis.protocol.Reply;
 
 /// The state that the steps of one stage share, and the steps that start and kill the program.
 final class StageRun implements Closeable {
@@ -39,15 +38,6 @@ final class StageRun implements Closeable {
                 transcript.add(values.show(step.line()));
             }
             step.run(rules);
-        }
-    }
-
-    /// Sends the step's command, and performs its nested steps unless the reply is an error. A stage can thus cover the
-    /// commands of other tracks without requiring them.
-    void performIfKnown(Step.Arguments step, List<Step.Rule> rules) throws IOException {
-        Received received = ask(step.text(1));
-        if (!(received.reply() instanceof Reply.Error)) {
-            perform(step.nestedSteps(), rules);
         }
     }
 

@@ -102,6 +102,10 @@ final class Target implements Closeable {
         }
     }
 
+    Runnable prepareKill() {
+        return program.prepareKill();
+    }
+
     void kill() throws IOException {
         program.close();
     }

@@ -27,6 +27,7 @@ final class Values {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(?:(slot|sha256) of )?(\\w+)(?:\\+(\\d+))?}");
     private static final Pattern WORDS = Pattern.compile("\\{(\\w) words}");
+    private static final Pattern REPETITION = Pattern.compile("\\{([^{}*]+)\\*(\\d+)}");
 
     private final RandomGenerator random;
     private final Map<String, String> known = new HashMap<>();
@@ -60,7 +61,9 @@ final class Values {
     }
 
     String expand(String text) {
-        return PLACEHOLDER.matcher(text).replaceAll(found -> Matcher.quoteReplacement(evaluate(found)));
+        String repeated = REPETITION.matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(found.group(1).repeat(Integer.parseInt(found.group(2)))));
+        return PLACEHOLDER.matcher(repeated).replaceAll(found -> Matcher.quoteReplacement(evaluate(found)));
     }
 
     /// Expands a line for printing.
@@ -89,6 +92,8 @@ final class Values {
             case "replid", "id1", "id2", "id3" -> characters("0123456789abcdef", 40);
             case "long" -> letters(random.nextInt(300, 700));
             case "megabyte" -> letters(1 << 20);
+            case "5kb" -> characters(everyByte(), 5_000);
+            case "10kb" -> characters(everyByte(), 10_000);
             case "binary" -> everyByte();
             case "local" -> keyInHalf(name, 0);
             case "remote", "remote2" -> keyInHalf(name, 1);

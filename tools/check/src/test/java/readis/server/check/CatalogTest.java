@@ -42,7 +42,8 @@ class CatalogTest {
         assertThat(stages).allSatisfy(stage -> {
             assertThat(stage.steps()).isNotEmpty();
             assertThat(stage.chapters()).isNotEmpty();
-            assertThat(stage.code()).isNotEmpty();
+            // A final stage names the classes behind the steps that have failed.
+            assertThat(stage.code().isEmpty()).isEqualTo(Selection.FINAL_STAGES.contains(stage.id()));
         });
     }
 
@@ -52,7 +53,7 @@ class CatalogTest {
         for (Stage stage : stages) {
             List<String> taught = stages.subList(0, stages.indexOf(stage) + 1).stream()
                     .filter(earlier -> ("base " + stage.text()).contains(earlier.track().name()))
-                    .flatMap(earlier -> keywords(earlier.specification())).toList();
+                    .flatMap(earlier -> keywords(earlier.track().introduction() + earlier.specification())).toList();
             assertThat(keywords(stage.steps().toString())).as(stage.name()).isSubsetOf(taught);
         }
     }

@@ -65,6 +65,19 @@ class CheckerTest {
     }
 
     @Test
+    void aRangeIsShownWithBothEnds() throws IOException {
+        String transcript = "```transcript\n> EXEC\n1) OK\n2) (integer from) 3400000 to 4000000\n```";
+        Stage stage = new Stage("ttl", "", new Stage.Track("", ""), transcript, List.of());
+        Checker checker = new Checker((_, _) -> OneClientServer.start(sends("*2\r\n+OK\r\n:-1\r\n")), null, 0, GENEROUS);
+        assertThat(checker.check(stage).orElseThrow()).contains("""
+                  expected  1) OK
+                            2) (integer from) 3400000 to 4000000
+                  received  1) OK
+                            2) (integer) -1
+                """);
+    }
+
+    @Test
     void aWrongReplyShowsTheTranscriptAndACaret() throws IOException {
         assertThat(check("rg2", sends("+PANG\r\n"))).contains("""
                   > PING

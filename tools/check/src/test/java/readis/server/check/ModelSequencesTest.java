@@ -35,18 +35,62 @@ class ModelSequencesTest {
     @Test
     void aStepOnWhichCorrectServersDifferIsLeftOut() {
         Model model = new Model("a server with a log", START);
-        List.of("SET a 1", "WATCH a", "3> PSUBSCRIBE a*", "3> PSUBSCRIBE ?b").forEach(model::apply);
+        List.of("SET a 1", "WATCH a").forEach(model::apply);
         assertThat(model.apply("2> RENAME a a")).isEmpty();
-        assertThat(model.apply("PUBLISH ab hello")).isEmpty();
         assertThat(model.apply("MULTI")).isNotEmpty();
         assertThat(model.apply("PEXPIRE a 1")).isEmpty();
+        assertThat(model.apply("FLUSHDB now")).isEmpty();
+    }
+
+    @Test
+    void aMalformedRequestAfterAskingIsLeftOut() {
+        Model model = new Model("a cluster node", START);
+        assertThat(model.apply("GET")).containsExactly("> GET", "(error) ...");
+        model.apply("ASKING");
+        assertThat(model.apply("GET")).isEmpty();
+        assertThat(model.apply("CLUSTER SETSLOT 157")).isEmpty();
+    }
+
+    @Test
+    void aWordMayHoldAnyBytes() {
+        Model model = new Model("a server", START);
+        assertThat(model.apply("append \"\\xe9\" \"\\x20\\r\\n\"")).endsWith("(integer) 3");
+        assertThat(model.apply("KEYS ?")).containsExactly("> KEYS ?", "1~ \"\\xe9\"");
+    }
+
+    @Test
+    void anInlineCommandRunsWhenItsLineIsComplete() {
+        Model model = new Model("a server", START);
+        assertThat(model.apply("-- client 1 sends the bytes \"\\nEC\" --")).hasSize(1);
+        assertThat(model.apply("PING")).isEmpty();
+        assertThat(model.apply("-- client 1 sends the bytes \"HO  a\\r\\n\" --"))
+                .endsWith("-- client 1 receives --", "\"a\"");
+    }
+
+    @Test
+    void aTemplateCanRepeatWhatItHasDrawn() {
+        assertThat(new Templates(List.of("<key> a|b"), new Random(seed)).draw(List.of("50 times <key>-<that key>|c")))
+                .hasSize(50).containsOnly("a-a", "b-b", "c");
+    }
+
+    @Test
+    void everyTaskEndsWithASequenceThatTheModelCanFollow() throws IOException {
+        for (Chapters.Chapter chapter : Chapters.ALL) {
+            List<Step> steps = new ArrayList<>();
+            new ModelSequences(attempt -> {
+                steps.addAll(attempt);
+                return Optional.empty();
+            }, GENEROUS, _ -> "").check(new Selection().stage(chapter.task()).steps(), new Random(seed));
+            assertThat(steps).as(chapter.task()).hasSizeGreaterThan(100);
+        }
     }
 
     @Test
     void aFailureIsShrunkAndNamesItsChapters() throws IOException {
         assertThat(check(GENEROUS, ModelSequencesTest::killAfterSave).orElseThrow())
                 .containsPattern("shrunk from \\d+ steps to 2 --").contains(START.substring(0, 20), "> SAVE\n-- kill -9 --")
-                .contains("docs/07-persistence.md: SAVE, kill -9").doesNotContain("docs/04");
+                .contains("docs/07-persistence.md: SAVE, kill -9\n    Compare: Rewrite in persistence/")
+                .doesNotContain("docs/04", "Compare: Watches");
     }
 
     @Test
@@ -58,7 +102,7 @@ class ModelSequencesTest {
     @Test
     void aStartThatFailsWhileShrinkingDoesNotReplaceTheFailure() throws IOException {
         List<List<Step>> attempts = new ArrayList<>();
-        assertThat(check(Duration.ofMillis(10), steps -> attempts.add(steps) && attempts.size() == 1 ? killAfterSave(steps)
+        assertThat(check(Duration.ofMillis(80), steps -> attempts.add(steps) && attempts.size() == 1 ? killAfterSave(steps)
                 : Optional.of(new Checker.Failure(0, "too slow", ""))).orElseThrow())
                 .contains("> SAVE").doesNotContain("too slow");
     }
@@ -82,8 +126,8 @@ class ModelSequencesTest {
         return attempts;
     }
 
-    private Optional<String> check(Duration timeout, ModelSequences.Runner runner) throws IOException {
-        return ModelSequences.check(stage, new Random(seed), timeout, runner);
+    private Optional<String> check(Duration shrinkingTime, ModelSequences.Runner runner) throws IOException {
+        return new ModelSequences(runner, shrinkingTime, Chapters::of).check(stage, new Random(seed));
     }
 
     private static Optional<Checker.Failure> killAfterSave(List<Step> steps) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -23,7 +24,8 @@ class ShrinkerProperties {
     @Property
     void theResultStillFailsAndIsLocallyMinimal(@ForAll @Size(max = 30) List<@IntRange(max = 3) Integer> sequence) {
         Assume.that(fails(sequence));
-        List<Integer> shrunk = Shrinker.shrink(sequence, ShrinkerProperties::fails);
+        List<Integer> shrunk = Shrinker.shrink(sequence, failing -> failing,
+                shorter -> Optional.of(shorter).filter(ShrinkerProperties::fails));
         assertThat(fails(shrunk)).isTrue();
         assertThat(sequence).containsSubsequence(shrunk);
         for (int from = 0; from < shrunk.size(); from++) {
@@ -38,7 +40,7 @@ class ShrinkerProperties {
     @Test
     @Tag("ci")
     void aSinglePassIsCaught() {
-        PlantedBug.in(Shrinker.class).replace("? shrink(shortest, fails)", "? shortest")
+        PlantedBug.in(Shrinker.class).replace("? shrink(shortest, sequenceOf, attempt)", "? shortest")
                 .assertCaughtBy(ShrinkerProperties.class, "theResultStillFailsAndIsLocallyMinimal");
     }
 }

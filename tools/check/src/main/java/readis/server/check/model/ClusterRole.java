@@ -31,18 +31,31 @@ final class ClusterRole implements Role {
     @Override
     public boolean perform(String step) {
         Request request = Request.parse(step);
-        switch (request.name()) {
-            case "ASKING" -> {
-                askingClients.add(request.client());
-                script.request(request, Script.OK);
-            }
-            case "CLUSTER" -> setSlot(request, (int) request.number(2), request.word(3), request.word(4));
-            default -> {
-                // Left out, because a key that is named twice may count as one key or as several.
-                return askingClients.contains(request.client()) && Set.copyOf(request.keys()).size() < request.keys().size();
-            }
+        boolean isAsking = askingClients.contains(request.client());
+        if (request.command().matches("(?i)ASKING")) {
+            askingClients.add(request.client());
+            script.request(request, Script.OK);
+        } else if (request.command().matches("(?i)CLUSTER KEYSLOT \\S+")) {
+            askingClients.remove(request.client());
+            script.request(request, Script.integer(slotOf(request.word(2))));
+        } else if (isValidSetSlot(request)) {
+            setSlot(request, (int) request.number(2), request.word(3), request.word(4));
+        } else {
+            // Left out after ASKING: a malformed request may or may not count as the next command, and a key that is named
+            // twice may count as one key or as several.
+            return isAsking && (request.isMalformed() || Set.copyOf(request.keys()).size() < request.keys().size());
         }
         return true;
+    }
+
+    private static boolean isValidSetSlot(Request request) {
+        return request.command().matches("(?i)CLUSTER SETSLOT \\d{1,5} (MIGRATING|IMPORTING|NODE) \\{id[123]}")
+                && request.number(2) < HashSlot.COUNT;
+    }
+
+    @Override
+    public void forget(int client) {
+        askingClients.remove(client);
     }
 
     private void setSlot(Request request, int slot, String state, String node) {
@@ -96,6 +109,6 @@ final class ClusterRole implements Role {
     }
 
     private static int slotOf(String key) {
-        return HashSlot.of(Bytes.of(key));
+        return HashSlot.of(Bytes.ofLatin1(key));
     }
 }

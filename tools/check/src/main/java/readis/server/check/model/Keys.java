@@ -1,13 +1,13 @@
 package readis.server.check.model;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The keys, and the commands that read and change them. Time stands still: a key has either expired or far to go.
@@ -29,28 +29,45 @@ final class Keys {
         this.onChange = onChange;
     }
 
-    /// Returns the expected reply.
+    /// Returns the expected reply to a request that is not malformed.
     List<String> run(Request request) {
+        try {
+            return reply(request);
+        } catch (NumberFormatException | ArithmeticException notAnInteger) {
+            return Script.ANY_ERROR;
+        }
+    }
+
+    private List<String> reply(Request request) {
         return switch (request.name()) {
+            case "PING" -> request.arguments().isEmpty() ? List.of("PONG") : Script.bulk(request.word(1));
+            case "ECHO" -> Script.bulk(request.word(1));
             case "GET" -> get(request.word(1));
             case "MGET" -> Script.array(request.keys().stream().map(this::get).toList());
             case "TTL" -> timeLeft(request.word(1), 1000);
             case "PTTL" -> timeLeft(request.word(1), 1);
+            case "DBSIZE" -> Script.range(entries.size(), entries.size() + (long) expired.size());
             case "KEYS" -> matching(request.word(1));
-            case "SCAN" -> Script.array(List.of(Script.bulk("0"), matching(request.word(3))));
-            case "RANDOMKEY" -> entries.isEmpty() ? Script.NIL : List.of("(one of) " + String.join(" ", entries.keySet()));
+            case "SCAN" -> scan(request);
+            case "RANDOMKEY" -> entries.isEmpty() ? Script.NIL : List.of(entries.keySet().stream()
+                    .map(Script::quoteIfNeeded).collect(Collectors.joining(" ", "(one of) ", "")));
             case "SET" -> set(request);
             case "SETNX" -> setIfMissing(request.word(1), request.word(2));
             case "APPEND" -> append(request.word(1), request.word(2));
             case "INCR" -> increment(request.word(1));
             case "DEL" -> Script.integer(remove(request.keys()));
             case "RENAME" -> rename(request.word(1), request.word(2));
-            case "EXPIRE" -> changeDeadline(request.word(1), request.number(2) * 1000);
-            case "PEXPIRE" -> changeDeadline(request.word(1), request.setsShortDeadline() ? 0 : request.number(2));
+            case "EXPIRE" -> expire(request, Math.multiplyExact(request.number(2), 1000));
+            case "PEXPIRE" -> expire(request, request.number(2));
             case "PERSIST" -> changeDeadline(request.word(1), NEVER);
             case "FLUSHDB" -> flush();
             default -> throw new IllegalArgumentException("the model lacks " + request.name());
         };
+    }
+
+    /// The keys that a whole iteration returns.
+    List<String> scanned(Request scan) {
+        return matching(options(scan).getOrDefault("MATCH", "*"));
     }
 
     boolean exists(String key) {
@@ -76,12 +93,6 @@ final class Keys {
                 + (entry.getValue().millisLeft() == NEVER ? "" : " PXAT " + (now + entry.getValue().millisLeft()))).toList();
     }
 
-    static boolean matches(String pattern, String text) {
-        return text.matches(pattern.chars().mapToObj(Character::toString)
-                .map(part -> part.equals("*") ? ".*" : part.equals("?") ? "." : Pattern.quote(part))
-                .collect(Collectors.joining()));
-    }
-
     private Optional<Entry> find(String key) {
         return Optional.ofNullable(entries.get(key));
     }
@@ -92,17 +103,36 @@ final class Keys {
 
     private List<String> timeLeft(String key, long unit) {
         return find(key).map(Entry::millisLeft).map(left -> left == NEVER ? Script.integer(-1)
-                : List.of("(integer from) " + (left - TOLERANCE_MILLIS) / unit + " to " + Math.ceilDiv(left, unit)))
-                .orElse(Script.integer(-2));
+                : Script.range((left - TOLERANCE_MILLIS) / unit, Math.ceilDiv(left, unit))).orElse(Script.integer(-2));
     }
 
     private List<String> matching(String pattern) {
-        return Script.inAnyOrder(entries.keySet().stream().filter(key -> matches(pattern, key)).toList());
+        return Script.inAnyOrder(entries.keySet().stream().filter(key -> Glob.matches(pattern, key)).toList());
+    }
+
+    /// A valid request must have a COUNT that covers the table.
+    private List<String> scan(Request request) {
+        Map<String, String> options = options(request);
+        boolean isValid = request.number(1) == 0 && request.words().size() % 2 == 0
+                && Set.of("MATCH", "COUNT").containsAll(options.keySet())
+                && Long.parseLong(options.getOrDefault("COUNT", "10")) > 0;
+        return isValid ? Script.array(List.of(Script.bulk("0"), scanned(request))) : Script.ANY_ERROR;
+    }
+
+    private static Map<String, String> options(Request scan) {
+        Map<String, String> options = new TreeMap<>();
+        for (int i = 2; i + 1 < scan.words().size(); i += 2) {
+            options.put(scan.word(i).toUpperCase(Locale.ROOT), scan.word(i + 1));
+        }
+        return options;
     }
 
     private List<String> set(Request request) {
+        if (!request.command().matches("(?i)SET \\S+ \\S+( PX(AT)? [1-9]\\d*)?")) {
+            return Script.ANY_ERROR;
+        }
         long millisLeft = request.words().size() == 3 ? NEVER : request.setsShortDeadline() ? 0
-                : request.number(4) - (request.word(3).equals("PXAT") ? now : 0);
+                : request.number(4) - (request.word(3).equalsIgnoreCase("PXAT") ? now : 0);
         put(request.word(1), new Entry(request.word(2), millisLeft));
         return Script.OK;
     }
@@ -123,13 +153,9 @@ final class Keys {
 
     private List<String> increment(String key) {
         Entry old = find(key).orElse(new Entry("0", NEVER));
-        try {
-            long sum = Math.incrementExact(Long.parseLong(old.value()));
-            put(key, new Entry(String.valueOf(sum), old.millisLeft()));
-            return Script.integer(sum);
-        } catch (NumberFormatException | ArithmeticException notAnInteger) {
-            return Script.ANY_ERROR;
-        }
+        long sum = Math.incrementExact(Long.parseLong(old.value()));
+        put(key, new Entry(String.valueOf(sum), old.millisLeft()));
+        return Script.integer(sum);
     }
 
     private List<String> rename(String source, String destination) {
@@ -140,6 +166,13 @@ final class Keys {
         remove(List.of(source));
         put(destination, moved);
         return Script.OK;
+    }
+
+    private List<String> expire(Request request, long millis) {
+        if (Math.addExact(now, millis) <= now) {
+            return Script.integer(exists(request.word(1)) ? remove(request.keys()) : 0);
+        }
+        return changeDeadline(request.word(1), request.setsShortDeadline() ? 0 : millis);
     }
 
     private List<String> changeDeadline(String key, long millisLeft) {

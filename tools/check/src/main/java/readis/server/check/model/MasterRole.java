@@ -1,9 +1,14 @@
 package readis.server.check.model;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/// A master that accepts writes only while its one replica, client 5, is connected.
+/// A master that accepts writes only while enough replicas are connected. Their lag never reaches the maximum.
+///
+/// A server may notice a change late. So a replica leaves only when there are just enough, and none joins then: the
+/// checker can then wait until writes are refused or accepted again.
 final class MasterRole implements Role {
 
     private static final String REFUSAL = "NOREPLICAS...";
@@ -11,45 +16,49 @@ final class MasterRole implements Role {
     private static final String PROBE = "DEL missing";
 
     private final Script script;
-    private boolean hasReplica;
+    private final int wanted;
+    private final Set<String> replicas = new HashSet<>();
 
-    MasterRole(Script script) {
+    /// @param start the step that starts the server
+    MasterRole(Script script, String start) {
         this.script = script;
+        wanted = Integer.parseInt(start.replaceFirst(".* --min-replicas-to-write (\\d+) .*", "$1"));
     }
 
     @Override
     public boolean perform(String step) {
-        switch (step) {
-            case "-- a replica connects --" -> connect();
-            case "-- the replica disconnects --" -> disconnect();
+        if (step.matches("-- replica \\d connects --")) {
+            connect(step.replaceAll("\\D", ""));
+        } else if (step.matches("-- replica \\d disconnects --")) {
+            disconnect(step.replaceAll("\\D", ""));
+        } else if (step.matches("\\d> REPLCONF ACK \\d+")) {
             // It has no reply, and does not make an ordinary client a replica.
-            case "REPLCONF ACK 0" -> script.add("> " + step);
-            default -> {
-                return false;
-            }
+            script.add(step);
+        } else {
+            return false;
         }
         return true;
     }
 
-    private void connect() {
-        if (!hasReplica) {
-            script.add("-- replica 5 sends PING and REPLCONF --");
-            script.add("5> PSYNC ? -1", List.of("FULLRESYNC <replid> <offset>"));
-            script.poll(PROBE, Script.integer(0));
-            hasReplica = true;
+    private void connect(String replica) {
+        if (replicas.size() < wanted && replicas.add(replica)) {
+            script.add("-- replica " + replica + " sends PING and REPLCONF --");
+            script.add(replica + "> PSYNC ? -1", List.of("FULLRESYNC <replid> <offset>"));
+            if (replicas.size() == wanted) {
+                script.poll(PROBE, Script.integer(0));
+            }
         }
     }
 
-    private void disconnect() {
-        if (hasReplica) {
-            script.add("-- client 5 disconnects --");
+    private void disconnect(String replica) {
+        if (replicas.size() == wanted && replicas.remove(replica)) {
+            script.add("-- client " + replica + " disconnects --");
             script.poll(PROBE, Script.error(REFUSAL));
-            hasReplica = false;
         }
     }
 
     @Override
     public Optional<String> refusal(Request request) {
-        return request.isWrite() && !hasReplica ? Optional.of(REFUSAL) : Optional.empty();
+        return request.isWrite() && replicas.size() < wanted ? Optional.of(REFUSAL) : Optional.empty();
     }
 }

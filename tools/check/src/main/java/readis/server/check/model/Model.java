@@ -2,22 +2,32 @@ package readis.server.check.model;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// A server that has just started without keys. It takes a sequence one step at a time.
 public final class Model {
 
+    private static final Pattern DISCONNECTS = Pattern.compile("-- client (\\d) disconnects --");
+    private static final Pattern SENDS_BYTES = Pattern.compile("-- client (\\d) sends the bytes (\".*\") --");
+    private static final Pattern WHOLE_SCAN = Pattern.compile("-- iterate with (SCAN .*) --");
+    /// What these do during a transaction, even that of another client, is left out like any fault.
+    private static final String COMMANDS_OF_ROLES = "RANDOMKEY|SAVE|BGREWRITEAOF|REPLCONF|ASKING|CLUSTER";
+
     private final Script script = new Script();
-    private final Transaction transaction = new Transaction();
-    private final Keys keys = new Keys(transaction::onChange);
-    private final Subscriber subscriber = new Subscriber(script);
+    private final InlineInput input = new InlineInput();
+    private final Transactions transactions = new Transactions();
+    private final Keys keys = new Keys(transactions::onChange);
+    private final Subscribers subscribers = new Subscribers(script);
     private final Role role;
 
     /// @param role as a stage names it
     /// @param start the step that has started the server
     public Model(String role, String start) {
         this.role = switch (role) {
+            case "a server" -> new Role.Plain();
             case "a server with a log" -> new LogRole(script, start, this::dropClients);
-            case "a master" -> new MasterRole(script);
+            case "a master" -> new MasterRole(script, start);
             case "a replica" -> new ReplicaRole(script, keys);
             case "a cluster node" -> new ClusterRole(script, keys);
             default -> throw new IllegalArgumentException("there is no model of " + role);
@@ -28,36 +38,49 @@ public final class Model {
     ///
     /// @param step a request such as `2> GET a`, or an event such as `-- the master cuts the link --`
     public List<String> apply(String step) {
-        if (transaction.isOpen()) {
-            // Only requests for keys interleave with a transaction. What a fault does to one is not specified.
-            Request request = Request.parse(step);
-            if (!request.keys().isEmpty() || request.name().matches("FLUSHDB|KEYS|SCAN|EXEC|DISCARD|RESET")) {
-                run(request);
-            }
-        } else if (step.equals(Subscriber.DISCONNECTS)) {
-            subscriber.disconnect();
-        } else if (!role.perform(step)) {
-            run(Request.parse(step));
+        Matcher disconnects = DISCONNECTS.matcher(step);
+        Matcher bytes = SENDS_BYTES.matcher(step);
+        Matcher scan = WHOLE_SCAN.matcher(step);
+        if (disconnects.matches()) {
+            disconnect(Integer.parseInt(disconnects.group(1)));
+        } else if (bytes.matches()) {
+            script.add(step);
+            input.feed(Integer.parseInt(bytes.group(1)), Script.split(bytes.group(2)).getFirst()).forEach(line ->
+                    script.receive(line.client(), line.isMalformed() ? Script.ANY_ERROR : keys.run(line)));
+        } else if (scan.matches()) {
+            script.add(step, keys.scanned(Request.parse(scan.group(1))));
+        } else if ((transactions.isAnyOpen() || !role.perform(step)) && !step.startsWith("-- ")) {
+            request(Request.parse(step));
         }
         return script.take();
     }
 
+    private void request(Request request) {
+        if (input.isInsideLine(request.client()) || !transactions.isSpecified(request, keys)
+                || (transactions.isAnyOpen() && request.name().matches(COMMANDS_OF_ROLES))) {
+            return;
+        }
+        if (request.isMalformed()) {
+            refuse(request, "...");
+        } else if (subscribers.handles(request)) {
+            subscribers.run(request);
+        } else {
+            Optional<String> refusal = role.refusal(request);
+            refusal.ifPresentOrElse(error -> refuse(request, error), () -> run(request));
+        }
+    }
+
+    private void refuse(Request request, String error) {
+        transactions.onRefusal(request);
+        script.request(request, Script.error(error));
+    }
+
     private void run(Request request) {
-        if (!transaction.isSpecified(request, keys)) {
-            return;
-        }
-        if (subscriber.handles(request)) {
-            subscriber.run(request);
-            return;
-        }
-        Optional<String> refusal = role.refusal(request);
-        if (refusal.isPresent()) {
-            transaction.onRefusal(request);
-            script.request(request, Script.error(refusal.get()));
-        } else if (Transaction.COMMANDS.contains(request.name())) {
-            script.request(request, transaction.run(request, keys));
-        } else if (transaction.queues(request)) {
-            script.request(request, transaction.enqueue(request));
+        if (transactions.handles(request)) {
+            script.request(request, transactions.run(request, keys));
+        } else if (request.name().equals("DBSIZE")) {
+            // The listings have it, but no track asks for it.
+            script.requestIfKnown(request, keys.run(request));
         } else {
             script.request(request, keys.run(request));
             if (request.setsShortDeadline()) {
@@ -66,8 +89,15 @@ public final class Model {
         }
     }
 
+    private void disconnect(int client) {
+        subscribers.disconnect(client);
+        transactions.forget(client);
+        input.forget(client);
+        role.forget(client);
+    }
+
     private void dropClients() {
-        transaction.reset();
-        subscriber.reset();
+        transactions.forgetAll();
+        subscribers.forgetAll();
     }
 }

@@ -1,52 +1,88 @@
 package readis.server.check.model;
 
 import java.util.List;
-import java.util.Set;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// A client's command, whose words need no quotes.
+/// A client's command. Its words hold one byte per character.
 record Request(int client, List<String> words) {
 
-    private static final Set<String> WRITES =
-            Set.of("SET", "DEL", "INCR", "SETNX", "APPEND", "RENAME", "EXPIRE", "PEXPIRE", "PERSIST", "FLUSHDB");
-    private static final long SHORT_MILLIS = 1000;
+    private static final int ANY = Integer.MAX_VALUE;
 
-    /// Parses `2> GET a`, or `GET a` for client 1.
+    /// The least and the greatest number of a command's arguments, and how many of the first ones are keys.
+    private record Syntax(int min, int max, int keys) {
+    }
+
+    private static final Map<String, Syntax> COMMANDS = Map.of(
+                    "RANDOMKEY DBSIZE FLUSHDB MULTI EXEC DISCARD UNWATCH RESET ASKING", new Syntax(0, 0, 0),
+                    "PING", new Syntax(0, 1, 0),
+                    "ECHO KEYS", new Syntax(1, 1, 0),
+                    "PUBLISH", new Syntax(2, 2, 0),
+                    "SCAN SUBSCRIBE UNSUBSCRIBE PSUBSCRIBE PUNSUBSCRIBE", new Syntax(1, ANY, 0),
+                    "GET INCR PERSIST TTL PTTL", new Syntax(1, 1, 1),
+                    "SETNX APPEND EXPIRE PEXPIRE", new Syntax(2, 2, 1),
+                    "SET", new Syntax(2, ANY, 1),
+                    "RENAME", new Syntax(2, 2, 2),
+                    "DEL MGET WATCH", new Syntax(1, ANY, ANY))
+            .entrySet().stream()
+            .flatMap(row -> Stream.of(row.getKey().split(" ")).map(name -> Map.entry(name, row.getValue())))
+            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+    /// No number of arguments is enough.
+    private static final Syntax UNKNOWN = new Syntax(ANY, ANY, 0);
+
+    /// Parses `2> GET a`, or `GET a` for client 1. Words may be quoted as for redis-cli.
     static Request parse(String step) {
-        List<String> words = List.of(step.split(" "));
+        List<String> words = Script.split(step);
         return words.getFirst().matches("\\d>")
                 ? new Request(step.charAt(0) - '0', words.subList(1, words.size())) : new Request(1, words);
     }
 
     String name() {
-        return words.getFirst();
+        return words.getFirst().toUpperCase(Locale.ROOT);
     }
 
     String word(int index) {
         return words.get(index);
     }
 
+    List<String> arguments() {
+        return words.subList(1, words.size());
+    }
+
+    /// @throws NumberFormatException if the word is not an integer of 64 bits
     long number(int index) {
         return Long.parseLong(word(index));
     }
 
     String command() {
-        return String.join(" ", words);
+        return words.stream().map(Script::quoteIfNeeded).collect(Collectors.joining(" "));
     }
 
     boolean isWrite() {
-        return WRITES.contains(name());
+        return name().matches("SET|DEL|INCR|SETNX|APPEND|RENAME|P?EXPIRE|PERSIST|FLUSHDB");
+    }
+
+    /// Whether the command is unknown, or has the wrong number of arguments.
+    boolean isMalformed() {
+        return arguments().size() < syntax().min() || hasExtraArguments();
+    }
+
+    boolean hasExtraArguments() {
+        return arguments().size() > syntax().max();
     }
 
     List<String> keys() {
-        return switch (name()) {
-            case "DEL", "MGET", "RENAME", "WATCH" -> words.subList(1, words.size());
-            case "GET", "SET", "INCR", "SETNX", "APPEND", "EXPIRE", "PEXPIRE", "PERSIST", "TTL", "PTTL" -> List.of(word(1));
-            default -> List.of();
-        };
+        return arguments().stream().limit(syntax().keys()).toList();
     }
 
     /// Whether it sets a deadline that the checker waits for. All other deadlines are past, or outlast the stage.
     boolean setsShortDeadline() {
-        return command().matches("(SET .* PX|PEXPIRE .*) [1-9]\\d*") && number(words.size() - 1) < SHORT_MILLIS;
+        return command().matches("(?i)(SET \\S+ \\S+ PX|PEXPIRE \\S+) [1-9]\\d{0,2}");
+    }
+
+    private Syntax syntax() {
+        return COMMANDS.getOrDefault(name(), UNKNOWN);
     }
 }

@@ -3,7 +3,7 @@ package readis.server.check.model;
 import java.util.Optional;
 
 /// What a server does beyond its commands because of its flags, and the faults that it meets there.
-sealed interface Role permits LogRole, MasterRole, ReplicaRole, ClusterRole {
+sealed interface Role permits Role.Plain, LogRole, MasterRole, ReplicaRole, ClusterRole {
 
     /// Adds the lines for a step that belongs to this role, or none if it does not apply just now.
     ///
@@ -12,4 +12,22 @@ sealed interface Role permits LogRole, MasterRole, ReplicaRole, ClusterRole {
 
     /// Called once before each ordinary request. Returns the error that the server must reply instead of running it.
     Optional<String> refusal(Request request);
+
+    /// Called when a client disconnects.
+    default void forget(int client) {
+    }
+
+    /// A server without flags.
+    record Plain() implements Role {
+
+        @Override
+        public boolean perform(String step) {
+            return false;
+        }
+
+        @Override
+        public Optional<String> refusal(Request request) {
+            return Optional.empty();
+        }
+    }
 }

@@ -2,6 +2,9 @@ package readis.server.check.model;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import readis.protocol.Bytes;
+import readis.protocol.InlineWords;
 
 /// The lines of a transcript, in the notation of `docs/check.md`.
 final class Script {
@@ -21,14 +24,36 @@ final class Script {
     }
 
     static List<String> bulk(String text) {
-        return List.of('"' + text + '"');
+        return List.of(quote(text));
+    }
+
+    static List<String> range(long min, long max) {
+        return min == max ? integer(min) : List.of("(integer from) " + min + " to " + max);
+    }
+
+    /// Splits a line with redis-cli's quoting rules.
+    static List<String> split(String line) {
+        return InlineWords.split(Bytes.ofLatin1(line)).orElseThrow().stream().map(Bytes::toLatin1).toList();
+    }
+
+    static String quoteIfNeeded(String word) {
+        return word.matches("[!-~&&[^\"'\\\\]]+") ? word : quote(word);
+    }
+
+    /// The result has no spaces.
+    private static String quote(String text) {
+        return text.chars().mapToObj(next -> switch (next) {
+            case '"', '\\' -> "\\" + Character.toString(next);
+            case '\r' -> "\\r";
+            case '\n' -> "\\n";
+            default -> next > ' ' && next <= '~' ? Character.toString(next) : "\\x%02x".formatted(next);
+        }).collect(Collectors.joining("", "\"", "\""));
     }
 
     static List<String> error(String text) {
         return List.of("(error) " + text);
     }
 
-    /// At most nine elements, which is all that the notation allows.
     static List<String> array(List<List<String>> elements) {
         return numbered(elements, ") ");
     }
@@ -43,7 +68,7 @@ final class Script {
             String prefix = (i + 1) + mark;
             for (String line : elements.get(i)) {
                 numbered.add(prefix + line);
-                prefix = "   ";
+                prefix = " ".repeat(prefix.length());
             }
         }
         return elements.isEmpty() ? List.of("(empty array)") : numbered;
@@ -65,9 +90,25 @@ final class Script {
     void request(Request request, List<String> reply) {
         if (request.client() == INLINE_CLIENT) {
             add("-- client %s sends the bytes \"%s\\r\\n\" --".formatted(INLINE_CLIENT, request.command()));
-            add("-- client %s receives --".formatted(INLINE_CLIENT), reply);
+            receive(INLINE_CLIENT, reply);
         } else {
             add((request.client() == 1 ? "> " : request.client() + "> ") + request.command(), reply);
+        }
+    }
+
+    /// For a read by client 1 that a correct server may lack.
+    void requestIfKnown(Request request, List<String> reply) {
+        add("-- unless " + request.command() + " is an error --",
+                List.of("  > " + request.command(), "  " + reply.getFirst()));
+    }
+
+    void receive(int client, List<String> message) {
+        add("-- client " + client + " receives --", message);
+    }
+
+    void receiveInAnyOrder(int client, List<List<String>> messages) {
+        if (!messages.isEmpty()) {
+            add("-- client " + client + " receives in any order --", array(messages));
         }
     }
 
