@@ -1,7 +1,7 @@
 package readis.kit;
 
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +17,7 @@ final class TaskList {
 
     /// The numbers in ascending order, each once.
     static List<Integer> parse(String text) {
-        SortedSet<Integer> numbers = new TreeSet<>();
+        Set<Integer> numbers = new TreeSet<>();
         for (String item : text.split(",", -1)) {
             Matcher range = RANGE.matcher(item);
             if (!range.matches() || first(range) > last(range)) {

@@ -66,10 +66,10 @@ final class Matching {
         } else if (isTeam(label)) {
             return new Match(named, true, "by the column " + other.headings(gradebook), "");
         } else if (!numbered.isEmpty() && (!named.isEmpty() || column.orElseThrow().isTrusted())) {
-            boolean isNamed = !named.isEmpty() || label.platform() == Platform.NONE
-                    || NumberColumn.resembles(gradebook, label, numbered.getFirst());
+            boolean isNamed = label.platform() == Platform.BRIGHTSPACE ? named.size() == 1 : !named.isEmpty()
+                    || label.platform() == Platform.NONE || NumberColumn.resembles(gradebook, label, numbered.getFirst());
             return new Match(numbered, true, "by the number in '%s'".formatted(column.orElseThrow().heading()),
-                    isNamed ? "" : "only the number fits, so it may be a team's. " + TEAMS);
+                    isNamed ? "" : "only the number says so. It may be a team's, or equal by chance. " + TEAMS);
         } else if (named.size() == 1 && label.platform() == Platform.BRIGHTSPACE && gradebook.nameColumns().isEmpty()) {
             return new Match(named, true, "by a username that spells the name", "the username may be another student's.");
         } else if (named.size() == 1) {

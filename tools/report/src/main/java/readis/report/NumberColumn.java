@@ -43,7 +43,8 @@ record NumberColumn(String heading, Map<Label, Row> rows, boolean isTrusted, boo
         // Short numbers agree by chance too often for one or two to confirm a column.
         boolean areLong = gradebook.isLikeIds(column) && named.keySet().stream().allMatch(one -> one.number().length() > 3);
         boolean isConfirmed = fitsNames && agreeing == known.stream().filter(rows::containsKey).count()
-                && (agreeing >= (areLong ? 1 : 3) || (areLong && rows.size() == named.size()));
+                && (rows.size() == named.size() ? areLong || agreeing >= 3
+                        : platform != Platform.BRIGHTSPACE && agreeing >= (areLong ? 1 : 3));
         boolean isOwn = gradebook.hasNumbersOf(platform, column);
         boolean isTrusted = (platform == Platform.CANVAS && isOwn && gradebook.table().headings().contains("SIS Login ID"))
                 || (fitsNames && !rows.isEmpty() && (platform != Platform.MOODLE || cannotBeTeams(gradebook, rows)));

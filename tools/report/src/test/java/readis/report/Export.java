@@ -194,15 +194,15 @@ final class Export {
         if (course.hasTeams && note(course.oneIn(5), "no column of teams")) {
             return;
         }
+        if (course.oneIn(2)) {
+            add("Tutorial group", Person::tutorial);
+            note(course.hasTeams, "two sets of groups");
+            note(platform.equals("Moodle") && garbling < 3, "garbled");
+        }
         if (course.hasTeams) {
             add(heading, Person::team);
             note(!garbled(course.teams.getFirst()).equals(course.teams.getFirst()), "garbled");
             note(heading.equals("Project pair") && course.people.size() < 8, "teams under an unknown heading");
-        }
-        if (course.oneIn(3)) {
-            add("Tutorial group", Person::tutorial);
-            note(course.hasTeams, "two sets of groups");
-            note(platform.equals("Moodle") && garbling < 3, "garbled");
         }
     }
 

@@ -171,8 +171,13 @@ class MatchingTest {
 
     @Test
     void aHeadingDoesNotDecideBetweenTwoColumnsButCanvassNumbersDo() throws IOException {
-        String roster = "Student,ID,Tutorial group,Project pair\nIda Voss,1041,Group 1,Group 1\n"
-                + "Bo Kim,1042,Group 1,Group 2\nAda Lee,1043,Group 2,Group 1\nCy Ng,1044,Group 2,Group 2\n";
+        String roster = """
+                Student,ID,Tutorial group,Project pair
+                Ida Voss,1041,Group 1,Group 1
+                Bo Kim,1042,Group 1,Group 2
+                Ada Lee,1043,Group 2,Group 1
+                Cy Ng,1044,Group 2,Group 2
+                """;
         assertThat(match(roster, "group1_1041_9_a", "group2_1044_8_a"))
                 .containsExactly("1041=group1_1041_9_a", "1042=-", "1043=-", "1044=group2_1044_8_a");
         assertThat(advice()).contains("'Tutorial group' and 'Project pair'", "delete the wrong one");
@@ -234,6 +239,8 @@ class MatchingTest {
     @Test
     void aNumberIsNotFoundByChance() throws IOException {
         assertNoMarks("ID,Name\nTeilnehmer/in1,Ida Voss\n", "teamblue_1_901_a");
+        assertThat(match(BRIGHTSPACE.replace("Kim,Bo", "Voss,Ida"), "70418-9034 - Ida Voss - Oct 5, 2026 1224 PM",
+                "70419-9034 - Ida Voss - Oct 5, 2026 1224 PM")).allMatch(row -> row.endsWith("=-"));
         assertNoMarks("Username\nkim1\nvoss2\n", "1-9034 - Ida Voss - Oct 5, 2026 1224 PM");
         assertThat(match("Username,Nutzer\nivoss,52011\n", "52011-9034 - Ida Voss - Oct 5, 2026 1224 PM"))
                 .noneMatch(row -> row.endsWith("=-"));
