@@ -42,9 +42,11 @@ record NumberColumn(String heading, Map<Label, Row> rows, boolean isTrusted, boo
         boolean fitsNames = 2 * agreeing >= known.size();
         // Short numbers agree by chance too often for one or two to confirm a column.
         boolean areLong = gradebook.isLikeIds(column) && named.keySet().stream().allMatch(one -> one.number().length() > 3);
+        long witnesses = known.stream().filter(label -> rows.containsKey(label) && named.get(label).size() == 1).count();
+        boolean hasAll = rows.size() == named.size();
         boolean isConfirmed = fitsNames && agreeing == known.stream().filter(rows::containsKey).count()
-                && (rows.size() == named.size() ? areLong || agreeing >= 3
-                        : platform != Platform.BRIGHTSPACE && agreeing >= (areLong ? 1 : 3));
+                && (hasAll || platform != Platform.BRIGHTSPACE)
+                && (witnesses >= (areLong ? 1 : 3) || (areLong && hasAll && gradebook.nameColumns().isEmpty()));
         boolean isOwn = gradebook.hasNumbersOf(platform, column);
         boolean isTrusted = (platform == Platform.CANVAS && isOwn && gradebook.table().headings().contains("SIS Login ID"))
                 || (fitsNames && !rows.isEmpty() && (platform != Platform.MOODLE || cannotBeTeams(gradebook, rows)));
