@@ -51,10 +51,11 @@ record ClassPath(List<Path> house, List<Path> others) {
     }
 
     /// A native library is visible only to the class loader that loaded it, so the jars that load Lua go with the server.
-    /// So do an exercise's tests in any package, or a planted bug could not replace one of their classes.
+    /// So do an exercise's tests in any package, or a planted bug could not replace one of their classes. The kit uses the
+    /// report module in the test JVM too, and would not see it behind a submission.
     private static boolean isLoadedWithSubmission(Path entry) {
-        return !has(entry, "readis/kit/") && (has(entry, HOUSE) || has(entry, "party/iroiro/")
-                || has(entry, "com/badlogic/") || hasTests(entry.toString()));
+        return !has(entry, "readis/kit/") && !has(entry, "readis/report/") && (has(entry, HOUSE)
+                || has(entry, "party/iroiro/") || has(entry, "com/badlogic/") || hasTests(entry.toString()));
     }
 
     /// All of it.
