@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -136,10 +137,12 @@ public record Trial(String testClass, String where, List<Path> classes) {
         return Optional.empty();
     }
 
+    /// The code seeds the order of the runs, so that the same submission gets the same card.
     private boolean isConfirmed(String tests, Thoroughness thoroughness) {
         Trial reference = onTheHouse();
         return new Confirmation(() -> failure(runAgain(tests, thoroughness).outcomes()).isPresent(),
-                () -> reference.assertNoFailure(reference.runAgain(tests, thoroughness).outcomes()))
+                () -> reference.assertNoFailure(reference.runAgain(tests, thoroughness).outcomes()),
+                new SplittableRandom(code().hashCode()))
                 .succeeds(history().catches().isEmpty() ? Confirmation.FIRST_ROUNDS : Confirmation.LATER_ROUNDS);
     }
 

@@ -3,6 +3,7 @@ package readis.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -33,16 +34,28 @@ class ConfirmationTest {
         assertThat(shareOfCatches(bias, bias)).isLessThan(0.001);
     }
 
-    /// The arguments are the probabilities that a run fails.
-    private double shareOfCatches(double onBug, double onReference) {
-        return IntStream.range(0, SAMPLES).filter(_ -> catches(onBug, onReference)).count() / (double) SAMPLES;
+    /// Each pattern repeats. `F` is a run that fails, and the first run is on the bug.
+    @ParameterizedTest
+    @ValueSource(strings = {"FP", "FFP", "FFFP", "FFPP", "FPFFP", "FFFFFFFFPPPP"})
+    void aTestThatCountsItsRunsIsRarelyConfirmed(String pattern) {
+        assertThat(IntStream.range(0, SAMPLES).filter(_ -> {
+            AtomicInteger runs = new AtomicInteger();
+            BooleanSupplier fails = () -> pattern.charAt(runs.getAndIncrement() % pattern.length()) == 'F';
+            return catches(fails, fails);
+        }).count()).isLessThan(SAMPLES / 100);
     }
 
-    private boolean catches(double onBug, double onReference) {
+    /// The arguments are the probabilities that a run fails.
+    private double shareOfCatches(double onBug, double onReference) {
+        return IntStream.range(0, SAMPLES)
+                .filter(_ -> catches(() -> random.nextDouble() < onBug, () -> random.nextDouble() < onReference))
+                .count() / (double) SAMPLES;
+    }
+
+    private boolean catches(BooleanSupplier failsOnBug, BooleanSupplier failsOnReference) {
         AtomicBoolean hasFailedOnReference = new AtomicBoolean();
-        BooleanSupplier fails = () -> random.nextDouble() < onBug;
-        Confirmation confirmation =
-                new Confirmation(fails, () -> hasFailedOnReference.compareAndSet(false, random.nextDouble() < onReference));
-        return fails.getAsBoolean() && confirmation.succeeds(Confirmation.FIRST_ROUNDS) && !hasFailedOnReference.get();
+        Confirmation confirmation = new Confirmation(failsOnBug,
+                () -> hasFailedOnReference.compareAndSet(false, failsOnReference.getAsBoolean()), random);
+        return failsOnBug.getAsBoolean() && confirmation.succeeds(Confirmation.FIRST_ROUNDS) && !hasFailedOnReference.get();
     }
 }

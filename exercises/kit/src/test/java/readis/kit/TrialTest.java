@@ -186,12 +186,19 @@ class TrialTest {
 
     @Test
     void aFailureOnTheReferenceCancelsTheCatchOfALaterTask() {
-        assertThat(cardOfTwoBugs("Counter.two() != 2 || run == 4")).contains("  0 / 100", "should hold on the reference");
+        String failsOnceOnTheReference = "Counter.two() != 2 || run > 1 && System.setProperty(\"once\", \"\") == null";
+        assertThat(cardOfTwoBugs(failsOnceOnTheReference)).contains("  0 / 100", "should hold on the reference");
+    }
+
+    @Test
+    void aTestThatPassesInEveryThirdRunEarnsNothing() {
+        assertThat(cardOfTwoBugs("run % 3 != 1")).contains("  0 / 100");
     }
 
     @Test
     void aTestThatMissesOnceKeepsItsPoints() {
-        assertThat(cardOfTwoBugs("Counter.two() != 2 && run != 3")).contains("100 / 100").doesNotContain("Note");
+        String missesOnce = "Counter.two() != 2 && (run == 2 || System.setProperty(\"missed\", \"\") != null)";
+        assertThat(cardOfTwoBugs(missesOnce)).contains("100 / 100").doesNotContain("Note");
     }
 
     @Test
