@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The site's scripts and its PDF, in Chromium.
 @Tag("ci")
-@Tag("slow")
 class SiteBrowserTest {
 
     private static Chromium chromium;

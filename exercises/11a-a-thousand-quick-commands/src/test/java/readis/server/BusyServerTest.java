@@ -28,6 +28,9 @@ class BusyServerTest {
     @Test
     void aClientThatSendsManyCommandsAtOnceKeepsTheOthersWaiting() {
         for (int i = 0; i < 20 && !events().contains("command-burst"); i++) {
+            if (i == 1) {
+                System.out.println("retrying: the test saw no burst, which a busy machine can cause");
+            }
             send("");
         }
         assertThat(client.call("LATENCY DOCTOR").toString())

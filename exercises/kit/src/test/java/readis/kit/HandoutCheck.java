@@ -29,9 +29,9 @@ final class HandoutCheck {
     private static final int JOBS = 2;
     /// Of an exercise whose tasks may take this long, only one task is graded.
     private static final int SLOW_SECONDS = 60;
-    /// Maven's progress, the seed, the statistics that a property collects, and jqwik's two lines about a property that has
-    /// more edge cases than tries.
-    private static final Pattern EXPECTED = Pattern.compile("|\\[INFO].*|Random inputs came from seed .*"
+    /// Maven's progress, the seed, a test's own retry, the statistics that a property collects, and jqwik's two lines about
+    /// a property that has more edge cases than tries.
+    private static final Pattern EXPECTED = Pattern.compile("|\\[INFO].*|Random inputs came from seed .*|retrying: .*"
             + "|timestamp = .* = |.* \\(\\s*\\d+\\) : +[\\d.]+ %"
             + "|.* logEdgeCasesOutnumberTriesIfApplicable|.*: Edge case generation exceeds number of tries.*");
     private static final Pattern PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:)\\d+");

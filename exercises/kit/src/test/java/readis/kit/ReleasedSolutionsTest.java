@@ -136,6 +136,13 @@ class ReleasedSolutionsTest {
         assertLoses(exercise, SOLUTIONS);
     }
 
+    /// Unlike the gates, this grades with all tries, so every catch is confirmed.
+    @ParameterizedTest
+    @ValueSource(strings = {"15a", "16d"})
+    void theSampleAnswersOfTheTestingChaptersGetFullMarks(String exercise) throws IOException {
+        assertLoses(exercise, solutionsOf("96eeaa8a"));
+    }
+
     @Tag("long")
     @ParameterizedTest
     @MethodSource("exercises")

@@ -24,7 +24,6 @@ import readis.protocol.Request;
 
 /// The console page in a real browser.
 @Tag("ci")
-@Tag("slow")
 class ConsoleBrowserTest {
 
     private static final int WIDE = 1440;

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The viewer in Chromium, on real runs. Each test leaves a screenshot in `target/screenshots`.
 @Tag("ci")
-@Tag("slow")
 class ViewerBrowserTest {
 
     private static Playwright playwright;
