@@ -20,9 +20,11 @@ record JavaSource(Path file, String name, String code, String packageName, List<
         Set<String> words) {
 
     private static final Pattern COMMENT_OR_LITERAL = Pattern.compile("//[^\n]*+|/\\*(?s:.*?)(?:\\*/|\\z)"
-            + "|\"\"\"(?s:.*?)(?<!\\\\)\"\"\"|\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\n]|\\\\.[^'\n]{0,5})'");
+            + "|\"\"\"(?:[^\"\\\\]++|\\\\(?s:.)|\"(?!\"\"))*+\"\"\""
+            + "|\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\n]|\\\\.[^'\n]{0,5})'");
     private static final Pattern WORD = Pattern.compile("\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*+");
     private static final Pattern PACKAGE = Pattern.compile("\\bpackage\\s+([^;\\s]+)");
+    private static final Pattern MAIN = Pattern.compile("\\bvoid\\s+main\\s*\\(");
     private static final Pattern TYPE =
             Pattern.compile("(\\bpublic\\b[^;{]*?)?(?<![\\w.])(?:class|interface|enum|record)\\s+(" + WORD + ")");
 
@@ -31,7 +33,8 @@ record JavaSource(Path file, String name, String code, String packageName, List<
                 .replaceAll(found -> found.group().startsWith("/") ? " " : Matcher.quoteReplacement(found.group()));
         String bare = COMMENT_OR_LITERAL.matcher(text).replaceAll(" ");
         String outline = topLevel(bare);
-        List<MatchResult> types = TYPE.matcher(outline).results().toList();
+        // The classes in a compact source file are nested in one that is named after the file.
+        List<MatchResult> types = MAIN.matcher(outline).find() ? List.of() : TYPE.matcher(outline).results().toList();
         return new JavaSource(file, name, code.replaceAll("\\s+", ""),
                 PACKAGE.matcher(outline).results().map(found -> found.group(1)).findFirst().orElse(""),
                 types.stream().map(type -> type.group(2)).toList(),

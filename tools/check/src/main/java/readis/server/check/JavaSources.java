@@ -12,7 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import readis.report.FileNames;
 import readis.report.Student;
 import readis.report.SubmittedFiles;
@@ -26,13 +29,18 @@ import readis.report.SubmittedFiles.Entry;
 final class JavaSources {
 
     private static final int MAX_BYTES = 1 << 20;
+    private static final String BETWEEN_ARGUMENTS = "[\\s;&|'\"]+";
+    /// The folder in `find src` or `cd src`.
+    private static final Pattern TREE = Pattern.compile("\\b(?:find|cd) +['\"]?(?:\\./?)?((?:\\w[-\\w./]*)?)");
 
+    private final String build;
     private final List<JavaSource> all = new ArrayList<>();
     private final List<JavaSource> used = new ArrayList<>();
     /// Why each other version of a used class is skipped.
     private final Map<JavaSource, String> copies = new LinkedHashMap<>();
 
-    private JavaSources() {
+    private JavaSources(String build) {
+        this.build = build;
     }
 
     /// Returns the notes for the card.
@@ -40,9 +48,9 @@ final class JavaSources {
     /// @param build the command of `--build`, or an empty string
     /// @throws IOException if it is not clear which of several versions of a class counts
     static List<String> prepare(Path folder, List<String> command, String build) throws IOException {
-        JavaSources sources = new JavaSources();
+        JavaSources sources = new JavaSources(build);
         String commands = String.join(" ", command) + " " + build;
-        List<String> arguments = List.of(commands.replace("./", "").split("[\\s;&|'\"]+", -1));
+        List<String> arguments = List.of(commands.replace("./", "").split(BETWEEN_ARGUMENTS, -1));
         Set<String> named = new HashSet<>(JavaSource.words(commands));
         try (SubmittedFiles files = SubmittedFiles.of(Student.of(folder))) {
             for (Entry entry : files.files()) {
@@ -96,14 +104,36 @@ final class JavaSources {
             Map<String, List<JavaSource>> byPackage = all.stream().filter(source -> source.provides(type))
                     .collect(Collectors.groupingBy(JavaSource::packageName));
             for (List<JavaSource> versions : byPackage.values()) {
-                JavaSource source = only(type, versions);
-                versions.forEach(other -> copies.putIfAbsent(other, source.name() + " has the same class, and was graded"));
-                if (!used.contains(source)) {
-                    used.add(source);
-                    source.words().stream().sorted().filter(seen::add).forEach(pending::add);
+                for (JavaSource source : choose(type, versions)) {
+                    if (!used.contains(source)) {
+                        used.add(source);
+                        source.words().stream().sorted().filter(seen::add).forEach(pending::add);
+                    }
                 }
             }
         }
+    }
+
+    /// One of the versions that the build compiles. If it names none, all stay, and the compiler finds the one it needs.
+    private List<JavaSource> choose(String type, List<JavaSource> versions) throws IOException {
+        List<JavaSource> built = versions.stream().filter(this::isInFolderOfBuild).toList();
+        if (built.isEmpty()) {
+            return versions;
+        }
+        JavaSource source = only(type, built);
+        versions.forEach(other -> copies.putIfAbsent(other, source.name() + " has the same class, and was graded"));
+        return List.of(source);
+    }
+
+    /// `javac src/*.java` compiles files in `src`, and `javac $(find src -name '*.java')` also those below it.
+    private boolean isInFolderOfBuild(JavaSource source) {
+        Matcher tree = TREE.matcher(build);
+        if (tree.find()) {
+            return source.name().startsWith(tree.group(1).replaceFirst("([^/])$", "$1/"));
+        }
+        return Stream.of(build.replace("./", "").split(BETWEEN_ARGUMENTS, -1)).filter(word -> word.endsWith(".java"))
+                .map(word -> Pattern.quote(word.replaceFirst("[^/]*$", "*")).replace("*", "\\E[^/]*\\Q"))
+                .anyMatch(source.name()::matches);
     }
 
     /// The outermost file that is named after the class, which is the one that the student compiled. If there is none,

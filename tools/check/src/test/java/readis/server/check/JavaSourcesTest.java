@@ -75,6 +75,41 @@ class JavaSourcesTest {
     }
 
     @Test
+    void aCopyThatTheBuildDoesNotCompileNeverWins() throws IOException {
+        submit("src/App.java", APP);
+        submit("src/Types.java", STORE.replace("public ", ""));
+        submit("src2/Entry.java", "class Entry { }");
+        for (String build : List.of("javac src/*.java", "javac $(find ./src -name '*.java')", "cd src && javac *.java")) {
+            submit("Store.java", STORE);
+            JavaSources.prepare(folder, List.of("java", "App"), build);
+            assertThat(folder.resolve("src/App.java")).as(build).isNotEmptyFile();
+            assertThat(folder.resolve("src/Types.java")).as(build).isNotEmptyFile();
+            assertThat(folder.resolve("Store.java")).as(build).isEmptyFile();
+        }
+    }
+
+    @Test
+    void versionsOutsideTheBuildMayDiffer() throws IOException {
+        submit("Store.java", "class Store { class Node { } }");
+        submit("v1/Node.java", "class Node { }");
+        submit("v2/Node.java", "class Node { int next; }");
+        assertThat(prepare()).isEmpty();
+    }
+
+    @Test
+    void aCompactSourceFileKeepsItsName() throws IOException {
+        submit("App.java", "public record Pair() { }\nvoid main() { new Store(); }");
+        assertThat(prepare()).isEmpty();
+        assertThat(folder.resolve("App.java")).isNotEmptyFile();
+    }
+
+    @Test
+    void aTextBlockMayEndWithABackslash() throws IOException {
+        submit("App.java", "class App { String a = ```\n\\\\```; Store main; String b = ```\n```; }".replace('`', '"'));
+        assertThat(prepare()).isEmpty();
+    }
+
+    @Test
     void aScriptMayNameTheMainClass() throws IOException {
         submit("run.sh", "exec java -cp classes App");
         submit("Scratch.java", "class Scratch { void main() { } }");
