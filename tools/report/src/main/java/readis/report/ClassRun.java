@@ -95,14 +95,14 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
         return advice.isEmpty() && !Thread.currentThread().isInterrupted() && marks.values().stream().allMatch(Marks::exist);
     }
 
-    /// Whether several submissions all got nothing, without being tested or with the same note. It prints what most of a
-    /// class failed with, also if some student's code happens to survive the fault.
+    /// Whether several submissions all got nothing, either all without being tested or most with the same note. It prints
+    /// what most of a class failed with, also if some student's code survives the fault and earns points.
     private boolean isSetUpSuspect(Collection<Marks> all) {
         Map<String, Long> counts = all.stream().filter(marks -> marks.score() == 0).flatMap(marks -> marks.notes().stream()
                 .distinct()).collect(Collectors.groupingBy(note -> note, TreeMap::new, Collectors.counting()));
         long most = counts.values().stream().max(Long::compare).orElse(0L);
-        boolean isSuspect = all.size() > 1 && (most == all.size()
-                || all.stream().allMatch(marks -> marks.score() == 0 && !marks.status().equals("graded")));
+        boolean isSuspect = all.size() > 1 && all.stream().allMatch(marks -> marks.score() == 0)
+                && (2 * most > all.size() || all.stream().noneMatch(marks -> marks.status().equals("graded")));
         counts.keySet().stream().filter(note -> counts.get(note) == most && (isSuspect || 2 * most > all.size())).limit(3)
                 .forEach(note -> println("%s of %s submissions got no points, with: %s".formatted(most, all.size(), note)));
         return isSuspect;

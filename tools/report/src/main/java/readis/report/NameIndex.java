@@ -19,6 +19,8 @@ final class NameIndex {
     private final Map<String, List<Row>> otherIds;
     private final Map<String, List<Row>> names;
     private final Map<String, List<Row>> usernames;
+    /// The results of [#byUsername], which scans the whole roster.
+    private final Map<String, List<Row>> guesses = new HashMap<>();
 
     NameIndex(Gradebook gradebook) {
         this.gradebook = gradebook;
@@ -37,7 +39,8 @@ final class NameIndex {
                 case NONE -> Stream.of(knownIds.get(id), names.get(Table.key(name)), otherIds.get(id));
                 case BLACKBOARD -> Stream.of(knownIds.get(id), otherIds.get(id));
                 case CANVAS, MOODLE -> Stream.ofNullable(names.get(Table.key(name)));
-                case BRIGHTSPACE -> Stream.ofNullable(names.isEmpty() ? byUsername(name) : names.get(Table.key(name)));
+                case BRIGHTSPACE -> Stream.ofNullable(names.isEmpty() ? guesses.computeIfAbsent(name, this::byUsername)
+                        : names.get(Table.key(name)));
             };
         }).filter(found -> found != null && !found.isEmpty()).findFirst().orElse(List.of());
     }

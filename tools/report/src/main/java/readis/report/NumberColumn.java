@@ -60,25 +60,27 @@ record NumberColumn(String heading, Map<Label, Row> rows, boolean isTrusted, boo
         Table table = gradebook.table();
         List<String> names = rows.keySet().stream().map(Label::name).toList();
         boolean mayBeGarbledGroups = names.stream().allMatch(name -> name.matches(GARBLED))
-                && table.columns().anyMatch(any -> table.isCalledGroup(any) && table.distinctValues(any) >= names.size());
+                && table.columns().filter(table::isCalledGroup).anyMatch(column ->
+                        table.cells(column).filter(cell -> shape(cell).contains("?")).distinct().count() >= names.size());
         boolean shareAWord = table.rows().size() > 1 && words(shape(names.getFirst())).stream()
                 .anyMatch(word -> names.stream().allMatch(name -> words(name).contains(word)));
         boolean areLikePeople = !shareAWord && names.stream().allMatch(name -> shape(name).matches("\\D+[-. ]\\D+"));
         boolean isNoChance = 2 * rows.size() > table.rows().size()
                 || rows.keySet().stream().allMatch(label -> label.number().length() > 2);
-        long resembling = rows.keySet().stream().filter(label -> resembles(gradebook, label, rows.get(label))).count();
+        long resembling = rows.keySet().stream().filter(label -> resembles(gradebook, label, rows.get(label))
+                || (label.name().matches(GARBLED) && shape(label.name()).equals(shape(gradebook.name(rows.get(label))))))
+                .count();
         return !mayBeGarbledGroups && (2 * resembling > rows.size()
                 || (areLikePeople && isNoChance && table.rows().stream().map(gradebook::name).distinct().count() == 1));
     }
 
-    /// A name may lack a middle name, follow a group's, be just `Participant`, or be garbled.
+    /// A name may lack a middle name, follow a group's, or be just `Participant`. A garbled one could be anyone's.
     static boolean resembles(Gradebook gradebook, Label label, Row row) {
         String ids = gradebook.table().knownIdColumns().stream().map(row::cell).map(id -> id.replaceFirst("@.*", ""))
                 .collect(Collectors.joining(" "));
         return row.cells().stream().filter(cell -> cell.matches(".*\\p{L}{2}.?" + label.number()))
                 .anyMatch(cell -> Table.key(label.name()).endsWith(Table.key(cell.replaceAll("\\d", ""))))
-                || !Collections.disjoint(words(label.name()), words(gradebook.name(row) + " " + ids))
-                || (label.name().matches(GARBLED) && shape(label.name()).equals(shape(gradebook.name(row))));
+                || !Collections.disjoint(words(label.name()), words(gradebook.name(row) + " " + ids));
     }
 
     /// What survives garbling: the words in ASCII, and the number of the others.

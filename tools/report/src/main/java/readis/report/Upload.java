@@ -78,7 +78,7 @@ record Upload(Gradebook gradebook, int column, Path file, int fullMark, boolean 
     }
 
     static Optional<BigDecimal> number(String text) {
-        return Optional.of(text.replace(',', '.')).filter(plain -> plain.matches("-?\\d+(\\.\\d+)?"))
+        return Optional.of(text.replace(',', '.')).filter(plain -> plain.matches("-?\\d*\\.?\\d+"))
                 .map(plain -> new BigDecimal(plain).stripTrailingZeros());
     }
 

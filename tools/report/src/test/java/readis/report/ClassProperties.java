@@ -91,9 +91,8 @@ class ClassProperties {
         boolean isTrue = truth.isPresent() && truth.equals(number(cell));
         if (!cell.equals(old)) {
             // These guesses can be wrong, so they must be listed.
-            boolean isGuess = says("check " + id + ":") && export.obstacles.stream().anyMatch(obstacle ->
-                    obstacle.matches("no names|a namesake who has left")
-                            || (obstacle.equals("namesakes") && export.platform.equals("Brightspace")));
+            boolean isGuess = says("check " + id + ":")
+                    && (export.obstacles.contains("no names") || export.obstacles.contains("a namesake who has left"));
             assertThat(isTrue || isGuess).as(description).isTrue();
             assertThat(cell).as(description).doesNotContain(export.hasDecimalComma ? "." : ",");
             assertThat(old.isEmpty() || (number(old).isPresent() && says("replaced " + id, " by " + cell)))

@@ -110,7 +110,9 @@ class ClassRunTest {
         assertThat(succeeds(uncompiled, new ClassRun.Marks(List.of(0), 1, "stopped", List.of("no start")))).isFalse();
         assertThat(succeeds(starter, starter)).isFalse();
         assertThat(succeeds(wrong, wrong)).isTrue();
-        assertThat(succeeds(uncompiled, uncompiled, wrong)).isTrue();
+        assertThat(succeeds(uncompiled, uncompiled, wrong)).isFalse();
+        printed.setLength(0);
+        assertThat(succeeds(uncompiled, uncompiled, new ClassRun.Marks(List.of(1), 1, "graded", List.of()))).isTrue();
         assertThat(printed).contains("2 of 3 submissions got no points, with: no _ in Java 17");
     }
 

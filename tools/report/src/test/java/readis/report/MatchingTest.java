@@ -185,6 +185,13 @@ class MatchingTest {
     }
 
     @Test
+    void aGarbledNameIsNotThatOfAGroupInAscii() throws IOException {
+        String roster = "Identifier,Full name,Tutorial group\nParticipant 1,Иван Петров,%s\n";
+        assertThat(match(roster.formatted("Otters"), "???? ??????_1*")).containsExactly("Participant 1=???? ??????_1");
+        assertNoMarks(roster.formatted("Синие киты"), "????? ????_1*");
+    }
+
+    @Test
     void theCauseIsNamed() throws IOException {
         assertNoMarks("Student,ID\nIda Voss,417\n", "anon_aB3xZ_417_a", "LATE_anon_12345_418_a");
         assertThat(unmatched()).allMatch(reason -> reason.contains("anonymous grading"));
@@ -202,6 +209,8 @@ class MatchingTest {
         assertThat(list.matching.orElseThrow().doubts()).singleElement().asString().contains("check 18", "a team's");
         match(WORKSHEET, "Ida Voss_801*");
         assertThat(list.matching.orElseThrow().doubts()).singleElement().asString().contains("another assignment's");
+        match("Identifier,Full name\nParticipant 1,Иван Петров\nParticipant 2,Анна Ким\n", "????? ????_1*");
+        assertThat(list.matching.orElseThrow().doubts()).singleElement().asString().contains("Participant 1", "a team's");
     }
 
     private String advice() {

@@ -74,6 +74,11 @@ class UploadTest {
     }
 
     @Test
+    void aNumberMayLackItsLeadingZero() throws IOException {
+        assertThat(grade(roster("ID,Lab\na,.50\n"), "Lab", "a")).hasContent("ID,Lab\na,70\n");
+    }
+
+    @Test
     void aPlatformsOwnSignForNoMarkIsReplaced() throws IOException {
         String roster = "ID,Assignment: Lab (Real),Quiz [Total Pts: 100 Score] |31\nada,%s,%s\n";
         Path file = roster(roster.formatted("-", "Needs Grading"));
