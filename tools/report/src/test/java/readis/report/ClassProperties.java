@@ -91,8 +91,8 @@ class ClassProperties {
         boolean isTrue = truth.isPresent() && truth.equals(number(cell));
         if (!cell.equals(old)) {
             // These guesses can be wrong, so they must be listed.
-            boolean isGuess = says("check " + id + ":")
-                    && (export.obstacles.contains("no names") || export.obstacles.contains("a namesake who has left"));
+            boolean isGuess = says("check " + id + ":") && Stream.of("no names", "a namesake who has left",
+                    "teams that look like students").anyMatch(export.obstacles::contains);
             assertThat(isTrue || isGuess).as(description).isTrue();
             assertThat(cell).as(description).doesNotContain(export.hasDecimalComma ? "." : ",");
             assertThat(old.isEmpty() || (number(old).isPresent() && says("replaced " + id, " by " + cell)))

@@ -125,6 +125,7 @@ final class Export {
             int number = course.hasTeams ? course.firstNumber + course.teams.indexOf(person.team()) : person.number();
             submit(person, _ -> garbled(name) + "_" + number + "_assignsubmission_file" + end);
             note(isAnonymous && !garbled(name).equals(name), "garbled");
+            note(obstacles.contains("no column of teams") && !garbled(name).equals(name), "teams that look like students");
             note(!person.isEnrolled() && course.hasNamesake(person), "a namesake who has left");
         }
     }
