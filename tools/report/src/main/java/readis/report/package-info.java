@@ -1,8 +1,8 @@
 /// Score cards and their file formats, and the grading of a class: from a course platform's export to its upload.
 ///
 /// The law: every cell of the upload is the student's true mark or is unchanged, and the output explains every cell that is
-/// unchanged or replaced. Where the files cannot prove a match, a line that begins with `check` says so, and only such a mark
-/// may be wrong. `ClassProperties` checks this.
+/// unchanged or replaced. Where the files cannot prove a match, a line that begins with `check` says so, and only such a
+/// mark may be wrong. `ClassProperties` checks this.
 ///
 /// A file name gives a [Label]: a name, and perhaps a number. The name is looked up in the [NameIndex] and the
 /// [OtherColumn], and the number in the [NumberColumn]. In [Matching], the first rule that applies decides:
