@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Test;
 
 /// A few random runs of each scenario.
 @Tag("ci")
+@Tag("slow")
 class RandomRunsTest {
 
     @Test

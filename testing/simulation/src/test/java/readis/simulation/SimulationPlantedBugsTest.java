@@ -9,7 +9,6 @@ import readis.laws.Rejects;
 
 /// Each check finds a bug planted in the real source.
 @Tag("ci")
-@Tag("slow")
 class SimulationPlantedBugsTest {
 
     private static void assertCaught(String test, String verdict, PlantedBug bug) {
