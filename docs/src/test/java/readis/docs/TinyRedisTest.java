@@ -64,6 +64,7 @@ class TinyRedisTest {
     /// Only a single file is run from its source. Several take so long to compile that the checker would give up.
     @TestFactory
     @Tag("ci")
+    @Tag("slow")
     Stream<DynamicTest> itPassesTheStagesThatThePageNames() {
         return fences(TinyRedisTest::isCheck, (program, page, fence) -> {
             boolean isOneFile = Program.before(TinyProgram.BOOK, page, fence.line()).sources().size() == 1;
