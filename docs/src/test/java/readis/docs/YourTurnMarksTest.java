@@ -101,6 +101,18 @@ class YourTurnMarksTest {
     }
 
     @TestFactory
+    @Tag("ci")
+    @Tag("slow")
+    List<DynamicTest> otherCorrectSolutionsPass() throws IOException {
+        List<DynamicTest> tests = new ArrayList<>();
+        for (String[] row : rows("right.txt").toList()) {
+            tests.add(check(row[0], solvedAlone(row[0]).replacing(row[1], row[2], row[3], folder), GENEROUS,
+                    failure -> assertThat(failure).as(row[3]).isEmpty()));
+        }
+        return tests;
+    }
+
+    @TestFactory
     @Tag("long")
     List<DynamicTest> aSolutionPassesAloneOnManySeeds() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
@@ -139,9 +151,13 @@ class YourTurnMarksTest {
     }
 
     private static Stream<Mistake> mistakes() {
-        return YourTurnTask.read(YourTurnTask.SOLUTIONS.resolve("wrong.txt")).lines().filter(line -> line.startsWith("yt"))
-                .map(line -> line.split(" \\| ", -1)).map(row -> new Mistake(
-                        row[0].replace(" later", ""), row[0].endsWith(" later"), row[1], row[2], row[3], row[4]));
+        return rows("wrong.txt").map(row -> new Mistake(
+                row[0].replace(" later", ""), row[0].endsWith(" later"), row[1], row[2], row[3], row[4]));
+    }
+
+    private static Stream<String[]> rows(String file) {
+        return YourTurnTask.read(YourTurnTask.SOLUTIONS.resolve(file)).lines().filter(line -> line.startsWith("yt"))
+                .map(line -> line.split(" \\| ", -1));
     }
 
     private static List<DynamicTest> allFail(List<Mistake> mistakes) throws IOException {

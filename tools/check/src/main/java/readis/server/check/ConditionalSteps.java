@@ -14,8 +14,13 @@ record ConditionalSteps(StageRun run, List<Step.Rule> nestedRules) {
     List<Step.Rule> rules() {
         return List.of(
                 rule("-- unless (.*) is an error --", reply -> !(reply instanceof Reply.Error)),
-                rule("-- unless (.*) is an error or empty --", reply -> !Resp.items(reply).isEmpty()),
+                rule("-- unless (.*) is an error or empty --", ConditionalSteps::hasSetting),
                 rule("-- if (.*) is an error --", reply -> reply instanceof Reply.Error));
+    }
+
+    /// No stage specifies CONFIG GET for an unknown setting, so the reply may also be its name with nil or an empty value.
+    private static boolean hasSetting(Reply reply) {
+        return !Resp.text(Expectation.item(reply, 1)).isEmpty();
     }
 
     private Step.Rule rule(String syntax, Predicate<Reply> applies) {

@@ -43,6 +43,15 @@ class ModelSequencesTest {
     }
 
     @Test
+    void anOverflowIsLeftOutOnlyForAMissingKey() {
+        Model model = new Model("a server", START);
+        assertThat(model.apply("EXPIRE a 9223372036854775")).isEmpty();
+        assertThat(model.apply("EXPIRE a soon")).endsWith("(error) ...");
+        model.apply("SET a 1");
+        assertThat(model.apply("EXPIRE a 9223372036854775")).endsWith("(error) ...");
+    }
+
+    @Test
     void aMalformedRequestAfterAskingIsLeftOut() {
         Model model = new Model("a cluster node", START);
         assertThat(model.apply("GET")).containsExactly("> GET", "(error) ...");

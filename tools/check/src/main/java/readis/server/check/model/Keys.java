@@ -29,6 +29,13 @@ final class Keys {
         this.onChange = onChange;
     }
 
+    /// Whether all correct servers agree on the reply. For a missing key, a server need not compute a deadline, and so may
+    /// not notice that it would overflow.
+    boolean isSpecified(Request request) {
+        boolean hasHugeTime = request.command().matches("(?i)P?EXPIRE \\S+ \\d{16,}");
+        return !hasHugeTime || exists(request.word(1));
+    }
+
     /// Returns the expected reply to a request that is not malformed.
     List<String> run(Request request) {
         try {

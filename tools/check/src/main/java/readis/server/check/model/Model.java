@@ -56,7 +56,7 @@ public final class Model {
     }
 
     private void request(Request request) {
-        if (input.isInsideLine(request.client()) || !transactions.isSpecified(request, keys)
+        if (input.isInsideLine(request.client()) || !keys.isSpecified(request) || !transactions.isSpecified(request, keys)
                 || (transactions.isAnyOpen() && request.name().matches(COMMANDS_OF_ROLES))) {
             return;
         }
