@@ -27,9 +27,11 @@ record RetrySteps(StageRun run, List<Step.Rule> nestedRules) {
                 new Step.Rule("-- remove with DEL what (.*) returns, until that is nil --", step -> drain(step.text(1))));
     }
 
-    /// `{round}` counts from 1.
+    /// `{round}` counts from 1. The transcript keeps only the last round, so that it still shows what came before.
     private void repeat(Step.Arguments step) throws IOException {
+        Runnable forgetRound = run.transcript().checkpoint();
         for (int round = 1; round <= step.number(1); round++) {
+            forgetRound.run();
             run.values().bind("round", round);
             run.perform(step.nestedSteps(), nestedRules);
         }
