@@ -32,9 +32,11 @@ record RetrySteps(StageRun run, List<Step.Rule> nestedRules) {
         Runnable forgetRound = run.transcript().checkpoint();
         for (int round = 1; round <= step.number(1); round++) {
             forgetRound.run();
+            run.transcript().add("(round " + round + ")");
             run.values().bind("round", round);
             run.perform(step.nestedSteps(), nestedRules);
         }
+        run.transcript().add("(all rounds passed)");
     }
 
     /// The last attempt begins after the deadline, so a pause of the checker cannot cost the program its time.

@@ -78,6 +78,21 @@ class CheckerTest {
     }
 
     @Test
+    void aLoopShowsOnlyItsLastRound() throws IOException {
+        String transcript = "```transcript\n-- repeat these steps 3 times --\n  > SET a 1\n  OK\n> PING\nPONG\n```";
+        Stage stage = new Stage("loop", "", new Stage.Track("", ""), transcript, List.of());
+        Checker checker = new Checker((_, _) -> OneClientServer.start(sends("+OK\r\n".repeat(4))), null, 0, GENEROUS);
+        assertThat(checker.check(stage).orElseThrow()).contains("""
+                  -- repeat these steps 3 times --
+                  (round 3)
+                  > SET a 1
+                  OK
+                  (all rounds passed)
+                  > PING
+                """);
+    }
+
+    @Test
     void aWrongReplyShowsTheTranscriptAndACaret() throws IOException {
         assertThat(check("rg2", sends("+PANG\r\n"))).contains("""
                   > PING
