@@ -19,11 +19,14 @@ import readis.report.Report.Item;
 /// A report quotes the output of a student's program, so every format escapes it.
 public final class ReportFiles {
 
+    /// The whole transcript of the failed stages, which the checker writes beside the card.
+    public static final String TRANSCRIPT = "transcript.txt";
+
     private static final String TEXT = "card.txt";
     private static final String MARKDOWN = "card.md";
     private static final String GRADESCOPE = "results.json";
     private static final String JUNIT = "junit.xml";
-    private static final List<String> ALL = List.of(TEXT, MARKDOWN, GRADESCOPE, JUNIT);
+    private static final List<String> ALL = List.of(TEXT, MARKDOWN, GRADESCOPE, JUNIT, TRANSCRIPT);
     private static final Pattern BACKTICKS = Pattern.compile("`{3,}");
     private static final Gson GSON = new GsonBuilder().setPrettyPrinting().disableHtmlEscaping()
             .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES).create();
@@ -47,14 +50,15 @@ public final class ReportFiles {
         Files.writeString(folder.resolve(JUNIT), junit(report));
     }
 
-    /// Deletes the four files. Call it before grading, so that a run that fails does not leave an earlier result behind.
+    /// Deletes the four files and the transcript. Call it before grading, so that a run that fails does not leave an earlier
+    /// result behind.
     public static void delete(Path folder) throws IOException {
         for (String name : ALL) {
             Files.deleteIfExists(folder.resolve(name));
         }
     }
 
-    /// Copies those of the four files that `from` has.
+    /// Copies those of the files that `from` has.
     static void copy(Path from, Path to) throws IOException {
         for (String name : ALL.stream().filter(name -> Files.exists(from.resolve(name))).toList()) {
             Files.copy(from.resolve(name), Files.createDirectories(to).resolve(name));

@@ -58,6 +58,7 @@ class ReportFilesTest {
     @Test
     void deletingLeavesOtherFilesAlone() throws IOException {
         ReportFiles.write(failingWith(""), folder);
+        Files.writeString(folder.resolve(ReportFiles.TRANSCRIPT), "");
         Files.writeString(folder.resolve("notes.txt"), "");
         ReportFiles.delete(folder);
         assertThat(folder.toFile().list()).containsExactly("notes.txt");
