@@ -14,7 +14,8 @@ import org.commonmark.renderer.html.HtmlWriter;
 final class Fences implements NodeRenderer {
 
     private static final Pattern TYPED = Pattern.compile("([2-9]?> )(.*)");
-    private static final Pattern MARK = Pattern.compile("-- .* --");
+    /// An event, or a line of the heading of a stage's part.
+    private static final Pattern MARK = Pattern.compile("-- .* --|# (\\d+\\.|  ) .*");
     /// The only languages that are coloured, of those that highlight.js knows.
     private static final Set<String> COLOURED = Set.of("java", "lua", "diff");
 

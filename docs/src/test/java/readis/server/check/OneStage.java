@@ -28,13 +28,15 @@ public final class OneStage {
     }
 
     public static Optional<String> failure(String id, List<String> command, Duration timeout, long seed) throws IOException {
-        return checker(command, timeout, seed).check(new Selection().stage(id));
+        return checker(command, timeout, seed).check(new Selection().stage(id)).map(FailureReport::text);
     }
 
-    /// Like [#failure], without the time that shrinking a random sequence takes.
+    /// Like [#failure], without the time that shrinking a random sequence takes. Returns what was wrong, then the rule, and
+    /// then all steps.
     public static Optional<String> firstFailure(String id, List<String> command, Duration timeout, long seed)
             throws IOException {
-        return checker(command, timeout, seed).check(new Selection().stage(id), _ -> { }, Duration.ZERO);
+        return checker(command, timeout, seed).check(new Selection().stage(id), _ -> { }, Duration.ZERO)
+                .map(report -> report.outcome() + "\n" + report.rule() + "\n" + report.transcript());
     }
 
     private static Checker checker(List<String> command, Duration timeout, long seed) {

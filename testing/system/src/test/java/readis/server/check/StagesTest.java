@@ -81,14 +81,14 @@ class StagesTest {
     @Test
     void aRandomSequenceShrinksToAFewLines() throws IOException {
         Stage stage = new Selection().stage("rnd1");
-        assertThat(faulty(stage, GENEROUS).check(stage).orElseThrow())
+        assertThat(faulty(stage, GENEROUS).check(stage).orElseThrow().text())
                 .containsPattern("shrunk from \\d+ commands to [2-6] ").contains("> LPUSH ", "The last reply is wrong");
     }
 
     @Test
     void aWrongReplyToWaitSaysWhereTheReplicasAre() throws IOException {
         Stage stage = new Selection().stage("na2");
-        assertThat(faulty(stage, GENEROUS).check(stage).orElseThrow())
+        assertThat(faulty(stage, GENEROUS).check(stage).orElseThrow().text())
                 .containsPattern("Replica 3 is at offset \\d+ and has acknowledged \\d+");
     }
 
@@ -130,10 +130,11 @@ class StagesTest {
     }
 
     /// Runs several stages at a time, because they mostly wait.
-    private static List<DynamicTest> checkAll(Function<Stage, Checker> checker, Consumer<Optional<String>> assertion) {
+    private static List<DynamicTest> checkAll(Function<Stage, Checker> checker,
+            Consumer<Optional<FailureReport>> assertion) {
         try (ExecutorService pool = Executors.newFixedThreadPool(4)) {
             return Catalog.stages().stream().map(stage -> {
-                Future<Optional<String>> failure = pool.submit(() -> checker.apply(stage).check(stage));
+                Future<Optional<FailureReport>> failure = pool.submit(() -> checker.apply(stage).check(stage));
                 return DynamicTest.dynamicTest(stage.name(), () -> assertion.accept(failure.get()));
             }).toList();
         }

@@ -22,7 +22,30 @@ final class ByteDiff {
         }
         String indent = at == 0 ? "" : " ".repeat(window(expected.substring(0, at), from).length());
         return "  expected  %s\n  received  %s\n            %s^ byte %s%s".formatted(
-                window(expected, from), window(received, from), indent, at, hint(expected, received, at));
+                window(bySize(expected, at), from), window(bySize(received, at), from), indent, at,
+                hint(expected, received, at));
+    }
+
+    /// One line for bytes that are not compared with others.
+    static String show(String bytes) {
+        return window(bySize(bytes, 0), 0);
+    }
+
+    /// Replaces the long bulk strings that begin after `position` by their size, since the difference is not in them.
+    private static String bySize(String bytes, int position) {
+        StringBuilder shown = new StringBuilder(bytes.substring(0, position));
+        int copied = position;
+        Matcher header = BULK_HEADER.matcher(bytes);
+        int from = Math.max(0, bytes.lastIndexOf('$', position));
+        while (header.find(from)) {
+            String text = text(bytes, header);
+            from = header.end() + text.length();
+            if (header.end() > position && Resp.isLong(text)) {
+                shown.append(bytes, copied, header.end()).append("<" + text.length() + " bytes>");
+                copied = from;
+            }
+        }
+        return shown + bytes.substring(copied);
     }
 
     private static int firstDifference(String expected, String received) {
@@ -33,7 +56,7 @@ final class ByteDiff {
         return at;
     }
 
-    static String window(String bytes, int from) {
+    private static String window(String bytes, int from) {
         String shown = (from > 0 ? "..." : "") + Resp.escape(bytes.substring(from));
         if (shown.isEmpty()) {
             return "(nothing)";

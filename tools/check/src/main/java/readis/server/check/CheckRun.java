@@ -1,6 +1,7 @@
 package readis.server.check;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,7 @@ record CheckRun(Checker checker, boolean continues, boolean requiresOwnWork, Pat
 
     private boolean checkStage(Stage stage, Scorecard card) throws IOException {
         long start = System.nanoTime();
-        Optional<String> failure;
+        Optional<FailureReport> failure;
         try {
             // After every stage, because a script could start Redis for some flags only.
             failure = checker.check(stage, target -> {
@@ -80,9 +81,19 @@ record CheckRun(Checker checker, boolean continues, boolean requiresOwnWork, Pat
     private void save(Scorecard card) throws IOException {
         try {
             ReportFiles.write(card.report(), results);
+            saveTranscripts(card.transcripts());
         } catch (IOException failed) {
             throw new IOException("cannot write the reports to " + results + ". Choose another folder with --results.",
                     failed);
+        }
+    }
+
+    private void saveTranscripts(String text) throws IOException {
+        Path file = results.resolve(ReportFiles.TRANSCRIPT);
+        if (text.isEmpty()) {
+            Files.deleteIfExists(file);
+        } else {
+            Files.writeString(file, text);
         }
     }
 }

@@ -22,52 +22,43 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
     private static final int SHRINKING_TIMEOUTS = 3;
     private static final int FINAL_SHRINKING_TIMEOUTS = 8;
 
-    /// @param step the index of the step that has failed
-    /// @param output what the program has printed
-    record Failure(int step, String explanation, String output) {
-
-        /// @param advice comes before the program's output
-        String report(String advice) {
-            return explanation + advice + (output.isBlank() ? "The program printed nothing.\n"
-                    : "The program's recent output:\n" + output.indent(2));
-        }
-    }
-
     /// Returns what went wrong, or nothing if the stage passes.
     ///
     /// @throws IOException if the checker itself cannot work, for example without a temporary folder
-    Optional<String> check(Stage stage) throws IOException {
+    Optional<FailureReport> check(Stage stage) throws IOException {
         return check(stage, _ -> { });
     }
 
     /// @param afterPassing may inspect the program while it still runs
-    Optional<String> check(Stage stage, Consumer<Target> afterPassing) throws IOException {
+    Optional<FailureReport> check(Stage stage, Consumer<Target> afterPassing) throws IOException {
         int timeouts = isFinal(stage) ? FINAL_SHRINKING_TIMEOUTS : SHRINKING_TIMEOUTS;
         return check(stage, afterPassing, timeout.multipliedBy(timeouts));
     }
 
     /// @param shrinkingTime how long to shrink a sequence that differs from the model
-    Optional<String> check(Stage stage, Consumer<Target> afterPassing, Duration shrinkingTime) throws IOException {
+    Optional<FailureReport> check(Stage stage, Consumer<Target> afterPassing, Duration shrinkingTime) throws IOException {
         Random random = new Random(31 * seed + stage.id().hashCode());
-        ModelSequences.Runner runner = steps -> run(steps, random, afterPassing);
         List<Step> fixed = ModelSequences.fixedSteps(stage.steps());
-        Optional<Failure> failure = fixed.isEmpty() ? Optional.empty() : runner.run(fixed);
+        Transcript transcript = new Transcript();
+        Optional<Failure> failure = fixed.isEmpty() ? Optional.empty() : run(fixed, transcript, random, afterPassing);
         if (failure.isPresent()) {
-            return failure.map(found -> found.report(""));
+            return failure.map(found -> FailureReport.of(stage, found));
         }
-        ModelSequences sequences = new ModelSequences(runner, shrinkingTime, isFinal(stage) ? Chapters::of : _ -> "");
-        return sequences.check(stage.steps(), random);
+        ModelSequences sequences = new ModelSequences(steps -> run(steps, new Transcript(), random, afterPassing),
+                shrinkingTime, isFinal(stage) ? Chapters::of : _ -> "");
+        return sequences.check(stage.steps(), random).map(mismatch -> FailureReport.of(stage, transcript, mismatch));
     }
 
     private static boolean isFinal(Stage stage) {
         return Selection.FINAL_STAGES.contains(stage.id());
     }
 
-    private Optional<Failure> run(List<Step> steps, Random random, Consumer<Target> afterPassing) throws IOException {
+    private Optional<Failure> run(List<Step> steps, Transcript transcript, Random random, Consumer<Target> afterPassing)
+            throws IOException {
         RecentOutput output = new RecentOutput();
         Optional<Failure> failure;
         try (TemporaryFolder folder = TemporaryFolder.create();
-                StageRun run = new StageRun(this, random, output);
+                StageRun run = new StageRun(this, random, output, transcript);
                 MasterSteps master = new MasterSteps(run);
                 ReplicaSteps replicas = new ReplicaSteps(run);
                 ParallelSteps parallel = new ParallelSteps(run);
@@ -85,7 +76,7 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
             // Otherwise a replica would see its master close first, and print an unrelated error.
             run.target().kill();
         }
-        return failure.map(found -> new Failure(found.step(), found.explanation(), output.text()));
+        return failure.map(found -> found.withOutput(output.text()));
     }
 
     private static Optional<Failure> runSteps(List<Step> steps, List<Step.Rule> rules, StageRun run, MasterSteps master)
@@ -96,6 +87,7 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
                 run.start("");
             }
             for (Step step : steps) {
+                run.transcript().begin(done);
                 master.flushBefore(step);
                 run.perform(List.of(step), rules);
                 done++;
@@ -103,9 +95,9 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
             return Optional.empty();
         } catch (StageFailure failure) {
             Deadline.pause(GRACE_MILLIS);
-            return Optional.of(new Failure(done, run.transcript().text().indent(2) + "\n" + failure.getMessage()
-                    + run.target().exit().map(exit -> "\n" + exit).orElse("") + "\n\n"
-                    + run.target().commandLine().map(line -> "The program was started as: " + line + "\n").orElse(""), ""));
+            String explanation = failure.getMessage() + run.target().exit().map(exit -> "\n" + exit).orElse("") + "\n\n"
+                    + run.target().commandLine().map(line -> "The program was started as: " + line + "\n").orElse("");
+            return Optional.of(new Failure(done, run.transcript(), explanation, "", run.noStart()));
         }
     }
 

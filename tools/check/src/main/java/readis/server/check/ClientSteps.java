@@ -98,7 +98,7 @@ final class ClientSteps {
         run.transcript().add(received.reply());
         if (ReplyNotation.hasChoice(reply)) {
             received.requireOneOf("The reply to client " + client, run.expectation(reply),
-                    reply.stream().map(run.values()::show).toList());
+                    reply.stream().map(run.values()::show).map(ReplyNotation::inWords).toList());
             return;
         }
         boolean isPattern = reply.size() == 1 && reply.getFirst().matches("\\((has line|current id).*|.*\\.\\.\\.");

@@ -30,6 +30,8 @@ record ConditionalSteps(StageRun run, List<Step.Rule> nestedRules) {
     private void performIf(Step.Arguments step, Predicate<Reply> applies) throws IOException {
         if (applies.test(run.ask(step.text(1)).reply())) {
             run.perform(step.nestedSteps(), nestedRules);
+        } else {
+            run.transcript().skip();
         }
     }
 }

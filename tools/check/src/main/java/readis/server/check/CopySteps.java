@@ -72,7 +72,6 @@ final class CopySteps implements Closeable {
             copies.put(replica, Reference.start(run.checker(), replicas.snapshot(replica)));
             copies.get(replica).awaitLoading();
         }
-        run.transcript().add(run.values().show("> SET {marker} {marker}"));
         run.ask("SET {marker} {marker}");
         Deadline deadline = Deadline.after(run.checker().timeout().multipliedBy(2));
         boolean hasMarker = false;

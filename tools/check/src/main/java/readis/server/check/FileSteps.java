@@ -76,6 +76,7 @@ final class FileSteps {
                         .formatted(deadline.within(), bytes / 1024, listing()));
             }
         }
+        run.transcript().add("(they hold " + size(path(step.text(1))) / 1024 + " KB)");
     }
 
     private void expectSize(Step.Arguments step) {
@@ -83,6 +84,7 @@ final class FileSteps {
         if (kilobytes < step.number(2)) {
             throw new StageFailure("The files hold only %s KB. Were they rewritten too early?".formatted(kilobytes));
         }
+        run.transcript().add("(they hold " + kilobytes + " KB)");
     }
 
     /// Uses `File`, for which a file that the program has just deleted has length 0.

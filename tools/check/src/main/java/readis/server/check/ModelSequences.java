@@ -23,15 +23,27 @@ record ModelSequences(Runner runner, Duration shrinkingTime, Function<List<Step>
     private static final Pattern COMPARISON = Pattern.compile("-- compare a random sequence with the model of (.*) --");
 
     interface Runner {
-        Optional<Checker.Failure> run(List<Step> steps) throws IOException;
+        Optional<Failure> run(List<Step> steps) throws IOException;
+    }
+
+    /// A sequence on which the program differs from the model.
+    ///
+    /// @param comparison the index of the stage's step that has drawn it
+    /// @param setUpSteps how many steps of the failed run come before the sequence
+    /// @param summary a line that says how far it was shrunk; empty if the set-up has failed
+    record Mismatch(int comparison, int setUpSteps, String summary, Failure failure, String advice) {
     }
 
     /// @param setUp starts the server in that role
-    private record Subject(List<Step> setUp, String role) {
+    private record Subject(int comparison, List<Step> setUp, String role) {
+
+        Mismatch mismatch(String summary, Difference difference) {
+            return new Mismatch(comparison, setUp.size(), summary, difference.failure(), difference.advice());
+        }
     }
 
     /// @param sequence the steps that were performed, of which the last has failed; empty if the set-up has
-    private record Difference(List<String> sequence, String report) {
+    private record Difference(List<String> sequence, Failure failure, String advice) {
     }
 
     /// The steps of a stage that come before its random sequences.
@@ -40,16 +52,17 @@ record ModelSequences(Runner runner, Duration shrinkingTime, Function<List<Step>
     }
 
     /// Runs the rest of a stage: definitions, and then comparisons, each after the steps that set it up.
-    Optional<String> check(List<Step> stage, RandomGenerator random) throws IOException {
+    Optional<Mismatch> check(List<Step> stage, RandomGenerator random) throws IOException {
         int definitions = fixedSteps(stage).size();
         int from = definitions + 1;
         for (int i = from; i < stage.size(); i++) {
             Matcher comparison = COMPARISON.matcher(stage.get(i).line());
             if (comparison.matches()) {
                 List<String> sequence = new Templates(stage.get(definitions).body(), random).draw(stage.get(i).body());
-                Optional<String> failure = compare(new Subject(stage.subList(from, i), comparison.group(1)), sequence);
-                if (failure.isPresent()) {
-                    return failure;
+                List<Step> setUp = stage.subList(from, i).stream().filter(step -> !step.isHeading()).toList();
+                Optional<Mismatch> mismatch = compare(new Subject(i, setUp, comparison.group(1)), sequence);
+                if (mismatch.isPresent()) {
+                    return mismatch;
                 }
                 from = i + 1;
             }
@@ -57,16 +70,16 @@ record ModelSequences(Runner runner, Duration shrinkingTime, Function<List<Step>
         return Optional.empty();
     }
 
-    private Optional<String> compare(Subject subject, List<String> sequence) throws IOException {
+    private Optional<Mismatch> compare(Subject subject, List<String> sequence) throws IOException {
         try {
             return attempt(subject, sequence)
-                    .map(first -> first.sequence().isEmpty() ? first.report() : shrink(subject, first));
+                    .map(first -> first.sequence().isEmpty() ? subject.mismatch("", first) : shrink(subject, first));
         } catch (UncheckedIOException failed) {
             throw failed.getCause();
         }
     }
 
-    private String shrink(Subject subject, Difference first) {
+    private Mismatch shrink(Subject subject, Difference first) {
         Deadline budget = Deadline.after(shrinkingTime);
         Function<List<String>, Optional<Difference>> retry =
                 shorter -> budget.isOver() ? Optional.empty() : sameFailure(subject, shorter, first);
@@ -77,8 +90,9 @@ record ModelSequences(Runner runner, Duration shrinkingTime, Function<List<Step>
             atTheEnd = retry.apply(all.subList(all.size() - length, all.size()));
         }
         Difference shortest = Shrinker.shrink(atTheEnd.orElse(first), Difference::sequence, retry);
-        return "  -- a random sequence, shrunk from %s steps to %s%s --\n".formatted(all.size(), shortest.sequence().size(),
-                budget.isOver() ? ", until the time for that ran out" : "") + shortest.report();
+        String summary = "-- a random sequence, shrunk from %s steps to %s%s --\n".formatted(all.size(),
+                shortest.sequence().size(), budget.isOver() ? ", until the time for that ran out" : "");
+        return subject.mismatch(summary, shortest);
     }
 
     /// The same step must fail, so that a slow start of the program cannot replace the failure that was found.
@@ -99,8 +113,8 @@ record ModelSequences(Runner runner, Duration shrinkingTime, Function<List<Step>
         try {
             return runner.run(steps).map(failure -> new Difference(
                     sequence.subList(0, (int) firstSteps.stream().filter(first -> first <= failure.step()).count()),
-                    failure.report(advice.apply(
-                            steps.stream().limit(failure.step() + 1L).skip(subject.setUp().size()).toList()))));
+                    failure,
+                    advice.apply(steps.stream().limit(failure.step() + 1L).skip(subject.setUp().size()).toList())));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

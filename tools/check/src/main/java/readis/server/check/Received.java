@@ -43,7 +43,7 @@ record Received(Reply reply, String bytes, String problem) {
 
     /// Like [#require], and shows all the replies that are allowed instead of the nearest one.
     ///
-    /// @param allowed the expectation in the notation of the transcripts
+    /// @param allowed the expectation, as [ReplyNotation#inWords] gives it
     void requireOneOf(String subject, Expectation expectation, List<String> allowed) {
         if (isDropped() || satisfies(expectation)) {
             require(subject, expectation);
@@ -52,7 +52,7 @@ record Received(Reply reply, String bytes, String problem) {
         String indent = "\n" + " ".repeat("  expected  ".length());
         boolean isWellFormed = isComplete() && Resp.encode(reply).equals(bytes) && !(reply instanceof Reply.Error);
         throw new StageFailure(verdict(subject) + "\n  expected  " + String.join(indent, allowed) + "\n  received  "
-                + (isWellFormed ? String.join(indent, Resp.show(reply)) : ByteDiff.window(bytes, 0)));
+                + (isWellFormed ? String.join(indent, Resp.show(reply)) : ByteDiff.show(bytes)));
     }
 
     /// Like [#require], and names a wrong command in words, which are easier to compare than its bytes.
@@ -64,7 +64,7 @@ record Received(Reply reply, String bytes, String problem) {
     /// Accepts any complete value.
     void requireAny(String subject) {
         if (!isComplete()) {
-            throw new StageFailure(verdict(subject) + (bytes.isEmpty() ? "" : "\n  received  " + ByteDiff.window(bytes, 0)));
+            throw new StageFailure(verdict(subject) + (bytes.isEmpty() ? "" : "\n  received  " + ByteDiff.show(bytes)));
         }
         require(subject, actual -> actual);
     }

@@ -14,12 +14,20 @@ record ReplyNotation(Values values) {
 
     private static final Pattern TAGGED = Pattern.compile("\\(([a-z ]+)\\) ?(.*)");
     private static final Pattern WILDCARD = Pattern.compile("\\.\\.\\.|<replid>|<offset>");
-    private static final Pattern CHOICE = Pattern.compile("( *\\d+[)~] )*\\((integer from|one of|any \\w+|number)\\).*");
+    private static final String OPEN_ERROR = "\\(error\\) (.*?) ?\\.\\.\\.$";
+    private static final Pattern CHOICE =
+            Pattern.compile("( *\\d+[)~] )*(\\((integer from|one of|any \\w+|number)\\).*|" + OPEN_ERROR + ")");
     private static final long CLOCK_TOLERANCE_MILLIS = 60_000;
 
     /// Whether a part of the reply is one of several values, so that no single one of them may be shown as expected.
     static boolean hasChoice(List<String> lines) {
         return lines.stream().anyMatch(CHOICE.asMatchPredicate());
+    }
+
+    /// Rewrites an error whose text is free, or free after its first word, so that it cannot be read as a literal reply.
+    static String inWords(String line) {
+        return Pattern.compile(OPEN_ERROR).matcher(line).replaceFirst(error ->
+                error.group(1).isEmpty() ? "any error" : "any error that begins with $1");
     }
 
     Expectation parse(List<String> lines) {

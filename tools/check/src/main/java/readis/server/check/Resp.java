@@ -16,6 +16,10 @@ final class Resp {
 
     private static final int MAX_SHOWN_BYTES = 200;
     private static final int MAX_SHOWN_ITEMS = 9;
+    private static final int MAX_REPLY_LINES = 20;
+    /// A value that takes more columns than this is shown by its size.
+    private static final int MAX_VALUE_COLUMNS = 120;
+    private static final int SHOWN_PREFIX = 20;
 
     private Resp() {
     }
@@ -63,7 +67,7 @@ final class Resp {
         return switch (reply) {
             case Reply.Simple _ -> List.of(escape(text(reply)));
             case Reply.Error _ -> List.of("(error) " + escape(text(reply)));
-            case Reply.Bulk _ -> List.of('"' + escape(text(reply)) + '"');
+            case Reply.Bulk _ -> List.of('"' + showValue(text(reply)) + '"');
             case Reply.Int(long value) -> List.of("(integer) " + value);
             case Reply.Null _ -> List.of("(nil)");
             case Reply.NullArray _ -> List.of("(nil array)");
@@ -75,7 +79,7 @@ final class Resp {
     private static List<String> showItems(List<Reply> items) {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < items.size(); i++) {
-            if (i == MAX_SHOWN_ITEMS || lines.size() > Transcript.MAX_LINES / 2) {
+            if (i == MAX_SHOWN_ITEMS || lines.size() > MAX_REPLY_LINES) {
                 lines.add("(" + (items.size() - i) + " more)");
                 break;
             }
@@ -86,6 +90,19 @@ final class Resp {
             }
         }
         return lines;
+    }
+
+    /// The escaped bytes if they fit on a line. Otherwise their number, and how they begin unless that is binary.
+    static String showValue(String bytes) {
+        if (!isLong(bytes)) {
+            return escape(bytes);
+        }
+        String prefix = bytes.substring(0, SHOWN_PREFIX);
+        return "<" + bytes.length() + " bytes" + (prefix.matches("[ -~\r\n]+") ? ": " + escape(prefix) + "...>" : ">");
+    }
+
+    static boolean isLong(String bytes) {
+        return escape(bytes).length() > MAX_VALUE_COLUMNS;
     }
 
     /// Printable ASCII for any bytes, shortened.

@@ -27,11 +27,11 @@ record RetrySteps(StageRun run, List<Step.Rule> nestedRules) {
                 new Step.Rule("-- remove with DEL what (.*) returns, until that is nil --", step -> drain(step.text(1))));
     }
 
-    /// `{round}` counts from 1. The transcript keeps only the last round, so that it still shows what came before.
+    /// `{round}` counts from 1. A report shows only the last round, so that it has room for what came before.
     private void repeat(Step.Arguments step) throws IOException {
-        Runnable forgetRound = run.transcript().checkpoint();
+        int firstLine = run.transcript().position();
         for (int round = 1; round <= step.number(1); round++) {
-            forgetRound.run();
+            run.transcript().endRoundFrom(firstLine);
             run.transcript().add("(round " + round + ")");
             run.values().bind("round", round);
             run.perform(step.nestedSteps(), nestedRules);
@@ -41,9 +41,9 @@ record RetrySteps(StageRun run, List<Step.Rule> nestedRules) {
 
     /// The last attempt begins after the deadline, so a pause of the checker cannot cost the program its time.
     private void retry(List<Step> steps, Deadline deadline) throws IOException {
-        Runnable forgetAttempt = run.transcript().checkpoint();
+        int firstLine = run.transcript().position();
         while (true) {
-            forgetAttempt.run();
+            run.transcript().removeFrom(firstLine);
             boolean isLast = deadline.isOver();
             try {
                 run.perform(steps, nestedRules);

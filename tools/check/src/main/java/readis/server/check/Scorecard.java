@@ -5,21 +5,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import readis.report.Report;
+import readis.report.ReportFiles;
 
 /// The results of the chosen stages. Each stage is worth one point, and one that has not run earns none.
 final class Scorecard {
 
     private static final String REFUSAL = "The program is Redis, Valkey or Readis, or passes requests on to one of them, "
             + "so no stage earns a point. Submit a server of your own.";
-
-    /// How [Target] says that it could never connect, and what the program printed.
-    private static final Pattern NO_START = Pattern.compile("(?ms)^The program (?<how>ended before it accepted a connection|"
-            + "did not listen) on (?:.*?^The program's recent output:\n(?<output>.*))?");
 
     private final List<Stage> stages;
     private final Map<String, Report.Item> items = new LinkedHashMap<>();
@@ -29,7 +24,8 @@ final class Scorecard {
     private Optional<Workspace> workspace = Optional.empty();
     private List<String> sourceNotes = List.of();
     private final List<String> startFailures = new ArrayList<>();
-    private String firstFailure = "";
+    private final StringBuilder details = new StringBuilder();
+    private final StringBuilder transcripts = new StringBuilder();
     private Optional<LastFailure> failure = Optional.empty();
     private int finished;
     private boolean isRefused;
@@ -97,9 +93,26 @@ final class Scorecard {
         return isRefused;
     }
 
-    /// Returns the explanation: the task, what happened, and what to read.
-    String fail(Stage stage, String problem, long millis) {
-        StringBuilder text = new StringBuilder(stage.specification() + "\n\n" + problem + "\n");
+    /// Returns the explanation for the terminal: the rule, what happened, and what to read. The card adds the parts.
+    String fail(Stage stage, FailureReport report, long millis) {
+        finished++;
+        report.noStart().ifPresent(how -> startFailures.add("The program does not start: " + (report.output().isBlank()
+                ? "it printed nothing, and " + how.description() + "." : firstError(report.output()))));
+        String explanation = report.text() + "\n" + references(stage);
+        String onCard = report.progress().isEmpty() ? explanation : explanation + "\n" + report.progress();
+        put(stage, false, onCard, millis);
+        // A week has few stages, all with parts. Another track can have a hundred failures, often with one cause.
+        if (failure.isEmpty() || !report.progress().isEmpty()) {
+            details.append("\n" + stage.name() + "\n\n" + onCard);
+        }
+        transcripts.append("## %s (seed %s)\n\n%s\n\n%s\n".formatted(
+                stage.name(), checker.seed(), report.transcript(), report.outcome()));
+        failure = failure.or(() -> Optional.of(new LastFailure(stage.id(), checker.seed())));
+        return explanation;
+    }
+
+    private String references(Stage stage) {
+        StringBuilder text = new StringBuilder("Steps:   all are in " + ReportFiles.TRANSCRIPT + ", beside the card\n");
         text.append("Stage:   %s, or readis check --show %s\n".formatted(stage.track().page(), stage.id()));
         text.append("Read:    " + String.join(", ", stage.chapters()) + "\n");
         stage.code().forEach(code -> text.append("Compare: " + code + "\n"));
@@ -108,18 +121,12 @@ final class Scorecard {
                 seconds == CheckCommand.DEFAULT_TIMEOUT_SECONDS ? "" : " --timeout " + seconds,
                 build.map(used -> " --build " + quote(used.command())).orElse(""),
                 command.stream().map(Scorecard::quote).collect(Collectors.joining(" "))));
-        finished++;
-        Matcher start = NO_START.matcher(problem);
-        if (start.find()) {
-            startFailures.add("The program does not start: " + (start.group("output") == null
-                    ? "it printed nothing, and " + start.group("how") + "." : firstError(start.group("output"))));
-        }
-        put(stage, false, text.toString(), millis);
-        if (firstFailure.isEmpty()) {
-            firstFailure = "\n" + stage.name() + "\n\n" + text;
-            failure = Optional.of(new LastFailure(stage.id(), checker.seed()));
-        }
         return text.toString();
+    }
+
+    /// The whole transcripts of the stages that have failed.
+    String transcripts() {
+        return Report.printable(transcripts.toString());
     }
 
     private void put(Stage stage, boolean passed, String output, long millis) {
@@ -168,6 +175,6 @@ final class Scorecard {
         String ending = compileErrors.map(errors -> "The program does not compile:\n\n" + errors.indent(2))
                 .orElse(summary() + "\n");
         return new Report("readis check", "Build your own Redis", "stage", List.copyOf(items.values()), notice(ending),
-                firstFailure);
+                details.toString());
     }
 }

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
 
@@ -14,20 +15,22 @@ final class StageRun implements Closeable {
     private final RandomGenerator random;
     private final RecentOutput output;
     private final Values values;
-    private final Transcript transcript = new Transcript();
+    private final Transcript transcript;
     private final List<Target> targets = new ArrayList<>();
 
-    StageRun(Checker checker, RandomGenerator random, RecentOutput output) {
+    StageRun(Checker checker, RandomGenerator random, RecentOutput output, Transcript transcript) {
         this.checker = checker;
         this.random = random;
         this.output = output;
+        this.transcript = transcript;
         values = new Values(random);
     }
 
     List<Step.Rule> rules() {
         return List.of(
+                new Step.Rule(Step.HEADING, step -> step.body().forEach(transcript::add)),
                 new Step.Rule("-- start with --port \\{port}(.*) --", step -> start(step.text(1))),
-                new Step.Rule("-- kill -9 --", _ -> target().close()),
+                new Step.Rule(Step.KILL, _ -> target().close()),
                 new Step.Rule("-- (\\d+) ms pass --", step -> Deadline.pause(step.number(1))));
     }
 
@@ -43,6 +46,7 @@ final class StageRun implements Closeable {
 
     /// Sends a command from client 1, and accepts any valid reply.
     Received ask(String command) throws IOException {
+        transcript.add("> " + values.show(command));
         Received received = target().client(1).ask(encode(command), deadline());
         transcript.add(received.reply());
         received.requireAny("The reply to client 1");
@@ -69,6 +73,11 @@ final class StageRun implements Closeable {
 
     Target target() {
         return targets.getLast();
+    }
+
+    /// Why the program did not start, unless it has accepted a connection at some time, even before a restart.
+    Optional<NoStart> noStart() {
+        return targets.stream().anyMatch(Target::hasListened) ? Optional.empty() : target().noStart();
     }
 
     /// The deadline of a reply that is requested now.

@@ -7,10 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// A request (`> GET key`) or an action (`-- kill -9 --`) in a transcript, and the lines below it.
+/// A request (`> GET key`), an action (`-- kill -9 --`) or a part's heading in a transcript, and the lines below it.
 record Step(String line, List<String> body) {
 
-    private static final Pattern START = Pattern.compile("\\d?> .*|-- .* --");
+    /// See [Parts].
+    static final String HEADING = "# \\d+\\. .*";
+    static final String KILL = "-- kill -9 --";
+    private static final Pattern START = Pattern.compile("\\d?> .*|-- .* --|" + HEADING);
 
     /// One kind of step.
     ///
@@ -51,6 +54,18 @@ record Step(String line, List<String> body) {
 
     boolean startsProgram() {
         return line.startsWith("-- start with ");
+    }
+
+    boolean killsProgram() {
+        return line.equals(KILL);
+    }
+
+    boolean writesFile() {
+        return line.startsWith("-- write the ");
+    }
+
+    boolean isHeading() {
+        return line.matches(HEADING);
     }
 
     /// Runs the first rule that matches.

@@ -25,6 +25,7 @@ final class Target implements Closeable {
     private final Duration startTimeout;
     private final Map<Integer, Link> clients = new HashMap<>();
     private boolean hasListened;
+    private Optional<NoStart> noStart = Optional.empty();
 
     Target(Program program, Duration startTimeout) {
         this.program = program;
@@ -66,10 +67,22 @@ final class Target implements Closeable {
         if (hasListened) {
             return "The program no longer accepts connections on " + address + ".";
         }
-        return !isRunning() ? "The program ended before it accepted a connection on " + address + "."
-                : "The program did not listen on " + address + " " + deadline.within() + ".\n"
-                        + "It must listen on the port that follows --port, before it waits for anything else.\n"
-                        + "If it only needs longer to start, raise --timeout.";
+        noStart = Optional.of(isRunning() ? NoStart.NOT_LISTENING : NoStart.ENDED);
+        return "The program " + noStart.get().description() + " on " + address + switch (noStart.get()) {
+            case ENDED -> ".";
+            case NOT_LISTENING -> " " + deadline.within() + ".\n"
+                    + "It must listen on the port that follows --port, before it waits for anything else.\n"
+                    + "If it only needs longer to start, raise --timeout.";
+        };
+    }
+
+    boolean hasListened() {
+        return hasListened;
+    }
+
+    /// Why a client could not connect, if the program had not listened by then.
+    Optional<NoStart> noStart() {
+        return noStart;
     }
 
     boolean isRunning() {

@@ -69,7 +69,7 @@ final class Values {
     /// Expands a line for printing.
     String show(String line) {
         return PLACEHOLDER.matcher(expandWordLists(line))
-                .replaceAll(found -> Matcher.quoteReplacement(Resp.escape(evaluate(found))));
+                .replaceAll(found -> Matcher.quoteReplacement(Resp.showValue(evaluate(found))));
     }
 
     private String expandWordLists(String line) {

@@ -47,6 +47,20 @@ class CatalogTest {
         });
     }
 
+    @Test
+    void everyStepOfATaskIsInANumberedPartWithOneSentence() {
+        assertThat(stages).filteredOn(stage -> stage.track().name().equals("your-turn")).hasSize(13).allSatisfy(stage -> {
+            List<Parts.Part> parts = Parts.of(stage.steps()).all();
+            assertThat(stage.steps().subList(0, parts.getFirst().heading())).extracting(Step::line)
+                    .isSubsetOf("-- define --");
+            assertThat(parts).allSatisfy(part -> {
+                assertThat(part.number()).isEqualTo(parts.indexOf(part) + 1);
+                assertThat(part.rule()).endsWith(".").doesNotContain(". ");
+                assertThat(part.buildsOn()).allMatch(earlier -> earlier < part.number());
+            });
+        });
+    }
+
     /// A stage builds on the base track, on its own track so far, and on the tracks that its text names.
     @Test
     void aStageUsesOnlyCommandsOptionsAndFlagsThatWereTaught() {
@@ -54,7 +68,8 @@ class CatalogTest {
             List<String> taught = stages.subList(0, stages.indexOf(stage) + 1).stream()
                     .filter(earlier -> ("base " + stage.text()).contains(earlier.track().name()))
                     .flatMap(earlier -> keywords(earlier.track().introduction() + earlier.specification())).toList();
-            assertThat(keywords(stage.steps().toString())).as(stage.name()).isSubsetOf(taught);
+            assertThat(keywords(stage.steps().stream().filter(step -> !step.isHeading()).toList().toString()))
+                    .as(stage.name()).isSubsetOf(taught);
         }
     }
 

@@ -2,59 +2,21 @@ package readis.server.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static readis.server.check.OneClientServer.sends;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import readis.seed.Seed;
+import readis.server.check.OneClientServer.Behaviour;
 
 /// The messages for servers that send fixed bytes, whatever they are asked.
 class CheckerTest {
 
     private static final Duration GENEROUS = Duration.ofSeconds(30);
     private static final Duration SHORT = Duration.ofMillis(200);
-
-    private interface Behaviour {
-        void serve(Socket client) throws IOException;
-    }
-
-    /// Accepts a single connection, like a solution to the first stages.
-    private record OneClientServer(ServerSocket listener) implements Program {
-
-        static Program start(Behaviour behaviour) throws IOException {
-            ServerSocket listener = new ServerSocket(0, 1, Target.ADDRESS);
-            Thread.ofPlatform().daemon().start(() -> {
-                try (Socket client = listener.accept()) {
-                    behaviour.serve(client);
-                    client.getInputStream().transferTo(OutputStream.nullOutputStream());
-                } catch (IOException closed) {
-                    // The check is over.
-                }
-            });
-            return new OneClientServer(listener);
-        }
-
-        @Override
-        public int port() {
-            return listener.getLocalPort();
-        }
-
-        @Override
-        public OptionalInt exitStatus() {
-            return OptionalInt.empty();
-        }
-
-        @Override
-        public void close() throws IOException {
-            listener.close();
-        }
-    }
 
     @Test
     void minimalRepliesPass() throws IOException {
@@ -69,26 +31,11 @@ class CheckerTest {
         String transcript = "```transcript\n> EXEC\n1) OK\n2) (integer from) 3400000 to 4000000\n```";
         Stage stage = new Stage("ttl", "", new Stage.Track("", ""), transcript, List.of());
         Checker checker = new Checker((_, _) -> OneClientServer.start(sends("*2\r\n+OK\r\n:-1\r\n")), null, 0, GENEROUS);
-        assertThat(checker.check(stage).orElseThrow()).contains("""
+        assertThat(checker.check(stage).orElseThrow().text()).contains("""
                   expected  1) OK
                             2) (integer from) 3400000 to 4000000
                   received  1) OK
                             2) (integer) -1
-                """);
-    }
-
-    @Test
-    void aLoopShowsOnlyItsLastRound() throws IOException {
-        String transcript = "```transcript\n-- repeat these steps 3 times --\n  > SET a 1\n  OK\n> PING\nPONG\n```";
-        Stage stage = new Stage("loop", "", new Stage.Track("", ""), transcript, List.of());
-        Checker checker = new Checker((_, _) -> OneClientServer.start(sends("+OK\r\n".repeat(4))), null, 0, GENEROUS);
-        assertThat(checker.check(stage).orElseThrow()).contains("""
-                  -- repeat these steps 3 times --
-                  (round 3)
-                  > SET a 1
-                  OK
-                  (all rounds passed)
-                  > PING
                 """);
     }
 
@@ -157,7 +104,7 @@ class CheckerTest {
     @Test
     void aReplicaThatNeverConnectsIsShownItsCommandLine() throws IOException {
         Program.Launcher exits = ChildProcess.launcher(List.of("sh", "-c", "exit 3"));
-        assertThat(new Checker(exits, exits, 0, GENEROUS).check(new Selection().stage("gl7")).orElseThrow())
+        assertThat(new Checker(exits, exits, 0, GENEROUS).check(new Selection().stage("gl7")).orElseThrow().text())
                 .contains("did not connect to its master")
                 .containsPattern("started as: sh -c 'exit 3' --port \\d+ --dir .+ --replicaof '127.0.0.1 \\d+'");
     }
@@ -172,10 +119,6 @@ class CheckerTest {
     private static String expectedEcho(long seed) throws IOException {
         String failure = check("qq0", sends("$3\r\nhey\r\n"), seed, GENEROUS);
         return failure.substring(failure.indexOf("> ECHO"));
-    }
-
-    private static Behaviour sends(String bytes) {
-        return client -> client.getOutputStream().write(bytes.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     private static Behaviour floods(String first, String repeated) {
@@ -193,6 +136,7 @@ class CheckerTest {
 
     private static String check(String id, Behaviour behaviour, long seed, Duration timeout) throws IOException {
         Program.Launcher server = (_, _) -> OneClientServer.start(behaviour);
-        return new Checker(server, server, seed, timeout).check(new Selection().stage(id)).orElse("");
+        return new Checker(server, server, seed, timeout).check(new Selection().stage(id))
+                .map(report -> report.excerpt().indent(2) + "\n" + report.outcome()).orElse("");
     }
 }

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import readis.seed.Seed;
 import readis.server.check.model.Model;
 
@@ -42,13 +44,42 @@ class ModelSequencesTest {
         assertThat(model.apply("FLUSHDB now")).isEmpty();
     }
 
-    @Test
-    void anOverflowIsLeftOutOnlyForAMissingKey() {
+    @ParameterizedTest
+    @ValueSource(strings = {"EXPIRE a soon", "PEXPIRE a 1.5", "EXPIRE a 9223372036854775", "PEXPIRE a 9223372036854775808"})
+    void anInvalidTimeIsLeftOutOnlyForAMissingKey(String request) {
         Model model = new Model("a server", START);
-        assertThat(model.apply("EXPIRE a 9223372036854775")).isEmpty();
-        assertThat(model.apply("EXPIRE a soon")).endsWith("(error) ...");
+        assertThat(model.apply(request)).isEmpty();
+        assertThat(model.apply(request + " extra")).endsWith("(error) ...");
         model.apply("SET a 1");
-        assertThat(model.apply("EXPIRE a 9223372036854775")).endsWith("(error) ...");
+        assertThat(model.apply(request)).endsWith("(error) ...");
+        model.apply("SET a 1 PX 1");
+        assertThat(model.apply(request)).isEmpty();
+    }
+
+    @Test
+    void appendingNothingIsLeftOutOnlyForAMissingKey() {
+        Model model = new Model("a server", START);
+        assertThat(model.apply("APPEND a \"\"")).isEmpty();
+        model.apply("SET a 1");
+        assertThat(model.apply("APPEND a \"\"")).endsWith("(integer) 1");
+    }
+
+    @Test
+    void aFlushMayLeaveAnExpiredKeyToBeCounted() {
+        Model model = new Model("a server", START);
+        List.of("SET a 1 PX 1", "SET b 1", "FLUSHDB").forEach(model::apply);
+        assertThat(model.apply("DBSIZE")).endsWith("  (integer from) 0 to 1");
+        model.apply("SET a 1");
+        assertThat(model.apply("DBSIZE")).endsWith("  (integer) 1");
+    }
+
+    @Test
+    void aMasterMayRefuseAQueuedWriteAtEitherTime() {
+        Model model = new Model("a master", "-- start with --min-replicas-to-write 1 --");
+        model.apply("MULTI");
+        assertThat(model.apply("SET a 1")).isEmpty();
+        assertThat(model.apply("2> SET a 1")).endsWith("(error) NOREPLICAS...");
+        assertThat(model.apply("GET a")).endsWith("QUEUED");
     }
 
     @Test
@@ -112,7 +143,7 @@ class ModelSequencesTest {
     void aStartThatFailsWhileShrinkingDoesNotReplaceTheFailure() throws IOException {
         List<List<Step>> attempts = new ArrayList<>();
         assertThat(check(Duration.ofMillis(80), steps -> attempts.add(steps) && attempts.size() == 1 ? killAfterSave(steps)
-                : Optional.of(new Checker.Failure(0, "too slow", ""))).orElseThrow())
+                : Optional.of(failure(0, "too slow"))).orElseThrow())
                 .contains("> SAVE").doesNotContain("too slow");
     }
 
@@ -136,13 +167,18 @@ class ModelSequencesTest {
     }
 
     private Optional<String> check(Duration shrinkingTime, ModelSequences.Runner runner) throws IOException {
-        return new ModelSequences(runner, shrinkingTime, Chapters::of).check(stage, new Random(seed));
+        return new ModelSequences(runner, shrinkingTime, Chapters::of).check(stage, new Random(seed))
+                .map(mismatch -> mismatch.summary() + mismatch.failure().text(mismatch.advice()));
     }
 
-    private static Optional<Checker.Failure> killAfterSave(List<Step> steps) {
+    private static Optional<Failure> killAfterSave(List<Step> steps) {
         List<String> lines = steps.stream().map(Step::line).toList();
         return IntStream.range(0, lines.size())
                 .filter(i -> lines.get(i).equals("-- kill -9 --") && lines.subList(0, i).contains("> SAVE")).boxed()
-                .findFirst().map(i -> new Checker.Failure(i, String.join("\n", lines.subList(0, i + 1)), ""));
+                .findFirst().map(i -> failure(i, String.join("\n", lines.subList(0, i + 1))));
+    }
+
+    private static Failure failure(int step, String explanation) {
+        return new Failure(step, new Transcript(), explanation, "", Optional.empty());
     }
 }

@@ -41,6 +41,7 @@ class RacesTest {
 
     private static Optional<String> check(String id, Locking locking) throws IOException {
         Program.Launcher server = (_, _) -> new ThreadedServer(locking);
-        return new Checker(server, server, Seed.random().nextLong(), GENEROUS).check(new Selection().stage(id));
+        return new Checker(server, server, Seed.random().nextLong(), GENEROUS).check(new Selection().stage(id))
+                .map(FailureReport::text);
     }
 }

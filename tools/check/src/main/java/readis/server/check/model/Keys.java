@@ -23,17 +23,35 @@ final class Keys {
     private final long now = System.currentTimeMillis();
     private final Map<String, Entry> entries = new TreeMap<>();
     private final Set<String> expired = new TreeSet<>();
+    /// The keys that had expired before a FLUSHDB. They were missing already, so it may leave them to active expiry.
+    private final Set<String> unflushed = new TreeSet<>();
     private final Consumer<String> onChange;
 
     Keys(Consumer<String> onChange) {
         this.onChange = onChange;
     }
 
-    /// Whether all correct servers agree on the reply. For a missing key, a server need not compute a deadline, and so may
-    /// not notice that it would overflow.
+    /// Whether all correct servers agree on the outcome.
     boolean isSpecified(Request request) {
-        boolean hasHugeTime = request.command().matches("(?i)P?EXPIRE \\S+ \\d{16,}");
-        return !hasHugeTime || exists(request.word(1));
+        boolean hasMissingKey = !request.isMalformed() && request.keys().size() == 1 && !exists(request.word(1));
+        return !hasMissingKey || !(hasInvalidTime(request) || appendsNothing(request));
+    }
+
+    /// The reply may be the error for the time, or the 0 for a missing key, whichever the server checks first.
+    private boolean hasInvalidTime(Request request) {
+        try {
+            if (request.name().matches("P?EXPIRE")) {
+                requestedMillis(request);
+            }
+            return false;
+        } catch (NumberFormatException | ArithmeticException invalid) {
+            return true;
+        }
+    }
+
+    /// That may or may not create a missing key.
+    private static boolean appendsNothing(Request request) {
+        return request.name().equals("APPEND") && request.word(2).isEmpty();
     }
 
     /// Returns the expected reply to a request that is not malformed.
@@ -53,7 +71,7 @@ final class Keys {
             case "MGET" -> Script.array(request.keys().stream().map(this::get).toList());
             case "TTL" -> timeLeft(request.word(1), 1000);
             case "PTTL" -> timeLeft(request.word(1), 1);
-            case "DBSIZE" -> Script.range(entries.size(), entries.size() + (long) expired.size());
+            case "DBSIZE" -> Script.range(entries.size(), entries.size() + (long) expired.size() + unflushed.size());
             case "KEYS" -> matching(request.word(1));
             case "SCAN" -> scan(request);
             case "RANDOMKEY" -> entries.isEmpty() ? Script.NIL : List.of(entries.keySet().stream()
@@ -64,8 +82,7 @@ final class Keys {
             case "INCR" -> increment(request.word(1));
             case "DEL" -> Script.integer(remove(request.keys()));
             case "RENAME" -> rename(request.word(1), request.word(2));
-            case "EXPIRE" -> expire(request, Math.multiplyExact(request.number(2), 1000));
-            case "PEXPIRE" -> expire(request, request.number(2));
+            case "EXPIRE", "PEXPIRE" -> expire(request, requestedMillis(request));
             case "PERSIST" -> changeDeadline(request.word(1), NEVER);
             case "FLUSHDB" -> flush();
             default -> throw new IllegalArgumentException("the model lacks " + request.name());
@@ -175,8 +192,14 @@ final class Keys {
         return Script.OK;
     }
 
+    /// @throws ArithmeticException if the deadline does not fit into 64 bits
+    private long requestedMillis(Request expire) {
+        long millis = Math.multiplyExact(expire.number(2), expire.name().equals("EXPIRE") ? 1000 : 1);
+        return Math.addExact(now, millis) - now;
+    }
+
     private List<String> expire(Request request, long millis) {
-        if (Math.addExact(now, millis) <= now) {
+        if (millis <= 0) {
             return Script.integer(exists(request.word(1)) ? remove(request.keys()) : 0);
         }
         return changeDeadline(request.word(1), request.setsShortDeadline() ? 0 : millis);
@@ -192,11 +215,13 @@ final class Keys {
 
     private List<String> flush() {
         remove(List.copyOf(entries.keySet()));
+        unflushed.addAll(expired);
         expired.clear();
         return Script.OK;
     }
 
     private void put(String key, Entry entry) {
+        unflushed.remove(key);
         if (entry.millisLeft() > 0) {
             entries.put(key, entry);
             expired.remove(key);
@@ -212,6 +237,7 @@ final class Keys {
         present.forEach(entries::remove);
         present.forEach(onChange);
         keys.forEach(expired::remove);
+        keys.forEach(unflushed::remove);
         return present.size();
     }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// @param dropClients forgets the state of all connections
 record LogRole(Script script, String start, Runnable dropClients) implements Role {
 
-    private static final String FILLER = "x".repeat(256);
+    private static final String FILLER = "{x*256}";
 
     @Override
     public boolean perform(String step) {

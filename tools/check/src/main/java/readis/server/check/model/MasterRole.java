@@ -57,6 +57,12 @@ final class MasterRole implements Role {
         }
     }
 
+    /// A master may refuse a write when it is queued, or when EXEC would run it.
+    @Override
+    public boolean isSpecifiedInTransaction(Request request) {
+        return refusal(request).isEmpty();
+    }
+
     @Override
     public Optional<String> refusal(Request request) {
         return request.isWrite() && replicas.size() < wanted ? Optional.of(REFUSAL) : Optional.empty();

@@ -56,8 +56,7 @@ public final class Model {
     }
 
     private void request(Request request) {
-        if (input.isInsideLine(request.client()) || !keys.isSpecified(request) || !transactions.isSpecified(request, keys)
-                || (transactions.isAnyOpen() && request.name().matches(COMMANDS_OF_ROLES))) {
+        if (input.isInsideLine(request.client()) || !isSpecified(request)) {
             return;
         }
         if (request.isMalformed()) {
@@ -68,6 +67,16 @@ public final class Model {
             Optional<String> refusal = role.refusal(request);
             refusal.ifPresentOrElse(error -> refuse(request, error), () -> run(request));
         }
+    }
+
+    private boolean isSpecified(Request request) {
+        if (transactions.isAnyOpen() && request.name().matches(COMMANDS_OF_ROLES)) {
+            return false;
+        }
+        if (transactions.isOpen(request) && !role.isSpecifiedInTransaction(request)) {
+            return false;
+        }
+        return keys.isSpecified(request) && transactions.isSpecified(request, keys);
     }
 
     private void refuse(Request request, String error) {

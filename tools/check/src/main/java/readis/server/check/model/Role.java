@@ -13,6 +13,11 @@ sealed interface Role permits Role.Plain, LogRole, MasterRole, ReplicaRole, Clus
     /// Called once before each ordinary request. Returns the error that the server must reply instead of running it.
     Optional<String> refusal(Request request);
 
+    /// Whether all correct servers agree on what this request does inside a transaction.
+    default boolean isSpecifiedInTransaction(Request request) {
+        return true;
+    }
+
     /// Called when a client disconnects.
     default void forget(int client) {
     }

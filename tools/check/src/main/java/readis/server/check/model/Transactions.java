@@ -28,6 +28,10 @@ final class Transactions {
         return clients.values().stream().anyMatch(state -> state.isOpen);
     }
 
+    boolean isOpen(Request request) {
+        return stateOf(request).isOpen;
+    }
+
     /// Whether all correct servers agree on the outcome.
     boolean isSpecified(Request request, Keys keys) {
         if (stateOf(request).isOpen) {
