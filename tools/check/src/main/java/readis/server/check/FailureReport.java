@@ -52,7 +52,8 @@ record FailureReport(String rule, String excerpt, String outcome, String progres
     }
 
     private static String rule(Stage stage, Parts parts, Optional<Part> failed) {
-        return failed.map(part -> wrap(part.rule() + " (Part %s of %s.)".formatted(part.number(), parts.all().size()), ""))
+        return failed.map(part -> wrap(part.rule(), "")
+                + "\n(This is the rule of part %s of %s.)".formatted(part.number(), parts.all().size()))
                 .orElseGet(stage::specification);
     }
 

@@ -49,7 +49,8 @@ class FailureReportTest {
     @Test
     void usage() throws IOException {
         assertThat(report(PARTS, FAILS_PART_5).text().replaceAll("--port \\d+", "--port N")).startsWith("""
-                A slot that was taken is served. (Part 5 of 6.)
+                A slot that was taken is served.
+                (This is the rule of part 5 of 6.)
 
                   # 1. A slot can be imported.
                   -- start with --port N --cluster-enabled yes --
@@ -130,7 +131,7 @@ class FailureReportTest {
                 -- compare a random sequence with the model of a server --
                 1 time GET a
                 """, "+PONG\r\n");
-        assertThat(report.text()).startsWith("GET works in any order. (Part 2 of 2.)\n\n  -- a random sequence");
+        assertThat(report.text()).startsWith("GET works in any order.\n").contains("part 2 of 2", "-- a random sequence");
         assertThat(report.excerpt()).contains("-- start", "> GET a").doesNotContain("PING");
         assertThat(report.progress()).containsSubsequence("ok ", "PING works", "X ", "GET works");
         assertThat(report.transcript()).containsSubsequence("> PING", "# 2. GET works", "> GET a");
