@@ -28,7 +28,7 @@ record FailureReport(String rule, String excerpt, String outcome, String progres
         Optional<Part> failed = parts.containing(failure.step());
         String excerpt = failed.map(part -> excerpt(parts, part, failure.transcript())).orElseGet(() ->
                 failure.transcript().excerpt(parts.setUpOf(failure.step())::contains, _ -> true, MAX_RECENT_LINES));
-        return new FailureReport(rule(stage, parts, failed), excerpt, failure.text(""),
+        return new FailureReport(rule(stage, parts, failed, failure), excerpt, failure.text(""),
                 failed.map(part -> progress(parts, part, failure.transcript())).orElse(""), failure.transcript().text(),
                 failure.noStart(), failure.output());
     }
@@ -41,7 +41,8 @@ record FailureReport(String rule, String excerpt, String outcome, String progres
         String excerpt = failure.transcript().excerpt(step -> step < mismatch.setUpSteps(), _ -> true, MAX_RECENT_LINES);
         String heading = failed.map(part -> "# " + part.number() + ". " + part.rule() + "\n").orElse("");
         boolean isFirstRun = failed.filter(part -> part.number() > 1).isEmpty();
-        return new FailureReport(rule(stage, parts, failed), mismatch.summary() + excerpt, failure.text(mismatch.advice()),
+        return new FailureReport(rule(stage, parts, failed, failure), mismatch.summary() + excerpt,
+                failure.text(mismatch.advice()),
                 failed.map(part -> progress(parts, part, fixed)).orElse(""),
                 (fixed.text() + "\n" + heading + mismatch.summary() + failure.transcript().text()).strip(),
                 failure.noStart().filter(_ -> isFirstRun), failure.output());
@@ -51,7 +52,10 @@ record FailureReport(String rule, String excerpt, String outcome, String progres
         return rule + "\n\n" + excerpt.indent(2) + "\n" + outcome;
     }
 
-    private static String rule(Stage stage, Parts parts, Optional<Part> failed) {
+    private static String rule(Stage stage, Parts parts, Optional<Part> failed, Failure failure) {
+        if (failed.isPresent() && failure.noStart().isPresent()) {
+            return "The program must start with the stage's flags, and accept connections.";
+        }
         return failed.map(part -> wrap(part.rule(), "")
                 + "\n(This is the rule of part %s of %s.)".formatted(part.number(), parts.all().size()))
                 .orElseGet(stage::specification);

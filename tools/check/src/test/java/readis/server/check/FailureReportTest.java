@@ -166,6 +166,13 @@ class FailureReportTest {
     }
 
     @Test
+    void aProgramThatDoesNotStartHasBrokenNoRuleOfAPart() throws IOException {
+        Program.Launcher exits = ChildProcess.launcher(List.of("sh", "-c", "exit 3"));
+        assertThat(new Checker(exits, exits, 0, GENEROUS).check(stage(PARTS)).orElseThrow().text())
+                .startsWith("The program must start");
+    }
+
+    @Test
     void theResultsHaveEachFailedStageUntilARunPasses() throws IOException {
         List<Stage> stages = List.of(stage("one", PARTS), stage("two", PARTS));
         run(stages, FAILS_PART_5);

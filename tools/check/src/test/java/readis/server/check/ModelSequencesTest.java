@@ -46,20 +46,22 @@ class ModelSequencesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"EXPIRE a soon", "PEXPIRE a 1.5", "EXPIRE a 9223372036854775", "PEXPIRE a 9223372036854775808"})
-    void anInvalidTimeIsLeftOutOnlyForAMissingKey(String request) {
+    void anInvalidTimeMayGetZeroOnlyForAMissingKey(String request) {
         Model model = new Model("a server", START);
-        assertThat(model.apply(request)).isEmpty();
+        List<String> either = List.of("-- unless " + request + " is an error --", "  > " + request, "  (integer) 0");
+        assertThat(model.apply(request)).isEqualTo(either);
         assertThat(model.apply(request + " extra")).endsWith("(error) ...");
         model.apply("SET a 1");
         assertThat(model.apply(request)).endsWith("(error) ...");
         model.apply("SET a 1 PX 1");
-        assertThat(model.apply(request)).isEmpty();
+        assertThat(model.apply(request)).containsSequence(either);
     }
 
     @Test
-    void appendingNothingIsLeftOutOnlyForAMissingKey() {
+    void appendingNothingMayOrMayNotCreateAKey() {
         Model model = new Model("a server", START);
-        assertThat(model.apply("APPEND a \"\"")).isEmpty();
+        assertThat(model.apply("APPEND a \"\"")).endsWith("(integer) 0", "> DEL a", "(integer from) 0 to 1");
+        assertThat(model.apply("GET a")).endsWith("(nil)");
         model.apply("SET a 1");
         assertThat(model.apply("APPEND a \"\"")).endsWith("(integer) 1");
     }

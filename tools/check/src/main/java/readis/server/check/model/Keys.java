@@ -31,27 +31,22 @@ final class Keys {
         this.onChange = onChange;
     }
 
-    /// Whether all correct servers agree on the outcome.
-    boolean isSpecified(Request request) {
-        boolean hasMissingKey = !request.isMalformed() && request.keys().size() == 1 && !exists(request.word(1));
-        return !hasMissingKey || !(hasInvalidTime(request) || appendsNothing(request));
-    }
-
-    /// The reply may be the error for the time, or the 0 for a missing key, whichever the server checks first.
-    private boolean hasInvalidTime(Request request) {
+    /// The reply may then be the error for the time or the 0 for a missing key, whichever the server checks first.
+    boolean hasInvalidTimeForMissingKey(Request request) {
+        if (!request.name().matches("P?EXPIRE") || exists(request.word(1))) {
+            return false;
+        }
         try {
-            if (request.name().matches("P?EXPIRE")) {
-                requestedMillis(request);
-            }
+            requestedMillis(request);
             return false;
         } catch (NumberFormatException | ArithmeticException invalid) {
             return true;
         }
     }
 
-    /// That may or may not create a missing key.
-    private static boolean appendsNothing(Request request) {
-        return request.name().equals("APPEND") && request.word(2).isEmpty();
+    /// That may or may not create the key.
+    boolean appendsNothingToMissingKey(Request request) {
+        return request.name().equals("APPEND") && request.word(2).isEmpty() && !exists(request.word(1));
     }
 
     /// Returns the expected reply to a request that is not malformed.

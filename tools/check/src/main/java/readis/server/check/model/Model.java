@@ -76,7 +76,7 @@ public final class Model {
         if (transactions.isOpen(request) && !role.isSpecifiedInTransaction(request)) {
             return false;
         }
-        return keys.isSpecified(request) && transactions.isSpecified(request, keys);
+        return transactions.isSpecified(request, keys);
     }
 
     private void refuse(Request request, String error) {
@@ -89,7 +89,12 @@ public final class Model {
             script.request(request, transactions.run(request, keys));
         } else if (request.name().equals("DBSIZE")) {
             // The listings have it, but no track asks for it.
-            script.requestIfKnown(request, keys.run(request));
+            script.requestUnlessError(request, keys.run(request));
+        } else if (keys.hasInvalidTimeForMissingKey(request)) {
+            script.requestUnlessError(request, Script.integer(0));
+        } else if (keys.appendsNothingToMissingKey(request)) {
+            script.request(request, Script.integer(0));
+            script.request(new Request(request.client(), List.of("DEL", request.word(1))), Script.range(0, 1));
         } else {
             script.request(request, keys.run(request));
             if (request.setsShortDeadline()) {

@@ -96,8 +96,8 @@ final class Script {
         }
     }
 
-    /// For a read by client 1 that a correct server may lack.
-    void requestIfKnown(Request request, List<String> reply) {
+    /// For a request that changes nothing, and that a correct server may also refuse. Client 1 sends it.
+    void requestUnlessError(Request request, List<String> reply) {
         add("-- unless " + request.command() + " is an error --",
                 List.of("  > " + request.command(), "  " + reply.getFirst()));
     }
