@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import readis.report.ExportName.Platform;
 import readis.report.Student.Part;
 
 /// Assigns the entries of a class's folder to students.
@@ -25,9 +24,6 @@ public final class ClassFolder {
         /// Returns the groups by the student's encoded name. A file that is in none counts as one student.
         Map<String, List<Path>> group(List<Path> files);
     }
-
-    /// The list of submissions that Brightspace adds to its export.
-    private static final String BRIGHTSPACE_INDEX = "index.html";
 
     private final List<ClassEntry> entries;
     private final Map<String, Student> students = new TreeMap<>();
@@ -57,8 +53,8 @@ public final class ClassFolder {
     private record Exported(ClassEntry entry, ExportName name) {
 
         boolean isPackage() {
-            return FileNames.isZip(name.file()) || (Files.isDirectory(entry.path())
-                    && !entry.encodedStudent().matches(".*_assignsubmission_(?!file).*"));
+            return FileNames.isZip(name.file())
+                    || (Files.isDirectory(entry.path()) && name.platform().holdsUploads(entry.encodedStudent()));
         }
     }
 
@@ -68,18 +64,21 @@ public final class ClassFolder {
             ExportName.parse(ClassEntry.encodedName(entry.path())).ifPresent(name ->
                     groups.computeIfAbsent(name.owner(), _ -> new ArrayList<>()).add(new Exported(entry, name)));
         }
-        List<Exported> exported = groups.values().stream().flatMap(List::stream).toList();
-        // `lab_9_1001_ada.zip` and `lab_9_1002_bob.zip` are not two uploads to Canvas by a student called "lab".
-        if (groups.size() == 1 && exported.getFirst().name().platform() == Platform.CANVAS
-                && exported.stream().filter(Exported::isPackage).count() > 1) {
+        if (onlyImitateAPlatform(List.copyOf(groups.values()))) {
             return;
         }
         for (List<Exported> group : groups.values()) {
             group.forEach(file -> entries.remove(file.entry()));
             add(student(group));
         }
-        entries.removeIf(entry -> entry.encodedStudent().equals(BRIGHTSPACE_INDEX)
-                && exported.stream().anyMatch(file -> file.name().platform() == Platform.BRIGHTSPACE));
+        entries.removeIf(entry -> groups.values().stream()
+                .anyMatch(group -> group.getFirst().name().platform().isIndex(entry.encodedStudent())));
+    }
+
+    /// A class of one student with several zips or folders is more likely to be several students.
+    private static boolean onlyImitateAPlatform(List<List<Exported>> groups) {
+        return groups.size() == 1 && groups.getFirst().getFirst().name().platform().isEasilyImitated()
+                && groups.getFirst().stream().filter(Exported::isPackage).count() > 1;
     }
 
     /// The last attempt that has source files counts, because students hand in their report afterwards.
@@ -99,8 +98,8 @@ public final class ClassFolder {
 
     /// Gives a file its original name, unless another has the same.
     private static Part part(Exported file, List<Exported> all) {
-        String original = file.name().fileWithoutVersion();
-        boolean isUnique = all.stream().filter(other -> other.name().fileWithoutVersion().equals(original)).count() == 1;
+        String original = file.name().originalName();
+        boolean isUnique = all.stream().filter(other -> other.name().originalName().equals(original)).count() == 1;
         return isUnique && !original.isEmpty() ? new Part(file.entry().path(), FileNames.decode(original))
                 : Part.of(file.entry().path());
     }

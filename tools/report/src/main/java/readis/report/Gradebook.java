@@ -12,7 +12,6 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import readis.report.ExportName.Platform;
 import readis.report.Table.Row;
 
 /// The students of a course, from a gradebook's CSV. Columns whose headings are unknown are recognized by their cells.
@@ -59,7 +58,7 @@ record Gradebook(CsvFile file, Table table, int idColumn, List<Integer> nameColu
         if (!table.knownNameColumns().isEmpty()) {
             return table.knownNameColumns();
         }
-        List<Integer> words = table.columns().limit(table.isWorksheet() ? 2 : Long.MAX_VALUE)
+        List<Integer> words = table.columns().limit(Moodle.isWorksheet(table) ? 2 : Long.MAX_VALUE)
                 .filter(column -> table.mostly(column, NAME) && !table.isCalledGroup(column))
                 .filter(column -> !table.isCalled(column, "e?sta[td][uo].?|статус|.*\\d.*")).toList();
         Comparator<Integer> byVariety = Comparator.comparingLong(table::distinctValues);
@@ -105,21 +104,11 @@ record Gradebook(CsvFile file, Table table, int idColumn, List<Integer> nameColu
     boolean mayHoldGroups(int column) {
         return !table.knownIdColumns().contains(column) && !nameColumns.contains(column)
                 && table.columns().filter(any -> table.mostly(any, NAME)).limit(1).noneMatch(first -> first == column)
-                && (table.isWorksheet() || table.distinctValues(column) < 0.75 * table.values(column));
+                && (Moodle.isWorksheet(table) || table.distinctValues(column) < 0.75 * table.values(column));
     }
 
     boolean isLikeIds(int column) {
         return table.knownIdColumns().contains(column) || columnsLikeIds(table).anyMatch(other -> other == column);
-    }
-
-    /// Whether this is where the platform exports the numbers that are in its file names.
-    boolean hasNumbersOf(Platform platform, int column) {
-        return switch (platform) {
-            case CANVAS -> table.isCalled(column, "id") && table.mostly(column, "\\d+");
-            case MOODLE -> table.isCalled(column, "identifier") || (column == 0 && table.isWorksheet());
-            case NONE -> isLikeIds(column);
-            case BLACKBOARD, BRIGHTSPACE -> false;
-        };
     }
 
     String heading(int column) {
@@ -128,6 +117,10 @@ record Gradebook(CsvFile file, Table table, int idColumn, List<Integer> nameColu
 
     String id(Row row) {
         return row.cell(idColumn);
+    }
+
+    String ids(List<Row> rows) {
+        return rows.stream().map(this::id).collect(Collectors.joining(", "));
     }
 
     String name(Row row) {

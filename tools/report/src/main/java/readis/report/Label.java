@@ -1,13 +1,12 @@
 package readis.report;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import readis.report.ExportName.Platform;
+import readis.report.Table.Row;
 
 /// What the file name of a submission says about whose it is.
 ///
@@ -15,24 +14,28 @@ import readis.report.ExportName.Platform;
 /// @param number empty if there is none
 record Label(Platform platform, String name, String number) {
 
-    /// A shorter number beside a name is more likely to count teams, labs or versions than to be an ID.
-    private static final Pattern NUMBER = Pattern.compile("^(\\d{3,})[-_. ]+|[-_. ]+(\\d{3,})$");
-    private static final Pattern END_OF_PREFIX = Pattern.compile("(?<=[-_. ])(?![-_. ]|$)|(?<=\\p{L})(?=\\d)");
-
     /// The labels of a class, in the same order, without a prefix such as `lab9-` that they share.
     ///
     /// @param isKnown whether the roster has a label's name
     static List<Label> of(List<Student> students, Predicate<Label> isKnown) {
-        Map<Label, Long> counts = students.stream().collect(Collectors.groupingBy(Label::of, Collectors.counting()));
-        // Canvas has one label per student, so `lab_9_1001_ada` and `lab_9_1002_bob` only resemble its names.
-        List<Label> labels = students.stream().map(student -> of(student).platform == Platform.CANVAS
-                && counts.get(of(student)) > 1 ? plain(student) : of(student)).toList();
-        // Blackboard's prefix is the assignment's title. Any other must be shared by most of the class.
-        long onBlackboard = labels.stream().filter(label -> label.platform == Platform.BLACKBOARD).count();
-        long needed = onBlackboard > 0 ? onBlackboard : Math.max(2, labels.size() / 2 + 1);
+        List<Label> labels = whole(students);
+        long needed = sharersOfAPrefix(labels);
         Map<String, Long> shared = labels.stream().flatMap(Label::prefixes)
                 .collect(Collectors.groupingBy(prefix -> prefix, Collectors.counting()));
         return labels.stream().map(label -> label.shortened(prefix -> shared.get(prefix) >= needed, isKnown)).toList();
+    }
+
+    /// A platform has one label per student, so names that give the same label only imitate the platform's.
+    private static List<Label> whole(List<Student> students) {
+        Map<Label, Long> counts = students.stream().collect(Collectors.groupingBy(Label::of, Collectors.counting()));
+        Predicate<Label> isImitation = label -> label.platform.isEasilyImitated() && counts.get(label) > 1;
+        return students.stream().map(student -> isImitation.test(of(student)) ? plain(student) : of(student)).toList();
+    }
+
+    /// How many labels must share a prefix: all whose platform adds one, or else most of the class.
+    private static long sharersOfAPrefix(List<Label> labels) {
+        long prefixed = labels.stream().filter(label -> label.platform.alwaysHasPrefix()).count();
+        return prefixed > 0 ? prefixed : Math.max(2, labels.size() / 2 + 1);
     }
 
     private static Label of(Student student) {
@@ -42,37 +45,44 @@ record Label(Platform platform, String name, String number) {
     }
 
     private static Label plain(Student student) {
-        return new Label(Platform.NONE, student.name().replaceFirst("(?i)\\.(zip|java)$", ""), "");
+        return new Label(new NoPlatform(), student.name().replaceFirst("(?i)\\.(zip|java)$", ""), "");
     }
 
     /// The longest rest that is known; or else, with the number split off, the longest that is known or the shortest.
     private Label shortened(Predicate<String> isShared, Predicate<Label> isKnown) {
-        List<Label> rests = Stream.concat(Stream.of(""), prefixes().filter(isShared)).map(String::length)
-                .map(name::substring).filter(one -> platform != Platform.NONE || one.equals(name) || !one.matches("\\d\\d?"))
-                .map(rest -> new Label(platform, rest, number)).toList();
-        return Stream.concat(rests.stream(), rests.stream().map(Label::withNumber)).filter(isKnown).findFirst()
-                .orElse(rests.getLast().withNumber());
+        Stream<String> shorter = prefixes().filter(isShared).map(prefix -> name.substring(prefix.length()))
+                .filter(platform::mayIdentify);
+        List<Label> rests = Stream.concat(Stream.of(this), shorter.map(rest -> new Label(platform, rest, number))).toList();
+        return Stream.concat(rests.stream(), rests.stream().map(platform::splitNumber)).filter(isKnown).findFirst()
+                .orElse(platform.splitNumber(rests.getLast()));
     }
 
     private Stream<String> prefixes() {
-        return switch (platform) {
-            case NONE -> END_OF_PREFIX.matcher(name).results().map(end -> name.substring(0, end.start()));
-            case BLACKBOARD -> Pattern.compile("_").matcher(name).results().map(end -> name.substring(0, end.end()));
-            case CANVAS, MOODLE, BRIGHTSPACE -> Stream.empty();
-        };
+        return platform.prefixes(name);
     }
 
-    /// Splits `Ida Voss_70417` or `70417-ivoss`.
-    private Label withNumber() {
-        Matcher found = NUMBER.matcher(name);
-        return platform != Platform.NONE || !found.find() ? this
-                : new Label(platform, name.substring(0, found.start()) + name.substring(found.end()),
-                        found.group().replaceAll("\\D", ""));
-    }
-
-    /// Brightspace may put a group or a username before the student's name.
     List<String> names() {
-        return platform != Platform.BRIGHTSPACE ? List.of(name)
-                : Stream.concat(Stream.of(name), Stream.of(name.split(" - "))).distinct().toList();
+        return platform.names(name);
+    }
+
+    /// A name may lack a middle name, follow a group's, or be just `Participant`. A garbled one could be anyone's.
+    boolean resembles(Gradebook gradebook, Row student) {
+        return spellsACellWithItsNumber(student) || sharesAWordWith(gradebook, student);
+    }
+
+    /// As `Participant_7` does the cell `Participant 7`.
+    private boolean spellsACellWithItsNumber(Row student) {
+        return student.cells().stream().filter(cell -> cell.matches(".*\\p{L}{2}.?" + number))
+                .anyMatch(cell -> Table.key(name).endsWith(Table.key(cell.replaceAll("\\d", ""))));
+    }
+
+    private boolean sharesAWordWith(Gradebook gradebook, Row student) {
+        String ids = gradebook.table().knownIdColumns().stream().map(student::cell).map(id -> id.replaceFirst("@.*", ""))
+                .collect(Collectors.joining(" "));
+        return !Collections.disjoint(words(name), words(gradebook.name(student) + " " + ids));
+    }
+
+    static List<String> words(String text) {
+        return Stream.of(text.split("[-_.,\\s\\d]+")).map(Table::key).filter(word -> !word.isEmpty()).toList();
     }
 }

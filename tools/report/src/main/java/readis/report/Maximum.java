@@ -3,24 +3,15 @@ package readis.report;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// The points that a gradebook says an assignment is worth, and the conversion of marks to them for `--scale`.
 ///
 /// @param hasDecimalComma whether the gradebook writes `87,50`
 record Maximum(BigDecimal points, boolean hasDecimalComma) {
 
-    /// As Brightspace and Blackboard write it.
-    private static final Pattern IN_HEADING = Pattern.compile("(?:MaxPoints:|\\[Total Pts: )(\\d+(?:[.,]\\d+)?)");
-
-    /// Canvas has a row for the maximum, and Moodle's worksheet the column after the marks.
     static Optional<Maximum> of(Gradebook gradebook, int column) {
         Table table = gradebook.table();
-        Matcher heading = IN_HEADING.matcher(gradebook.heading(column));
-        boolean isNextColumn = table.isWorksheet() && table.distinctValues(column + 1) == 1 && table.isComplete(column + 1);
-        String text = heading.find() ? heading.group(1)
-                : isNextColumn ? table.rows().getFirst().cell(column + 1) : table.pointsPossible().cell(column);
+        String text = Platform.all().flatMap(platform -> platform.maximum(table, column).stream()).findFirst().orElse("");
         // The table's cells have lost the `,00` of whole numbers.
         boolean hasComma = gradebook.file().records(table.separator()).stream().flatMap(row -> row.getFields().stream())
                 .filter(cell -> cell.matches("\\d+[.,]\\d\\d")).findFirst().orElse(text).contains(",");

@@ -19,7 +19,7 @@ final class NameIndex {
     private final Map<String, List<Row>> otherIds;
     private final Map<String, List<Row>> names;
     private final Map<String, List<Row>> usernames;
-    /// The results of [#byUsername], which scans the whole roster.
+    /// The results of [#scanUsernames], which reads the whole roster.
     private final Map<String, List<Row>> guesses = new HashMap<>();
 
     NameIndex(Gradebook gradebook) {
@@ -33,21 +33,39 @@ final class NameIndex {
 
     /// The students that have this ID or name. More than one means that it is ambiguous.
     List<Row> students(Label label) {
-        return label.names().stream().flatMap(name -> {
-            String id = comparable(name);
-            return switch (label.platform()) {
-                case NONE -> Stream.of(knownIds.get(id), names.get(Table.key(name)), otherIds.get(id));
-                case BLACKBOARD -> Stream.of(knownIds.get(id), otherIds.get(id));
-                case CANVAS, MOODLE -> Stream.ofNullable(names.get(Table.key(name)));
-                case BRIGHTSPACE -> Stream.ofNullable(names.isEmpty() ? guesses.computeIfAbsent(name, this::byUsername)
-                        : names.get(Table.key(name)));
-            };
-        }).filter(found -> found != null && !found.isEmpty()).findFirst().orElse(List.of());
+        return label.names().stream().map(name -> label.platform().students(this, name)).reduce(NameIndex::firstFound)
+                .orElse(List.of());
     }
 
-    /// Brightspace's folders have only names, and its roster may have none. Ida Voss is then `ivoss` or `ida.voss`, but
-    /// ambiguous if another username could be hers too, such as `ivoss2`, `imvoss`, `voss2` or `idav`.
-    private List<Row> byUsername(String name) {
+    static List<Row> firstFound(List<Row> preferred, List<Row> others) {
+        return preferred.isEmpty() ? others : preferred;
+    }
+
+    /// In the columns whose headings say that they hold IDs.
+    List<Row> byKnownId(String id) {
+        return knownIds.getOrDefault(comparable(id), List.of());
+    }
+
+    /// In the columns whose cells look like IDs.
+    List<Row> byOtherId(String id) {
+        return otherIds.getOrDefault(comparable(id), List.of());
+    }
+
+    List<Row> byName(String name) {
+        return names.getOrDefault(Table.key(name), List.of());
+    }
+
+    boolean hasNames() {
+        return !names.isEmpty();
+    }
+
+    /// Ida Voss is `ivoss` or `ida.voss`, but ambiguous if another username could be hers too, such as `ivoss2`, `imvoss`,
+    /// `voss2` or `idav`.
+    List<Row> byUsernameThatSpells(String name) {
+        return guesses.computeIfAbsent(name, this::scanUsernames);
+    }
+
+    private List<Row> scanUsernames(String name) {
         List<String> words = Stream.of(name.split(" ")).map(Table::key).toList();
         if (words.size() < 2 || words.contains("")) {
             return List.of();

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import readis.report.ExportName.Platform;
 import readis.report.Table.Row;
 
 /// The column of a [Gradebook] that has the most of the labels that are not just a student. It usually holds the teams.
@@ -32,31 +31,47 @@ record OtherColumn(List<Column> best, boolean holdsTeams, boolean isDisputed) {
             return label.names().stream().filter(name -> rows.containsKey(Table.key(name))).findFirst().map(name -> {
                 List<Row> similar = rows.get(Table.key(name));
                 List<Row> exact = similar.stream().filter(row -> row.cell(number).equalsIgnoreCase(name)).toList();
-                return exact.isEmpty() || label.platform() == Platform.CANVAS ? similar : exact;
+                return exact.isEmpty() || !label.platform().keepsPunctuation() ? similar : exact;
             }).orElse(List.of());
         }
     }
 
-    /// One submission by a tutor must not give its mark to all rows that name the tutor. So the column must have most
-    /// labels, unless its heading says that it has the groups, or Canvas confirms it with the number of one member.
     static OtherColumn of(Gradebook gradebook, NameIndex index, List<Column> columns, List<Label> labels) {
         List<Label> rest = labels.stream().filter(one -> index.students(one).isEmpty() || one.names().size() > 1).toList();
-        TreeMap<Long, List<Column>> ranked = columns.stream().collect(Collectors.groupingBy(column -> {
-            boolean isGroup = gradebook.table().isCalledGroup(column.number());
-            List<Label> hits = rest.stream().filter(label -> !column.find(label).isEmpty()
-                    && (isGroup || !column.find(label).equals(index.students(label)))).toList();
-            long confirmed = hits.stream().filter(label -> label.platform() == Platform.CANVAS
-                    && column.find(label).stream().anyMatch(row -> row.cells().contains(label.number()))).count();
-            boolean counts = isGroup || confirmed == hits.size() || hits.size() > labels.size() - rest.size();
-            return counts ? hits.size() + confirmed : 0;
-        }, TreeMap::new, Collectors.toList()));
+        TreeMap<Long, List<Column>> ranked = columns.stream().collect(Collectors.groupingBy(
+                column -> rank(gradebook, index, column, rest, labels.size() - rest.size()), TreeMap::new,
+                Collectors.toList()));
         List<Column> best = ranked.lastKey() == 0 ? List.of() : ranked.lastEntry().getValue();
-        // A platform names a submission after a student or a group, but any other folder may be called `late` or `ida`.
-        boolean holdsTeams = best.stream().anyMatch(column -> gradebook.table().isCalledGroup(column.number())
-                || (gradebook.mayHoldGroups(column.number()) && labels.stream()
-                        .noneMatch(label -> label.platform() == Platform.NONE && !column.find(label).isEmpty())));
-        return new OtherColumn(best, holdsTeams,
+        return new OtherColumn(best, best.stream().anyMatch(column -> holdsTeams(gradebook, column, labels)),
                 best.stream().map(column -> rest.stream().map(column::find).toList()).distinct().count() > 1);
+    }
+
+    /// One submission by a tutor must not give its mark to all rows that name the tutor. So the column must have most
+    /// labels, unless its heading says that it has the groups, or the number of a member confirms each.
+    ///
+    /// @param rest the labels that are not just a student
+    /// @param individuals how many other labels there are
+    private static long rank(Gradebook gradebook, NameIndex index, Column column, List<Label> rest, int individuals) {
+        boolean isGroup = gradebook.table().isCalledGroup(column.number());
+        List<Label> hits = rest.stream().filter(label -> !column.find(label).isEmpty())
+                .filter(label -> isGroup || !column.find(label).equals(index.students(label))).toList();
+        long confirmed = hits.stream().filter(label -> hasNumberOfAMember(column, label)).count();
+        boolean counts = isGroup || confirmed == hits.size() || hits.size() > individuals;
+        return counts ? hits.size() + confirmed : 0;
+    }
+
+    private static boolean hasNumberOfAMember(Column column, Label label) {
+        return label.platform().numbersTeamsByMember()
+                && column.find(label).stream().anyMatch(row -> row.cells().contains(label.number()));
+    }
+
+    /// The heading must say so, unless a platform has written every name that is found in the column.
+    private static boolean holdsTeams(Gradebook gradebook, Column column, List<Label> labels) {
+        if (gradebook.table().isCalledGroup(column.number())) {
+            return true;
+        }
+        return gradebook.mayHoldGroups(column.number()) && labels.stream().filter(label -> !column.find(label).isEmpty())
+                .allMatch(label -> label.platform().namesOnlySubmitters());
     }
 
     List<Row> find(Label label) {

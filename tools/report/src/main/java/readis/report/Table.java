@@ -21,8 +21,6 @@ record Table(char separator, List<String> headings, Row pointsPossible, List<Row
     private static final String NAME_COLUMN = "student|(student|full|first|last|given|family|sur|vor|nach)?name";
     /// `Team`, `group_name`, `Gruppe` or `Project group`, but not `Group project`.
     private static final String GROUP_COLUMN = "\\p{L}*(team|gr[oue]+p|гр[уо]п)\\p{L}{0,2}(name|id|n[or]|number)?";
-    /// `Participant 1042` in any language, but not `user1042` or `S1042`.
-    private static final String PARTICIPANT = "[\\p{L}&&\\P{Ll}][^\\p{Lu}\\d]\\D*\\d+";
     /// Canvas puts these rows below the headings.
     private static final String NOT_A_STUDENT = "pointspossible|manualposting.*|muted";
     private static final Row NO_ROW = new Row(0, List.of());
@@ -98,12 +96,6 @@ record Table(char separator, List<String> headings, Row pointsPossible, List<Row
 
     boolean isCalled(int column, String regex) {
         return key(headings.get(column)).matches(regex);
-    }
-
-    /// Moodle's grading worksheet starts with the participants' numbers. Their names follow, unless marking is anonymous.
-    boolean isWorksheet() {
-        return mostly(0, PARTICIPANT) && !isCalledGroup(0)
-                && cells(0).map(cell -> cell.replaceAll("\\d", "")).distinct().count() == 1;
     }
 
     Stream<Integer> columns() {

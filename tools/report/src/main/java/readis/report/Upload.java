@@ -22,11 +22,6 @@ import readis.report.Table.Row;
 /// @param fullMark the grader's maximum; 0 if it has not been stated
 record Upload(Gradebook gradebook, int column, Path file, int fullMark, boolean scales) {
 
-    /// What Canvas, Brightspace and Blackboard append to an assignment's title in a heading.
-    private static final String AFTER_TITLE = " \\(\\d+\\)$| Points Grade( <.*>)?$| \\[Total Pts: .*";
-    /// A heading of Moodle's gradebook or of Blackboard's, and what that platform exports for a student without a mark.
-    private static final String NO_MARK = "(.*\\(Real\\)|.*: .* \\(\\D+\\))=-|.*\\[Total Pts: .*=Needs Grading";
-
     /// Checks the column before anyone is graded, and deletes the upload of an earlier run.
     ///
     /// @param isUsed whether a column tells who a student is
@@ -40,10 +35,11 @@ record Upload(Gradebook gradebook, int column, Path file, int fullMark, boolean 
         }
         Files.deleteIfExists(file);
         int column = column(gradebook, heading.strip());
-        String points = gradebook.table().pointsPossible().cell(column);
-        if (isUsed.test(column) || points.matches("\\D+")) {
-            throw new IOException(Report.printable("the column '%s' %s. Give --column the assignment's heading".formatted(
-                    gradebook.heading(column), isUsed.test(column) ? "tells who the students are" : "is marked " + points)));
+        Optional<String> objection = isUsed.test(column) ? Optional.of("tells who the students are")
+                : Canvas.readOnlyRemark(gradebook.table(), column).map(remark -> "is marked " + remark);
+        if (objection.isPresent()) {
+            throw new IOException(Report.printable("the column '%s' %s. Give --column the assignment's heading"
+                    .formatted(gradebook.heading(column), objection.get())));
         }
         return new Upload(gradebook, column, file, 0, false);
     }
@@ -63,7 +59,7 @@ record Upload(Gradebook gradebook, int column, Path file, int fullMark, boolean 
     private static int column(Gradebook gradebook, String wanted) throws IOException {
         Table table = gradebook.table();
         List<Integer> columns = Stream.<Predicate<String>>of(wanted::equals, wanted::equalsIgnoreCase,
-                        heading -> heading.replaceFirst(AFTER_TITLE, "").equalsIgnoreCase(wanted))
+                        heading -> Platform.all().anyMatch(platform -> platform.title(heading).equalsIgnoreCase(wanted)))
                 .map(fits -> table.columns().filter(column -> fits.test(gradebook.heading(column))).toList())
                 .filter(found -> !found.isEmpty() && !wanted.isEmpty()).findFirst().orElse(List.of());
         if (columns.size() == 1) {
@@ -92,7 +88,7 @@ record Upload(Gradebook gradebook, int column, Path file, int fullMark, boolean 
             Optional<Marks> marks = row.work().map(graded::get).filter(Marks::exist);
             String mark = marks.map(Marks::score).map(score -> scale.map(maximum -> maximum.scale(score, fullMark))
                     .orElse(score.toString())).orElse("");
-            boolean isBlank = old.isEmpty() || (gradebook.heading(column) + "=" + old).matches(NO_MARK);
+            boolean isBlank = isBlank(old);
             if (marks.isPresent() && (isBlank || number(old).isPresent())) {
                 written.add(marks.get());
                 if (old.isEmpty()) {
@@ -112,5 +108,9 @@ record Upload(Gradebook gradebook, int column, Path file, int fullMark, boolean 
                 gradebook.table().rows().size(), gradebook.heading(column),
                 written.isEmpty() || scales ? "" : ". The full mark is " + written.getFirst().maxScore()));
         warning().ifPresent(out);
+    }
+
+    private boolean isBlank(String cell) {
+        return cell.isEmpty() || Platform.all().anyMatch(platform -> platform.meansNoMark(gradebook.heading(column), cell));
     }
 }

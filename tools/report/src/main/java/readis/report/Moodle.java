@@ -1,0 +1,80 @@
+package readis.report;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import readis.report.Table.Row;
+
+/// Moodle exports a folder per kind of submission, or single files with the folder's name as a prefix. The number is the
+/// participant's in this assignment, or the team's:
+///
+///     Ada Lovelace_1042_assignsubmission_file/
+///     Ada Lovelace_1042_assignsubmission_onlinetext/
+record Moodle() implements Platform {
+
+    private static final Pattern NAME =
+            Pattern.compile("(?<owner>(?<person>.+?)(?:_(?<number>\\d+))?)_assignsubmission_[a-z]+_?(?<file>.*)");
+    /// `Participant 1042` in any language, but not `user1042` or `S1042`.
+    private static final String PARTICIPANT = "[\\p{L}&&\\P{Ll}][^\\p{Lu}\\d]\\D*\\d+";
+    /// `Assignment: Lab 9 (Real)`, which is a heading of the gradebook and not of a worksheet.
+    private static final String GRADEBOOK_HEADING = ".*\\(Real\\)|.*: .* \\(\\D+\\)";
+
+    @Override
+    public Optional<ExportName> parse(String name) {
+        Matcher parts = NAME.matcher(name);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(new ExportName(this, parts.group("person"), Objects.toString(parts.group("number"), ""), "",
+                parts.group("owner") + "_assignsubmission_file", parts.group("file")));
+    }
+
+    @Override
+    public boolean holdsUploads(String folder) {
+        return !folder.matches(".*_assignsubmission_(?!file).*");
+    }
+
+    /// With anonymous marking, every folder is called `Participant`.
+    static boolean seemAnonymous(List<Label> labels) {
+        return labels.stream()
+                .allMatch(label -> label.platform() instanceof Moodle && label.name().equals(labels.getFirst().name()));
+    }
+
+    @Override
+    public Match matchByName(Gradebook gradebook, Row student, boolean rosterHasNumbers) {
+        Match match = Match.of(List.of(student), Match.BY_NAME);
+        return rosterHasNumbers ? match.but("the numbers differ, so the worksheet may be another assignment's.") : match;
+    }
+
+    /// A grading worksheet starts with the participants' numbers. Their names follow, unless marking is anonymous.
+    static boolean isWorksheet(Table table) {
+        return table.mostly(0, PARTICIPANT) && !table.isCalledGroup(0)
+                && table.cells(0).map(cell -> cell.replaceAll("\\d", "")).distinct().count() == 1;
+    }
+
+    @Override
+    public boolean exportsNumbersIn(Gradebook gradebook, int column) {
+        return gradebook.table().isCalled(column, "identifier") || (column == 0 && isWorksheet(gradebook.table()));
+    }
+
+    @Override
+    public boolean areStudentsNumbers(Gradebook gradebook, Map<Label, Row> rows) {
+        return new MoodleNumbers(gradebook, rows).cannotBeTeams();
+    }
+
+    /// A worksheet repeats the maximum in the column after the marks.
+    @Override
+    public Optional<String> maximum(Table table, int column) {
+        int next = column + 1;
+        boolean isStated = isWorksheet(table) && table.distinctValues(next) == 1 && table.isComplete(next);
+        return isStated ? table.cells(next).findFirst() : Optional.empty();
+    }
+
+    @Override
+    public boolean meansNoMark(String heading, String cell) {
+        return heading.matches(GRADEBOOK_HEADING) && cell.equals("-");
+    }
+}
