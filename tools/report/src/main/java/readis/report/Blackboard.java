@@ -19,6 +19,9 @@ record Blackboard() implements Platform {
     private static final Pattern UNDERSCORE = Pattern.compile("_");
     /// In a heading such as `Lab 9 [Total Pts: 100 Score] |2730988`.
     private static final Pattern MAXIMUM = Pattern.compile("\\[Total Pts: (\\d+(?:[.,]\\d+)?)");
+    private static final Pattern DISPLAY = Pattern.compile("\\[Total Pts: [\\d.,]+ ([^\\]]+)]");
+    /// After another attempt, the earlier mark follows in parentheses.
+    private static final Pattern NEEDS_GRADING = Pattern.compile("^Needs Grading ?(?:\\((.*)\\))?$");
 
     @Override
     public Optional<ExportName> parse(String name) {
@@ -57,7 +60,13 @@ record Blackboard() implements Platform {
     }
 
     @Override
-    public boolean meansNoMark(String heading, String cell) {
-        return heading.contains("[Total Pts: ") && cell.equals("Needs Grading");
+    public Optional<String> otherDisplay(String heading) {
+        return DISPLAY.matcher(heading).results().map(found -> found.group(1)).filter(display -> !display.equals("Score"))
+                .findFirst();
+    }
+
+    @Override
+    public String mark(String cell) {
+        return NEEDS_GRADING.matcher(cell).replaceFirst("$1");
     }
 }

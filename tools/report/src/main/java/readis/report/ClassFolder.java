@@ -5,11 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import readis.report.Attempt.Doubt;
 import readis.report.Student.Part;
 
 /// Assigns the entries of a class's folder to students.
@@ -27,6 +30,9 @@ public final class ClassFolder {
 
     private final List<ClassEntry> entries;
     private final Map<String, Student> students = new TreeMap<>();
+    /// By the student's encoded name, as is the next.
+    private final Map<String, ExportName> exportNames = new HashMap<>();
+    private final Map<String, Doubt> doubts = new HashMap<>();
 
     private ClassFolder(List<ClassEntry> entries) {
         this.entries = new ArrayList<>(entries);
@@ -36,9 +42,13 @@ public final class ClassFolder {
     ///
     /// @throws IOException with a message for the instructor
     public static List<Student> students(Path folder, LooseFiles looseFiles) throws IOException {
+        return read(folder, looseFiles).students();
+    }
+
+    static ClassFolder read(Path folder, LooseFiles looseFiles) throws IOException {
         if (!Files.isDirectory(folder)) {
-            throw new IOException("there is no folder %s. --class takes one with a folder or zip per student, such as an "
-                    .formatted(folder) + "unpacked export");
+            throw new IOException("there is no folder or zip %s. --class takes the course platform's zip, or a folder with "
+                    .formatted(folder) + "a folder or zip per student");
         }
         ClassFolder all = new ClassFolder(ClassEntry.list(folder));
         all.takeExports();
@@ -47,61 +57,60 @@ public final class ClassFolder {
         if (all.students.isEmpty()) {
             throw new IOException(folder + " has no submissions");
         }
-        return List.copyOf(all.students.values());
+        return all;
     }
 
-    private record Exported(ClassEntry entry, ExportName name) {
+    List<Student> students() {
+        return List.copyOf(students.values());
+    }
 
-        boolean isPackage() {
-            return FileNames.isZip(name.file())
-                    || (Files.isDirectory(entry.path()) && name.platform().holdsUploads(entry.encodedStudent()));
-        }
+    /// The name of one of the student's files, if a course platform has exported them.
+    Optional<ExportName> exportName(Student student) {
+        return Optional.ofNullable(exportNames.get(student.encodedName()));
+    }
+
+    /// Why the files that are graded may not be the ones that the student meant.
+    Optional<Doubt> doubt(Student student) {
+        return Optional.ofNullable(doubts.get(student.encodedName()));
     }
 
     private void takeExports() throws IOException {
-        Map<String, List<Exported>> groups = new LinkedHashMap<>();
+        Map<String, List<ExportedFile>> groups = new LinkedHashMap<>();
         for (ClassEntry entry : entries) {
-            ExportName.parse(ClassEntry.encodedName(entry.path())).ifPresent(name ->
-                    groups.computeIfAbsent(name.owner(), _ -> new ArrayList<>()).add(new Exported(entry, name)));
+            ExportName.of(entry.path()).ifPresent(name ->
+                    groups.computeIfAbsent(name.owner(), _ -> new ArrayList<>()).add(new ExportedFile(entry, name)));
         }
         if (onlyImitateAPlatform(List.copyOf(groups.values()))) {
             return;
         }
-        for (List<Exported> group : groups.values()) {
+        for (List<ExportedFile> group : groups.values()) {
             group.forEach(file -> entries.remove(file.entry()));
-            add(student(group));
+            add(group.getFirst().name().platform().gradedAttempt(group));
         }
         entries.removeIf(entry -> groups.values().stream()
                 .anyMatch(group -> group.getFirst().name().platform().isIndex(entry.encodedStudent())));
     }
 
     /// A class of one student with several zips or folders is more likely to be several students.
-    private static boolean onlyImitateAPlatform(List<List<Exported>> groups) {
+    private static boolean onlyImitateAPlatform(List<List<ExportedFile>> groups) {
         return groups.size() == 1 && groups.getFirst().getFirst().name().platform().isEasilyImitated()
-                && groups.getFirst().stream().filter(Exported::isPackage).count() > 1;
+                && groups.getFirst().stream().filter(ExportedFile::isPackage).count() > 1;
     }
 
-    /// The last attempt that has source files counts, because students hand in their report afterwards.
-    private static Student student(List<Exported> group) {
-        TreeMap<String, List<Exported>> attempts = new TreeMap<>();
-        group.forEach(file -> attempts.computeIfAbsent(file.name().attempt(), _ -> new ArrayList<>()).add(file));
-        String last = attempts.descendingKeySet().stream().filter(time -> attempts.size() == 1 || attempts.get(time).stream()
-                .anyMatch(file -> SubmittedFiles.hasSources(file.entry().path()))).findFirst().orElse(attempts.lastKey());
-        List<Exported> files = attempts.remove(last);
-        List<String> notes = attempts.keySet().stream().map(time -> "Ignored the attempt of %s: %s, of %s, was graded."
-                .formatted(time, attempts.higherKey(last) == null ? "the last one" : "the last one with source files", last))
-                .toList();
-        List<Exported> packages = files.stream().filter(Exported::isPackage).toList();
+    private void add(Attempt attempt) throws IOException {
+        List<ExportedFile> files = attempt.files();
+        List<ExportedFile> packages = files.stream().filter(ExportedFile::isPackage).toList();
         String name = packages.size() == 1 ? packages.getFirst().entry().encodedStudent() : files.getFirst().name().label();
-        return new Student(name, files.stream().map(file -> part(file, files)).toList(), notes);
+        add(new Student(name, files.stream().map(file -> part(file, files)).toList(), attempt.notes()));
+        exportNames.put(name, files.getFirst().name());
+        attempt.doubt().ifPresent(doubt -> doubts.put(name, doubt));
     }
 
     /// Gives a file its original name, unless another has the same.
-    private static Part part(Exported file, List<Exported> all) {
-        String original = file.name().originalName();
-        boolean isUnique = all.stream().filter(other -> other.name().originalName().equals(original)).count() == 1;
-        return isUnique && !original.isEmpty() ? new Part(file.entry().path(), FileNames.decode(original))
-                : Part.of(file.entry().path());
+    private static Part part(ExportedFile file, List<ExportedFile> all) {
+        String original = file.originalName();
+        boolean isUnique = all.stream().filter(other -> other.originalName().equals(original)).count() == 1;
+        return isUnique && !original.isEmpty() ? new Part(file.entry().path(), original) : Part.of(file.entry().path());
     }
 
     private void takeLoose(LooseFiles looseFiles) throws IOException {

@@ -16,6 +16,9 @@ public final class ClassList {
     /// @param problem why this member has no submission, or this submission no member
     record Row(String encodedId, String name, Optional<Table.Row> member, Optional<Student> work, Optional<String> problem) {
 
+        /// What precedes the name of a submission that is no student's.
+        static final String UNMATCHED = "unmatched ";
+
         /// A row that is not from a roster.
         static Row of(String encodedId, Optional<Student> work, Optional<String> problem) {
             return new Row(encodedId, "", Optional.empty(), work, problem);
@@ -30,15 +33,28 @@ public final class ClassList {
         }
     }
 
+    /// What a run grades.
+    ///
+    /// @param columns the heading of each item's column, such as `task_1`
+    /// @param suite that of the cards' [Report], unless the columns tell it
+    public record Work(List<String> columns, int fullMark, Optional<String> suite) {
+    }
+
+    final ClassFolder folder;
     final List<Row> rows;
     /// Empty without a roster.
     final Optional<Matching> matching;
     final Optional<Upload> upload;
+    /// The run that this one continues.
+    final Optional<EarlierRun> earlier;
 
-    private ClassList(List<Row> rows, Optional<Matching> matching, Optional<Upload> upload) {
+    private ClassList(ClassFolder folder, List<Row> rows, Optional<Matching> matching, Optional<Upload> upload,
+            Optional<EarlierRun> earlier) {
+        this.folder = folder;
         this.rows = rows;
         this.matching = matching;
         this.upload = upload;
+        this.earlier = earlier;
     }
 
     /// As the other `read`, for a run that writes no file for the course platform.
@@ -47,27 +63,32 @@ public final class ClassList {
         return read(folder, looseFiles, roster, Optional.empty(), results);
     }
 
-    /// Finds the students in `folder`, and matches them with the roster if there is one.
+    /// Finds the students in `folder`, and matches them with the roster if there is one. It changes no file.
     ///
     /// @param column the heading of the roster's column for the marks, which are written into a copy of the roster
     /// @param results where the cards will go
     /// @throws IOException with a message for the instructor
     public static ClassList read(Path folder, ClassFolder.LooseFiles looseFiles, Optional<Path> roster,
             Optional<String> column, Path results) throws IOException {
-        List<Student> students = ClassFolder.students(folder, looseFiles);
+        ResultsFolder output = new ResultsFolder(results);
+        output.requireOnlyOwnFiles();
+        ClassFolder submitted = ClassFolder.read(folder, looseFiles);
+        List<Student> students = submitted.students();
         if (results.toAbsolutePath().normalize().startsWith(folder.toAbsolutePath().normalize())) {
             throw new IOException("the results would be inside %s. Choose another folder with --results".formatted(folder));
         }
         if (roster.isEmpty()) {
-            return new ClassList(students.stream().map(student -> Row.of(student.encodedName(), Optional.of(student),
-                    Optional.empty())).toList(), Optional.empty(), Optional.empty());
+            List<Row> rows = students.stream()
+                    .map(student -> Row.of(student.encodedName(), Optional.of(student), Optional.empty())).toList();
+            return new ClassList(submitted, rows, Optional.empty(), Optional.empty(), Optional.empty());
         }
         Path file = roster.get().toAbsolutePath().normalize();
         Gradebook gradebook = Gradebook.read(roster.get());
         Matching matching = new Matching(gradebook, students.stream().filter(student ->
                 !student.parts().getFirst().path().toAbsolutePath().normalize().equals(file)).toList());
-        return new ClassList(matching.rows(), Optional.of(matching), column.isEmpty() ? Optional.empty()
-                : Optional.of(Upload.prepare(roster.get(), gradebook, column.get(), matching::isUsed, results)));
+        Optional<Upload> upload = column.isEmpty() ? Optional.empty()
+                : Optional.of(Upload.prepare(roster.get(), gradebook, column.get(), matching::isUsed, output));
+        return new ClassList(submitted, matching.rows(), Optional.of(matching), upload, Optional.empty());
     }
 
     /// States the grader's maximum, so that the run can warn at once if the roster has another.
@@ -75,6 +96,15 @@ public final class ClassList {
     /// @param scales whether the upload's marks are converted to the roster's maximum
     /// @throws IOException with a message for the instructor
     public ClassList outOf(int fullMark, boolean scales) throws IOException {
-        return upload.isEmpty() ? this : new ClassList(rows, matching, Optional.of(upload.get().outOf(fullMark, scales)));
+        return upload.isEmpty() ? this
+                : new ClassList(folder, rows, matching, Optional.of(upload.get().outOf(fullMark, scales)), earlier);
+    }
+
+    /// Makes the run continue the one in `results`, instead of replacing it.
+    ///
+    /// @throws IOException with a message for the instructor, unless that is a run of the same work and the same class
+    ClassList continuing(Path results, Work work) throws IOException {
+        return new ClassList(folder, rows, matching, upload,
+                Optional.of(EarlierRun.read(new ResultsFolder(results), work, rows, matching.isPresent())));
     }
 }

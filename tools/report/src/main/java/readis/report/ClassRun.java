@@ -1,28 +1,16 @@
 package readis.report;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import readis.report.ClassList.Row;
+import readis.report.GradeSheet.Line;
 
-/// Grades the students of a [ClassList], prints a line each, and writes `cards/STUDENT/`, `grades.csv` and the
-/// [Upload], if there is one, into `results`.
+/// Grades the students of a [ClassList], prints a line each, and writes `cards/STUDENT/`, `grades.csv` and the files for the
+/// course platform into `results`. Nothing there changes before the last student is graded.
 ///
 /// @param columns the heading of each item's column, such as `task_1`
 public record ClassRun(List<String> columns, long seed, Path results, Consumer<String> out) {
@@ -30,7 +18,14 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
     /// One student's result, with one number of `points` per column.
     ///
     /// @param notes the skipped files, and why points were lost other than by a failed test
-    public record Marks(List<Integer> points, int maxScore, String status, List<String> notes) {
+    /// @param causes why points were lost other than by a failed test, in words that are the same for all students who
+    ///     have the same fault
+    public record Marks(List<Integer> points, int maxScore, String status, List<String> notes, List<String> causes) {
+
+        /// For a result in which every note is a cause.
+        public Marks(List<Integer> points, int maxScore, String status, List<String> notes) {
+            this(points, maxScore, status, notes, notes);
+        }
 
         /// For a student who is missing or could not be graded, which is not the same as 0 points.
         static Marks none(String status, List<String> notes) {
@@ -53,7 +48,8 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
 
     public interface Grader {
 
-        /// Grades one student, and writes the card into the folder `card`.
+        /// Grades one student, and writes the card into the folder `card`. That folder is moved afterwards, so the card
+        /// must name its other files without a path.
         ///
         /// @throws IOException with the reason why the student is not graded
         Marks grade(Student student, Path card) throws IOException;
@@ -62,87 +58,104 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
     /// Returns whether every submission has a score and a student, and the set-up is not suspect. The order of lines and
     /// rows does not depend on `jobs`.
     public boolean run(ClassList list, int jobs, Grader grader) throws IOException {
-        List<Row> rows = list.rows;
-        GradeSheet sheet = new GradeSheet(columns, seed, list.matching.isPresent());
-        Path cards = Files.createDirectories(results.resolve("cards"));
+        ResultsFolder folder = new ResultsFolder(results);
+        folder.requireOnlyOwnFiles();
+        boolean hasEarlierRun = Files.exists(folder.sheet());
+        Folders.delete(folder.pending().path());
+        Files.createDirectories(folder.pending().cards());
+        if (hasEarlierRun && list.earlier.isEmpty()) {
+            println("This run replaces the one in %s when it ends. To continue that one instead, stop now and add --regrade."
+                    .formatted(results));
+        }
         list.matching.ifPresent(matching -> println(matching.summary()));
         list.upload.flatMap(Upload::warning).ifPresent(this::println);
-        Map<Student, Marks> marks = new HashMap<>();
-        try (ExecutorService workers = Executors.newFixedThreadPool(Math.min(jobs, rows.size()))) {
-            Map<Student, Future<Marks>> pending = submit(rows, cards, grader, workers);
-            for (int i = 0; i < rows.size() && !Thread.currentThread().isInterrupted(); i++) {
-                Row row = rows.get(i);
-                out.accept("[%s/%s] %-40s ".formatted(i + 1, rows.size(), row.label()));
-                Marks result = row.work().map(work -> await(pending.get(work))).orElse(Marks.none("missing", List.of()));
-                row.work().ifPresent(work -> marks.put(work, result));
-                sheet.add(row, result);
-                println(result.text());
-            }
-        }
-        sheet.write(results);
-        rows.forEach(row -> row.problem().ifPresent(problem ->
-                println((row.work().isEmpty() ? "missing " : "") + row.label() + ": " + problem)));
-        Optional<String> advice = list.matching.flatMap(Matching::advice);
-        Stream.concat(list.matching.stream().flatMap(Matching::doubts), advice.stream()).forEach(this::println);
-        println("written: %s, and a card per student in %s".formatted(results.resolve(GradeSheet.FILE), cards));
-        if (isSetUpSuspect(marks.values())) {
-            println("No submission works, so the set-up is suspect and no upload was written. Fix it, and run this again.");
+        List<Outcome> outcomes = new GradingJobs(list, folder.pending(), grader, out).run(jobs);
+        boolean isInterrupted = Thread.currentThread().isInterrupted();
+        if (isInterrupted && hasEarlierRun) {
+            Folders.delete(folder.pending().path());
+            println("The run was interrupted, so the earlier one in %s is unchanged.".formatted(results));
             return false;
         }
-        if (list.upload.isPresent()) {
-            list.upload.get().write(rows, marks, this::println);
-        }
-        return advice.isEmpty() && !Thread.currentThread().isInterrupted() && marks.values().stream().allMatch(Marks::exist);
+        printProblems(list, outcomes);
+        boolean isAccepted = conclude(list, outcomes, folder);
+        return isAccepted && !isInterrupted && list.matching.flatMap(Matching::advice).isEmpty()
+                && submissions(outcomes).stream().allMatch(Marks::exist);
     }
 
-    /// Whether several submissions all got nothing, either all without being tested or most with the same note. It prints
-    /// what most of a class failed with, also if some student's code survives the fault and earns points.
-    private boolean isSetUpSuspect(Collection<Marks> all) {
-        Map<String, Long> counts = all.stream().filter(marks -> marks.score() == 0).flatMap(marks -> marks.notes().stream()
-                .distinct()).collect(Collectors.groupingBy(note -> note, TreeMap::new, Collectors.counting()));
-        long most = counts.values().stream().max(Long::compare).orElse(0L);
-        boolean isSuspect = all.size() > 1 && all.stream().allMatch(marks -> marks.score() == 0)
-                && (2 * most > all.size() || all.stream().noneMatch(marks -> marks.status().equals("graded")));
-        counts.keySet().stream().filter(note -> counts.get(note) == most && (isSuspect || 2 * most > all.size())).limit(3)
-                .forEach(note -> println("%s of %s submissions got no points, with: %s".formatted(most, all.size(), note)));
-        return isSuspect;
+    private void printProblems(ClassList list, List<Outcome> outcomes) {
+        for (Outcome outcome : outcomes) {
+            ClassList.Row row = outcome.row();
+            row.problem().filter(_ -> outcome.kept().isEmpty()).ifPresent(problem ->
+                    println((row.work().isEmpty() ? "missing " : "") + row.label() + ": " + problem));
+        }
+        list.matching.stream().flatMap(Matching::doubts).forEach(this::println);
+        list.rows.forEach(row -> row.work().flatMap(list.folder::doubt).ifPresent(doubt ->
+                println("check %s: %s".formatted(row.id(), doubt.text()))));
+        list.matching.flatMap(Matching::advice).ifPresent(this::println);
+    }
+
+    /// Writes the results, and returns false if the set-up is suspect.
+    private boolean conclude(ClassList list, List<Outcome> outcomes, ResultsFolder folder) throws IOException {
+        CommonCause common = CommonCause.of(submissions(outcomes));
+        if (list.upload.isPresent()) {
+            Files.deleteIfExists(list.upload.get().file());
+        }
+        // If such zeros became the earlier scores, the next run would replace every adjusted mark.
+        boolean staysPending = common.makesSetUpSuspect() && list.earlier.isPresent();
+        ResultsFolder written = staysPending ? folder.pending() : folder;
+        if (!staysPending) {
+            replaceCards(list, outcomes, folder);
+        }
+        sheet(list, outcomes).write(written.path());
+        println("written: %s, and a card per student in %s".formatted(written.sheet(), written.cards()));
+        common.lines().forEach(this::println);
+        if (common.makesSetUpSuspect()) {
+            println("All submissions fail for one cause, so the set-up is suspect and no upload was written."
+                    + (staysPending ? " The earlier run's rows and cards are unchanged." : ""));
+            println("If the set-up is at fault, fix it and run this again. If the submissions are, their marks are in %s."
+                    .formatted(written.sheet()));
+        } else {
+            if (list.upload.isPresent()) {
+                list.upload.get().write(outcomes, this::println);
+            }
+            new ReturnedCards(list, folder, this::println).write(outcomes);
+        }
+        if (!staysPending) {
+            Folders.delete(folder.pending().path());
+        }
+        return !common.makesSetUpSuspect();
+    }
+
+    private static void replaceCards(ClassList list, List<Outcome> outcomes, ResultsFolder folder) throws IOException {
+        Files.deleteIfExists(folder.returnedCards());
+        Files.createDirectories(folder.cards());
+        for (Line line : list.earlier.map(EarlierRun::superseded).orElse(List.of())) {
+            folder.deleteCard(line.encodedId());
+        }
+        for (Outcome outcome : outcomes) {
+            if (outcome.kept().isEmpty()) {
+                folder.replaceCard(outcome.row().encodedId());
+            }
+        }
+    }
+
+    private GradeSheet sheet(ClassList list, List<Outcome> outcomes) {
+        GradeSheet sheet = new GradeSheet(columns, seed, list.matching.isPresent());
+        for (Outcome outcome : outcomes) {
+            outcome.kept().ifPresentOrElse(sheet::add, () -> sheet.add(outcome.row(), outcome.marks()));
+        }
+        list.earlier.ifPresent(earlier -> earlier.others().forEach(sheet::add));
+        return sheet;
+    }
+
+    /// The result of each submission. A team's counts once.
+    private static List<Marks> submissions(List<Outcome> outcomes) {
+        Map<Student, Marks> marks = new LinkedHashMap<>();
+        outcomes.forEach(outcome -> outcome.row().work().ifPresent(work -> marks.put(work, outcome.marks())));
+        return List.copyOf(marks.values());
     }
 
     private void println(String line) {
         out.accept(Report.printable(line) + "\n");
-    }
-
-    /// A team's work is graded once, so that its members get the same mark even if the code is random.
-    private static Map<Student, Future<Marks>> submit(List<Row> rows, Path cards, Grader grader, ExecutorService workers)
-            throws IOException {
-        Map<Student, List<Path>> folders = new LinkedHashMap<>();
-        for (Row row : rows) {
-            // An ID from a roster may be any text, so it is kept from naming another folder.
-            Path card = Path.of(URI.create(cards.toUri() + row.encodedId().replaceAll("%2F|%00|^\\.", "_")));
-            ReportFiles.delete(card);
-            row.work().ifPresent(work -> folders.computeIfAbsent(work, _ -> new ArrayList<>()).add(card));
-        }
-        Map<Student, Future<Marks>> pending = new HashMap<>();
-        folders.forEach((work, team) -> pending.put(work, workers.submit(() -> {
-            Marks marks = grader.grade(work, team.getFirst());
-            for (Path card : team.subList(1, team.size())) {
-                ReportFiles.copy(team.getFirst(), card);
-            }
-            return marks;
-        })));
-        return pending;
-    }
-
-    private static Marks await(Future<Marks> pending) {
-        try {
-            return pending.get();
-        } catch (ExecutionException failed) {
-            Throwable cause = failed.getCause();
-            return Marks.none(GradeSheet.NOT_GRADED,
-                    List.of(cause instanceof IOException && cause.getMessage() != null ? cause.getMessage() : "" + cause));
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return Marks.none(GradeSheet.NOT_GRADED, List.of("the run was interrupted"));
-        }
     }
 }

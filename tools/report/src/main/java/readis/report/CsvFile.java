@@ -8,24 +8,29 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/// A CSV file in any of the encodings that spreadsheets save. It can be written again with some cells replaced.
+/// A CSV file in any of the encodings that spreadsheets save. It can be written again with some cells changed.
 final class CsvFile {
 
     private static final long MAX_BYTES = 16 << 20;
-    private static final Pattern LINE = Pattern.compile("[^\r\n]*+(\r\n?|\n)?");
+    private static final Pattern LINE_END = Pattern.compile("\r\n?|\n");
 
     private final byte[] bytes;
     /// All lines end in LF, because the parser miscounts them after a lone CR in a quoted cell.
     private final String text;
 
-    private CsvFile(byte[] bytes) {
+    CsvFile(byte[] bytes) {
         this.bytes = bytes;
         text = SubmittedFiles.text(bytes);
     }
@@ -73,33 +78,38 @@ final class CsvFile {
         }
     }
 
-    /// The file with a number in one column of some records. All other bytes stay as they are, which a CSV writer would
-    /// not ensure for quotes, line ends and byte order marks.
+    /// The file with a number in one column of some records, and without some other columns. All other bytes stay as they
+    /// are, which a CSV writer would not ensure for quotes, line ends and byte order marks.
     ///
     /// @param numbers by the line, counted from 1, in which the record starts
-    byte[] with(char separator, int column, Map<Long, String> numbers) {
+    byte[] with(char separator, int column, Map<Long, String> numbers, Set<Integer> omitted) {
         // The file may really be in another code page, and Windows-1252 does not decode every byte.
         Charset lossless = charset(bytes).name().equals("windows-1252") ? StandardCharsets.ISO_8859_1 : charset(bytes);
-        String text = new String(bytes, lossless);
+        String whole = new String(bytes, lossless);
+        int position = whole.startsWith("\uFEFF") ? 1 : 0;
+        StringBuilder result = new StringBuilder(whole.substring(0, position));
         // A quote is special only in a cell that starts with one.
         Matcher cell = Pattern.compile("\"[^\"]*+\"?(?:[^\"%1$s\r\n]++|\"[^\"]*+\"?)*+|[^%1$s\r\n]*+".formatted(separator))
-                .matcher(text);
-        StringBuilder result = new StringBuilder();
-        int copied = 0;
-        Matcher line = LINE.matcher(text);
-        for (long number = 1; line.find(); number++) {
-            if (numbers.containsKey(number)) {
-                int reached = 0;
-                cell.find(line.start());
-                for (; reached < column && text.startsWith(String.valueOf(separator), cell.end()); reached++) {
-                    cell.find(cell.end() + 1);
-                }
-                result.append(text, copied, reached == column ? cell.start() : cell.end())
-                        .repeat(separator, column - reached)
-                        .append(numbers.get(number).replaceFirst(".*[" + separator + "].*", "\"$0\""));
-                copied = cell.end();
+                .matcher(whole);
+        long line = 1;
+        while (position < whole.length()) {
+            List<String> cells = new ArrayList<>();
+            int end = position - 1;
+            do {
+                cell.find(end + 1);
+                cells.add(cell.group());
+                end = cell.end();
+            } while (end < whole.length() && whole.charAt(end) == separator);
+            if (numbers.containsKey(line)) {
+                cells.addAll(Collections.nCopies(Math.max(0, column + 1 - cells.size()), ""));
+                cells.set(column, numbers.get(line).replaceFirst(".*[" + separator + "].*", "\"$0\""));
             }
+            int next = Math.min(whole.length(), end + (whole.startsWith("\r\n", end) ? 2 : 1));
+            result.append(IntStream.range(0, cells.size()).filter(index -> !omitted.contains(index)).mapToObj(cells::get)
+                    .collect(Collectors.joining(String.valueOf(separator)))).append(whole, end, next);
+            line += LINE_END.matcher(whole).region(position, next).results().count();
+            position = next;
         }
-        return result.append(text, copied, text.length()).toString().getBytes(lossless);
+        return result.toString().getBytes(lossless);
     }
 }

@@ -1,5 +1,6 @@
 package readis.report;
 
+import java.nio.file.Path;
 import java.util.Optional;
 
 /// The name that a course platform gives to an exported file or folder. All parts are encoded as in a URI.
@@ -15,11 +16,11 @@ record ExportName(Platform platform, String person, String number, String attemp
         return Platform.all().flatMap(platform -> platform.parse(name).stream()).findFirst();
     }
 
-    String owner() {
-        return platform.owner(this);
+    static Optional<ExportName> of(Path file) {
+        return parse(ClassEntry.encodedName(file));
     }
 
-    String originalName() {
-        return platform.originalName(file);
+    String owner() {
+        return platform.owner(this);
     }
 }

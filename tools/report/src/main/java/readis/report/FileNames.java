@@ -30,6 +30,11 @@ public final class FileNames {
         return name.matches("(?is).*\\.(rar|7z|tar|tgz|gz|bz2|xz)");
     }
 
+    /// Whether this path in a zip could name a file outside of the folder into which it is unpacked.
+    public static boolean leavesItsFolder(String name) {
+        return ("/" + name + "/").contains("/../") || name.contains("\0");
+    }
+
     /// The file `name`, which may have slashes, in the existing `folder`.
     public static Path resolve(Path folder, String name) {
         return Path.of(URI.create(folder.toUri() + encode(name).replace("%2F", "/")));

@@ -1,9 +1,11 @@
 package readis.report;
 
+import de.siegmar.fastcsv.reader.CsvRecord;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -18,19 +20,41 @@ public final class GradeSheet {
     public static final String FILE = "grades.csv";
 
     static final String NOT_GRADED = "not graded";
+    static final String MISSING = "missing";
 
     /// The byte order mark makes Excel read the file as UTF-8.
     private static final String BOM = "\uFEFF";
-    private static final String HEADER = "student,score,max_score,";
+    private static final List<String> FIRST_HEADINGS = List.of("student", "score", "max_score");
     /// What a spreadsheet would evaluate or convert even in quotes: formulas, numbers such as `007`, booleans and dates.
     private static final Pattern CONVERTED = Pattern.compile(
             "(?is)\\P{L}.*|true|false|(jan(uary)?|feb(ruary)?|mar(ch)?|apr(il)?|may|june?|july?|aug(ust)?|sep(t|tember)?"
                     + "|oct(ober)?|nov(ember)?|dec(ember)?)[-., \\d]+");
 
+    /// One row, with its cells as text.
+    ///
+    /// @param numbers the score, the maximum, the points of each item, and the seed; all but the seed may be empty
+    /// @param submission empty without a roster, as is `name`
+    record Line(String id, List<String> numbers, String status, String notes, String name, String submission) {
+
+        String encodedId() {
+            return FileNames.encode(id);
+        }
+
+        /// What the grader gave. An instructor who adjusts the first number does not change that.
+        Optional<Integer> score() {
+            return numbers.subList(2, numbers.size() - 1).stream().filter(points -> !points.isEmpty()).map(Integer::valueOf)
+                    .reduce(Integer::sum);
+        }
+
+        String maxScore() {
+            return numbers.get(1);
+        }
+    }
+
     private final int items;
     private final long seed;
     private final boolean hasRoster;
-    private final StringBuilder rows = new StringBuilder(BOM + HEADER);
+    private final StringBuilder rows = new StringBuilder(BOM);
 
     /// @param columns the heading of each item's column, such as `task_1`
     /// @deprecated [ClassRun] writes the sheet.
@@ -45,18 +69,62 @@ public final class GradeSheet {
         items = columns.size();
         this.seed = seed;
         this.hasRoster = hasRoster;
-        columns.forEach(column -> rows.append(column).append(','));
-        rows.append("seed,status,notes").append(hasRoster ? ",name,submission" : "").append("\r\n");
+        rows.append(String.join(",", headings(columns, hasRoster))).append("\r\n");
+    }
+
+    static List<String> headings(List<String> columns, boolean hasRoster) {
+        return Stream.of(FIRST_HEADINGS, columns, List.of("seed", "status", "notes"),
+                hasRoster ? List.of("name", "submission") : List.<String>of()).flatMap(List::stream).toList();
+    }
+
+    static List<String> headings(Path file) throws IOException {
+        return records(file).stream().findFirst().map(CsvRecord::getFields).orElse(List.of());
+    }
+
+    private static List<CsvRecord> records(Path file) throws IOException {
+        return new CsvFile(Files.readAllBytes(file)).records(',');
+    }
+
+    /// Reads back a sheet that has this many items.
+    ///
+    /// @throws IOException with a message for the instructor
+    static List<Line> read(Path file, int items) throws IOException {
+        List<CsvRecord> records = records(file);
+        int status = FIRST_HEADINGS.size() + items + 1;
+        String form = "[-.\\d]*,\\d*(,\\d{0,6}){%s},-?\\d+,[a-z ]+".formatted(items);
+        List<Line> lines = new ArrayList<>();
+        for (CsvRecord record : records.subList(1, records.size())) {
+            List<String> cells = record.getFields();
+            if (cells.size() != records.getFirst().getFieldCount()
+                    || !String.join(",", cells.subList(1, status + 1)).matches(form)) {
+                throw new IOException("line %s of %s is not as the grader wrote it. Correct or delete the line"
+                        .formatted(record.getStartingLineNumber(), file));
+            }
+            lines.add(new Line(text(cells, 0), cells.subList(1, status), cells.get(status), text(cells, status + 1),
+                    text(cells, status + 2), text(cells, status + 3)));
+        }
+        return lines;
+    }
+
+    /// The inverse of [#cell].
+    private static String text(List<String> cells, int column) {
+        return column < cells.size() ? cells.get(column).replaceFirst("^'", "") : "";
+    }
+
+    /// @throws IOException if there is another file in the place of the sheet
+    static void requireOwn(Path file) throws IOException {
+        if (Files.exists(file) && !headings(file).stream().limit(FIRST_HEADINGS.size()).toList().equals(FIRST_HEADINGS)) {
+            throw ResultsFolder.notOwn(file);
+        }
     }
 
     /// Deletes the sheet of an earlier run, but not another file of that name.
+    ///
+    /// @deprecated [ClassRun] replaces the sheet when it has a new one.
+    @Deprecated
     public static void delete(Path results) throws IOException {
-        Path file = results.resolve(FILE);
-        if (Files.exists(file)
-                && !new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace(BOM, "").startsWith(HEADER)) {
-            throw new IOException(file + " was not written by the grader. Choose another folder with --results");
-        }
-        Files.deleteIfExists(file);
+        requireOwn(results.resolve(FILE));
+        Files.deleteIfExists(results.resolve(FILE));
     }
 
     /// Adds a student's row, with one number of `points` per column.
@@ -79,15 +147,20 @@ public final class GradeSheet {
         return Row.of(FileNames.encode(student), Optional.empty(), Optional.empty());
     }
 
-    /// A roster's ID that survives as a number is written as one, so that a gradebook or a lookup formula finds it.
     void add(Row row, Marks marks) {
-        String id = hasRoster && row.id().matches("[1-9]\\d{0,10}") ? row.id() : cell(row.id());
-        String scores = !marks.exist() ? ",".repeat(items + 1) : marks.score() + "," + marks.maxScore()
-                + marks.points().stream().map(number -> "," + number).collect(Collectors.joining());
+        Stream<String> scores = !marks.exist() ? Collections.nCopies(items + 2, "").stream()
+                : Stream.concat(Stream.of(marks.score(), marks.maxScore()), marks.points().stream()).map(String::valueOf);
         String notes = Stream.concat(row.problem().stream(), marks.notes().stream()).collect(Collectors.joining(" "));
-        rows.append(String.join(",", id, scores, String.valueOf(seed), marks.status(), cell(notes)));
+        add(new Line(row.id(), Stream.concat(scores, Stream.of(String.valueOf(seed))).toList(), marks.status(), notes,
+                row.name(), row.work().map(Student::name).orElse("")));
+    }
+
+    /// A roster's ID that survives as a number is written as one, so that a gradebook or a lookup formula finds it.
+    void add(Line line) {
+        String id = hasRoster && line.id().matches("[1-9]\\d{0,10}") ? line.id() : cell(line.id());
+        rows.append(String.join(",", id, String.join(",", line.numbers()), line.status(), cell(line.notes())));
         if (hasRoster) {
-            rows.append(',').append(cell(row.name())).append(',').append(cell(row.work().map(Student::name).orElse("")));
+            rows.append(',').append(cell(line.name())).append(',').append(cell(line.submission()));
         }
         rows.append("\r\n");
     }

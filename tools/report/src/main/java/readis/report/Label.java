@@ -39,7 +39,7 @@ record Label(Platform platform, String name, String number) {
     }
 
     private static Label of(Student student) {
-        return ExportName.parse(ClassEntry.encodedName(student.parts().getFirst().path()))
+        return ExportName.of(student.parts().getFirst().path())
                 .map(export -> new Label(export.platform(), FileNames.decode(export.person()), export.number()))
                 .orElseGet(() -> plain(student));
     }

@@ -44,10 +44,15 @@ final class Matching {
         List<ClassList.Row> rows = new ArrayList<>();
         gradebook.table().rows().forEach(row -> rows.add(new ClassList.Row(FileNames.encode(gradebook.id(row)),
                 gradebook.name(row), Optional.of(row), submissionOf(row), whyMissing(row))));
-        submissions(false).forEach(work -> rows.add(ClassList.Row.of("unmatched%20" + work.encodedName(), Optional.of(work),
-                Optional.of(matches.get(work)).map(match -> !match.isCertain() ? match.text()
-                        : "It is one of several submissions that fit %s.".formatted(gradebook.ids(match.rows()))))));
+        submissions(false).forEach(work -> rows.add(ClassList.Row.of(
+                FileNames.encode(ClassList.Row.UNMATCHED) + work.encodedName(), Optional.of(work),
+                Optional.of(whyUnmatched(matches.get(work))))));
         return rows;
+    }
+
+    private String whyUnmatched(Match match) {
+        return !match.isCertain() ? match.text()
+                : "It is one of several submissions that fit %s.".formatted(gradebook.ids(match.rows()));
     }
 
     private Optional<String> whyMissing(Row row) {
@@ -72,12 +77,22 @@ final class Matching {
                 .formatted(gradebook.ids(matches.get(one).rows()), one.name(), matches.get(one).doubt()));
     }
 
+    /// Whether the submission is its students' only one, and needs no check.
+    boolean isBeyondDoubt(Student work) {
+        Match match = matches.get(work);
+        return match.isCertain() && match.doubt().isEmpty() && !isDisputed()
+                && match.rows().stream().allMatch(row -> submissionOf(row).isPresent());
+    }
+
+    private boolean isDisputed() {
+        return rules.otherColumn().holdsTeams() && rules.otherColumn().isDisputed();
+    }
+
     /// What to do, if a submission may not have reached all of its students.
     Optional<String> advice() {
-        OtherColumn other = rules.otherColumn();
-        if (other.holdsTeams() && other.isDisputed()) {
+        if (isDisputed()) {
             return Optional.of("The columns %s could each hold the teams, and disagree. To choose, delete the wrong one."
-                    .formatted(other.headings(gradebook)));
+                    .formatted(rules.otherColumn().headings(gradebook)));
         }
         Row example = gradebook.table().rows().stream().filter(row -> submissionOf(row).isEmpty()).findFirst()
                 .orElse(gradebook.table().rows().getFirst());

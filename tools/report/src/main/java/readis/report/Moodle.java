@@ -1,11 +1,13 @@
 package readis.report;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import readis.report.Table.Row;
 
 /// Moodle exports a folder per kind of submission, or single files with the folder's name as a prefix. The number is the
@@ -19,8 +21,6 @@ record Moodle() implements Platform {
             Pattern.compile("(?<owner>(?<person>.+?)(?:_(?<number>\\d+))?)_assignsubmission_[a-z]+_?(?<file>.*)");
     /// `Participant 1042` in any language, but not `user1042` or `S1042`.
     private static final String PARTICIPANT = "[\\p{L}&&\\P{Ll}][^\\p{Lu}\\d]\\D*\\d+";
-    /// `Assignment: Lab 9 (Real)`, which is a heading of the gradebook and not of a worksheet.
-    private static final String GRADEBOOK_HEADING = ".*\\(Real\\)|.*: .* \\(\\D+\\)";
 
     @Override
     public Optional<ExportName> parse(String name) {
@@ -73,8 +73,27 @@ record Moodle() implements Platform {
         return isStated ? table.cells(next).findFirst() : Optional.empty();
     }
 
+    /// The gradebook, unlike a worksheet, has `-` for a student without a mark.
     @Override
-    public boolean meansNoMark(String heading, String cell) {
-        return heading.matches(GRADEBOOK_HEADING) && cell.equals("-");
+    public String mark(String cell) {
+        return cell.equals("-") ? "" : cell;
+    }
+
+    @Override
+    public Stream<Integer> harmfulColumns(Table table, int marks) {
+        return isWorksheet(table) ? new MoodleWorksheet(table, marks).harmfulColumns() : Stream.empty();
+    }
+
+    @Override
+    public Optional<String> feedbackPage() {
+        return Optional.of("Moodle's \"Upload multiple feedback files in a zip\"");
+    }
+
+    /// Moodle splits an entry's name at underscores, which a person's may have. Only the number counts.
+    @Override
+    public Map<String, byte[]> feedback(ExportName name, Student work, Map<String, byte[]> card) {
+        Map<String, byte[]> entries = new LinkedHashMap<>();
+        card.forEach((file, bytes) -> entries.put("card_%s_assignfeedback_file_%s".formatted(name.number(), file), bytes));
+        return entries;
     }
 }

@@ -1,5 +1,6 @@
 package readis.report;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,11 @@ sealed interface Platform permits Moodle, Brightspace, Blackboard, Canvas, NoPla
     /// The same for all entries of one student, and for no other's.
     default String owner(ExportName name) {
         return name.person() + "_" + name.number();
+    }
+
+    /// Chooses among the files of one student.
+    default Attempt gradedAttempt(List<ExportedFile> files) {
+        return Attempt.lastWithSources(files);
     }
 
     /// What the student called a file, before the platform renamed it.
@@ -139,8 +145,34 @@ sealed interface Platform permits Moodle, Brightspace, Blackboard, Canvas, NoPla
         return Optional.empty();
     }
 
-    /// Whether this is what the platform exports for a student without a mark.
-    default boolean meansNoMark(String heading, String cell) {
-        return false;
+    /// How the column shows a mark, if not as points.
+    default Optional<String> otherDisplay(String heading) {
+        return Optional.empty();
+    }
+
+    /// The mark in a cell, without what the platform writes around it or in its place.
+    default String mark(String cell) {
+        return cell;
+    }
+
+    /// The columns that an import should not see.
+    ///
+    /// @param marks the column of the marks
+    default Stream<Integer> harmfulColumns(Table table, int marks) {
+        return Stream.empty();
+    }
+
+    // The cards.
+
+    /// Where the instructor uploads a zip of feedback; empty if the platform takes none.
+    default Optional<String> feedbackPage() {
+        return Optional.empty();
+    }
+
+    /// The entries of that zip which deliver the files of `card` to the author of `work`; none if that is impossible.
+    ///
+    /// @param name of one of the exported files
+    default Map<String, byte[]> feedback(ExportName name, Student work, Map<String, byte[]> card) throws IOException {
+        return Map.of();
     }
 }

@@ -7,7 +7,11 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -28,6 +32,7 @@ public final class ReportFiles {
     private static final String JUNIT = "junit.xml";
     private static final List<String> ALL = List.of(TEXT, MARKDOWN, GRADESCOPE, JUNIT, TRANSCRIPT);
     private static final Pattern BACKTICKS = Pattern.compile("`{3,}");
+    private static final Pattern SUITE = Pattern.compile("<testcase classname=\"([^\"]*)\"");
     private static final Gson GSON = new GsonBuilder().setPrettyPrinting().disableHtmlEscaping()
             .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES).create();
 
@@ -58,11 +63,27 @@ public final class ReportFiles {
         }
     }
 
-    /// Copies those of the files that `from` has.
-    static void copy(Path from, Path to) throws IOException {
-        for (String name : ALL.stream().filter(name -> Files.exists(from.resolve(name))).toList()) {
-            Files.copy(from.resolve(name), Files.createDirectories(to).resolve(name));
+    /// Whether this is a page that shows a failed task in the simulator's viewer.
+    public static boolean isReplay(Path file) {
+        return file.getFileName().toString().matches("replay-\\d+(-[\\w-]+)?\\.html");
+    }
+
+    /// What a student reads of `folder`, by name: the card, and then the files that it names.
+    static Map<String, byte[]> forStudent(Path folder) throws IOException {
+        List<Path> files = new ArrayList<>(List.of(folder.resolve(TEXT), folder.resolve(TRANSCRIPT)));
+        Folders.children(folder).stream().filter(ReportFiles::isReplay).forEach(files::add);
+        Map<String, byte[]> contents = new LinkedHashMap<>();
+        for (Path file : files.stream().filter(Files::isRegularFile).toList()) {
+            contents.put(file.getFileName().toString(), Files.readAllBytes(file));
         }
+        return contents;
+    }
+
+    /// The [suite][Report#suite] of the report in `folder`, if there is one.
+    static Optional<String> suite(Path folder) throws IOException {
+        Path file = folder.resolve(JUNIT);
+        return !Files.exists(file) ? Optional.empty()
+                : SUITE.matcher(Files.readString(file)).results().map(found -> found.group(1)).findFirst();
     }
 
     /// A heading, a table, and the text of the card in a code block.

@@ -13,8 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -28,9 +30,10 @@ import readis.report.Student.Part;
 /// submission are listed and never followed.
 public final class SubmittedFiles implements Closeable {
 
+    static final int MAX_ENTRIES = 100_000;
+    static final long MAX_BYTES = 512 << 20;
+
     private static final int MAX_ZIP_DEPTH = 3;
-    private static final int MAX_ENTRIES = 100_000;
-    private static final long MAX_BYTES = 512 << 20;
     private static final String SYSTEM_FILES = "(?s)(.*/)?(__MACOSX/.*|\\._[^/]*|\\.DS_Store|Thumbs\\.db|desktop\\.ini)";
 
     private final Map<String, Entry> entries = new TreeMap<>();
@@ -72,16 +75,17 @@ public final class SubmittedFiles implements Closeable {
         return files;
     }
 
-    /// Whether this file, folder or zip has a program's source code that can be read.
-    static boolean hasSources(Path path) {
+    /// The names of the source files in this file, folder or zip, without their folders; none if it cannot be read.
+    static Set<String> sourceNames(Path path) {
         try (SubmittedFiles submitted = of(Student.of(path))) {
             boolean hasMore = true;
             while (hasMore && submitted.entries.keySet().stream().noneMatch(FileNames::isSource)) {
                 hasMore = submitted.openZips(_ -> true);
             }
-            return hasMore;
+            return submitted.entries.keySet().stream().filter(FileNames::isSource)
+                    .map(name -> name.substring(name.lastIndexOf('/') + 1)).collect(Collectors.toSet());
         } catch (IOException unreadable) {
-            return false;
+            return Set.of();
         }
     }
 
@@ -146,14 +150,18 @@ public final class SubmittedFiles implements Closeable {
         ZipFile zip = open(copy, file.name());
         resources.add(zip);
         for (ZipEntry entry : zip.stream().toList()) {
-            put(new Entry(file.name() + "/" + entry.getName().replace('\\', '/').replaceAll("(?<![^/])\\.?/", ""),
-                    () -> zip.getInputStream(entry),
+            put(new Entry(file.name() + "/" + pathOf(entry), () -> zip.getInputStream(entry),
                     Optional.ofNullable(entry.getLastModifiedTime()).orElse(file.modified()), Optional.empty()));
         }
     }
 
+    /// A relative path with slashes, also if Windows has written it.
+    static String pathOf(ZipEntry entry) {
+        return entry.getName().replace('\\', '/').replaceAll("(?<![^/])\\.?/", "");
+    }
+
     /// Windows writes entry names in a local code page. Latin-1 accepts any bytes.
-    private static ZipFile open(Path file, String name) throws IOException {
+    static ZipFile open(Path file, String name) throws IOException {
         try {
             return new ZipFile(file.toFile(), StandardCharsets.UTF_8);
         } catch (ZipException notUtf8) {
@@ -181,10 +189,14 @@ public final class SubmittedFiles implements Closeable {
 
     /// A note that names skipped files and the reason; none if there are no files.
     public static List<String> ignored(List<String> names, String reason) {
+        return names.isEmpty() ? List.of() : List.of("Ignored %s: %s.".formatted(someOf(names), reason));
+    }
+
+    /// The first few names, and the number of the others.
+    static String someOf(List<String> names) {
         int shown = Math.min(names.size(), 5);
         String more = shown == names.size() ? "" : " and " + (names.size() - shown) + " more";
-        return names.isEmpty() ? List.of()
-                : List.of("Ignored %s%s: %s.".formatted(String.join(", ", names.subList(0, shown)), more, reason));
+        return String.join(", ", names.subList(0, shown)) + more;
     }
 
     @Override

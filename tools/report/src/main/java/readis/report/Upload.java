@@ -4,36 +4,38 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import readis.report.ClassRun.Marks;
-import readis.report.Table.Row;
+import readis.report.MarkCell.Action;
 
 /// A copy of the roster with the marks in one column, for the course platform to import.
 ///
+/// @param omitted the columns that the copy lacks, because importing them would do harm
 /// @param file `upload/NAME` below the results, where NAME is the roster's own
 /// @param fullMark the grader's maximum; 0 if it has not been stated
-record Upload(Gradebook gradebook, int column, Path file, int fullMark, boolean scales) {
+record Upload(Gradebook gradebook, int column, Set<Integer> omitted, Path file, int fullMark, boolean scales) {
 
-    /// Checks the column before anyone is graded, and deletes the upload of an earlier run.
+    /// Checks the column before anyone is graded.
     ///
     /// @param isUsed whether a column tells who a student is
     /// @throws IOException with a message for the instructor
-    static Upload prepare(Path roster, Gradebook gradebook, String heading, Predicate<Integer> isUsed, Path results)
-            throws IOException {
-        Path file = results.resolve("upload").resolve(roster.getFileName());
+    static Upload prepare(Path roster, Gradebook gradebook, String heading, Predicate<Integer> isUsed,
+            ResultsFolder results) throws IOException {
+        Path file = results.upload(roster);
         if (Files.exists(file) && Files.isSameFile(file, roster)) {
-            throw new IOException("the marks would overwrite the roster %s. Choose another folder with --results"
+            throw new IOException("the marks would overwrite the roster %s. Copy it to another folder first"
                     .formatted(roster));
         }
-        Files.deleteIfExists(file);
         int column = column(gradebook, heading.strip());
         Optional<String> objection = isUsed.test(column) ? Optional.of("tells who the students are")
                 : Canvas.readOnlyRemark(gradebook.table(), column).map(remark -> "is marked " + remark);
@@ -41,19 +43,32 @@ record Upload(Gradebook gradebook, int column, Path file, int fullMark, boolean 
             throw new IOException(Report.printable("the column '%s' %s. Give --column the assignment's heading"
                     .formatted(gradebook.heading(column), objection.get())));
         }
-        return new Upload(gradebook, column, file, 0, false);
+        Set<Integer> omitted = Platform.all().flatMap(platform -> platform.harmfulColumns(gradebook.table(), column))
+                .filter(isUsed.negate()).collect(Collectors.toCollection(TreeSet::new));
+        return new Upload(gradebook, column, omitted, file, 0, false);
     }
 
     Upload outOf(int points, boolean scaled) throws IOException {
+        if (scaled && otherDisplay().isPresent()) {
+            throw new IOException(Report.printable("--scale writes points, but " + otherDisplay().get()));
+        }
         if (scaled && Maximum.of(gradebook, column).filter(maximum -> maximum.points().signum() > 0).isEmpty()) {
             throw new IOException("--scale needs a maximum above 0 in the roster. Add a row with Points Possible in its "
                     + "first cell, and the maximum in the assignment's column");
         }
-        return new Upload(gradebook, column, file, points, scaled);
+        return new Upload(gradebook, column, omitted, file, points, scaled);
+    }
+
+    /// Why points do not fit the column, and what to do.
+    private Optional<String> otherDisplay() {
+        return Platform.all().flatMap(platform -> platform.otherDisplay(gradebook.heading(column)).stream()).findFirst()
+                .map(display -> "the column is displayed as %s. Set its primary display to Score, and export it again"
+                        .formatted(display));
     }
 
     Optional<String> warning() {
-        return Maximum.of(gradebook, column).filter(_ -> fullMark > 0).flatMap(maximum -> maximum.warning(fullMark, scales));
+        return otherDisplay().map(reason -> "The upload's marks are points, but " + reason + ".").or(() -> Maximum
+                .of(gradebook, column).filter(_ -> fullMark > 0).flatMap(maximum -> maximum.warning(fullMark, scales)));
     }
 
     private static int column(Gradebook gradebook, String wanted) throws IOException {
@@ -79,38 +94,29 @@ record Upload(Gradebook gradebook, int column, Path file, int fullMark, boolean 
     }
 
     /// Writes the file, and prints a line for each cell that held something other than its student's mark.
-    void write(List<ClassList.Row> rows, Map<Student, Marks> graded, Consumer<String> out) throws IOException {
+    void write(List<Outcome> outcomes, Consumer<String> out) throws IOException {
         Optional<Maximum> scale = Maximum.of(gradebook, column).filter(_ -> scales);
+        IntFunction<String> toMark = score -> scale.map(maximum -> maximum.scale(score, fullMark)).orElse("" + score);
+        List<MarkCell> cells = outcomes.stream().filter(outcome -> outcome.row().member().isPresent())
+                .map(outcome -> MarkCell.of(outcome, outcome.row().member().orElseThrow().cell(column), toMark)).toList();
         Map<Long, String> changes = new HashMap<>();
-        List<Marks> written = new ArrayList<>();
-        for (ClassList.Row row : rows.stream().filter(any -> any.member().isPresent()).toList()) {
-            String old = row.member().orElseThrow().cell(column);
-            Optional<Marks> marks = row.work().map(graded::get).filter(Marks::exist);
-            String mark = marks.map(Marks::score).map(score -> scale.map(maximum -> maximum.scale(score, fullMark))
-                    .orElse(score.toString())).orElse("");
-            boolean isBlank = isBlank(old);
-            if (marks.isPresent() && (isBlank || number(old).isPresent())) {
-                written.add(marks.get());
-                if (old.isEmpty()) {
-                    changes.put(row.member().orElseThrow().line(), mark);
-                } else if (!number(old).equals(number(mark))) {
-                    changes.put(row.member().orElseThrow().line(), mark);
-                    out.accept("replaced %s: %s by %s".formatted(row.label(), old, mark));
-                }
-            } else if (!isBlank) {
-                out.accept("kept %s: %s, because %s".formatted(row.label(), old,
-                        marks.isEmpty() ? "there is no new mark" : "it is not a number. The mark would be " + mark));
-            }
+        for (MarkCell cell : cells) {
+            cell.replacement().ifPresent(mark -> changes.put(cell.outcome().row().member().orElseThrow().line(), mark));
+            cell.explanation().ifPresent(out);
+        }
+        if (cells.stream().anyMatch(cell -> cell.action() == Action.KEEP_ADJUSTED)) {
+            out.accept("If such a number is not an adjustment, for example because the last upload was never imported, "
+                    + "empty its cell in the roster and run this again.");
         }
         Files.createDirectories(file.getParent());
-        Files.write(file, gradebook.file().with(gradebook.table().separator(), column, changes));
-        out.accept("written: %s, with marks for %s of %s students in the column '%s'%s".formatted(file, written.size(),
+        Files.write(file, gradebook.file().with(gradebook.table().separator(), column, changes, omitted));
+        List<MarkCell> marked = cells.stream().filter(MarkCell::hasTheMark).toList();
+        Optional<Marks> example = marked.stream().map(cell -> cell.outcome().marks()).filter(Marks::exist).findFirst();
+        out.accept("written: %s, with marks for %s of %s students in the column '%s'%s".formatted(file, marked.size(),
                 gradebook.table().rows().size(), gradebook.heading(column),
-                written.isEmpty() || scales ? "" : ". The full mark is " + written.getFirst().maxScore()));
+                example.filter(_ -> !scales).map(marks -> ". The full mark is " + marks.maxScore()).orElse("")));
+        omitted.forEach(other -> out.accept("The upload leaves out the column '%s', which Moodle would not import intact."
+                .formatted(gradebook.heading(other))));
         warning().ifPresent(out);
-    }
-
-    private boolean isBlank(String cell) {
-        return cell.isEmpty() || Platform.all().anyMatch(platform -> platform.meansNoMark(gradebook.heading(column), cell));
     }
 }

@@ -2,18 +2,23 @@ package readis.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -26,27 +31,26 @@ import net.jqwik.api.lifecycle.BeforeTry;
 import net.jqwik.api.statistics.Statistics;
 import readis.report.ClassRun.Marks;
 import readis.report.Course.Person;
+import readis.report.Rounds.Result;
 
 /// The law of the upload, on random classes: every cell is the student's true mark or is unchanged, and every unchanged or
-/// replaced cell is explained in the output.
+/// replaced cell is explained in the output. Over several rounds, no adjusted mark and no absent student's card is lost.
 class ClassProperties {
 
+    private static final int ROUNDS = 4;
+
     private Path root;
-    private final StringBuilder output = new StringBuilder();
+    private Instructor instructor;
 
     @BeforeTry
     void createFolder() throws IOException {
         root = Files.createTempDirectory("class");
-        output.setLength(0);
+        instructor = new Instructor(root);
     }
 
     @AfterTry
     void deleteFolder() throws IOException {
-        try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        Folders.delete(root);
     }
 
     @Provide
@@ -55,16 +59,27 @@ class ClassProperties {
                 .filter(export -> export.files.keySet().stream().anyMatch(file -> !file.equals("index.html")));
     }
 
+    /// Those in which every student can be identified.
+    @Provide
+    Arbitrary<Long> seedsOfPlainExports() {
+        return Arbitraries.randomValue(Random::nextLong).filter(seed -> {
+            Export export = new Export(seed);
+            return export.obstacles.isEmpty() && !export.programmers().isEmpty()
+                    && export.course.enrolled().containsAll(export.programmers());
+        });
+    }
+
     @Property(tries = 400)
     void everyCellIsTheTrueMarkOrUnchangedAndExplained(@ForAll("exports") Export export, @ForAll boolean asksToScale)
             throws IOException {
         boolean scales = asksToScale && export.statesMaximum;
         export.write(root);
-        boolean succeeds = run(export, root.resolve("roster.csv"), "first", scales, ClassProperties::grade);
-        List<List<String>> upload = upload(export, "first");
+        instructor.scales = scales;
+        boolean succeeds = run(export);
+        List<List<String>> upload = upload(export);
 
         assertThat(upload).hasSameSizeAs(export.rows);
-        int firstStudent = export.rows.size() - export.course.enrolled().size() - (export.platform.equals("Canvas") ? 1 : 0);
+        int firstStudent = export.line(export.course.enrolled().getFirst());
         for (int line = 0; line < upload.size(); line++) {
             List<String> expected = new ArrayList<>(export.rows.get(line));
             if (line >= firstStudent && line - firstStudent < export.course.enrolled().size()) {
@@ -74,9 +89,10 @@ class ClassProperties {
             }
             assertThat(upload.get(line)).isEqualTo(expected);
         }
-        assertThat(succeeds).as("exit status%n%s", output).isEqualTo(!says("unmatched ") && !says("The columns "));
-        assertThat(output.toString().lines().filter(line -> line.startsWith("The roster's maximum is " + export.maximum)))
+        assertThat(succeeds).as("exit status%n%s", output()).isEqualTo(!says("unmatched ") && !says("The columns "));
+        assertThat(instructor.lines().stream().filter(line -> line.startsWith("The roster's maximum is " + export.maximum)))
                 .hasSize(export.statesMaximum && export.maximum != Course.FULL_MARK ? 2 : 0);
+        checkReturnedCards(export, person -> person.work().map(Course.Work::score));
         Statistics.label("class").collect(export.obstacles.isEmpty() ? export.platform : "with obstacles");
         Statistics.label("class").coverage(coverage -> Stream.of("Canvas", "Moodle", "Blackboard", "Brightspace", "folders",
                 "with obstacles").forEach(kind -> coverage.check(kind).count(count -> count > 3)));
@@ -87,7 +103,8 @@ class ClassProperties {
         String old = row.get(export.markColumn);
         Optional<Double> truth = person.work().map(work -> !scales ? work.score()
                 : Math.round(100.0 * work.score() * export.maximum / Course.FULL_MARK) / 100.0);
-        String description = "the cell of %s, '%s', where the truth is %s%n%s".formatted(id, cell, truth, output);
+        String description = "the cell of %s, '%s', where the truth is %s%n%s".formatted(id, cell, truth, output());
+        boolean wasEmpty = old.isEmpty() || old.equals("-");
         boolean isTrue = truth.isPresent() && truth.equals(number(cell));
         if (!cell.equals(old)) {
             // These guesses can be wrong, so they must be listed.
@@ -95,78 +112,173 @@ class ClassProperties {
                     "teams that look like students").anyMatch(export.obstacles::contains);
             assertThat(isTrue || isGuess).as(description).isTrue();
             assertThat(cell).as(description).doesNotContain(export.hasDecimalComma ? "." : ",");
-            assertThat(old.isEmpty() || (number(old).isPresent() && says("replaced " + id, " by " + cell)))
+            assertThat(wasEmpty || (number(old).isPresent() && instructor.says("replaced " + id, " by " + cell)))
                     .as("explained: " + description).isTrue();
         } else if (!isTrue) {
-            boolean isKept = says("kept " + id, old.replaceFirst("[.,]00$", "") + ", because");
-            boolean isMissing = says("missing " + id, "");
-            assertThat(old.isEmpty() ? isMissing : isKept).as("explained: " + description).isTrue();
+            boolean isKept = instructor.says("kept " + id, old.replaceFirst("[.,]00$", "") + ", because");
+            boolean isMissing = instructor.says("missing " + id, "");
+            assertThat(wasEmpty ? isMissing : isKept).as("explained: " + description).isTrue();
             assertThat(truth.isPresent() && isMissing && export.obstacles.isEmpty()).as("lost: " + description).isFalse();
             assertThat(isMissing || number(old).isEmpty()).as(description).isTrue();
         }
     }
 
+    /// The platform delivers a card by the number in its name.
+    private void checkReturnedCards(Export export, Function<Person, Optional<Integer>> truth) throws IOException {
+        Set<Person> recipients = new HashSet<>();
+        instructor.returnedCards().forEach((name, card) -> {
+            Person recipient = export.numbered.get(Integer.valueOf(name.split("_", -1)[1]));
+            assertThat(card).as(name).startsWith("score " + truth.apply(recipient).orElseThrow() + " ");
+            assertThat(recipient.isEnrolled() && !says("check " + export.row(recipient).get(export.idColumn) + ":"))
+                    .as("%s is beyond doubt%n%s", name, output()).isTrue();
+            recipients.add(recipient);
+        });
+        if (export.platform.matches("Moodle|Canvas") && !says("not returned ") && !says("unmatched ")) {
+            assertThat(recipients).containsAll(export.programmers().stream().filter(one -> truth.apply(one).isPresent())
+                    .toList());
+        }
+    }
+
+    @Property(tries = 150)
+    void laterRoundsLoseNoAdjustmentAndNoCard(@ForAll("seedsOfPlainExports") long seed) throws IOException {
+        Export export = new Export(seed);
+        Rounds model = new Rounds(export.course);
+        for (int round = 1; round <= ROUNDS; round++) {
+            model.collect(export.programmers());
+            export.write(root, model.exported, model.cells);
+            if (round > 1 && export.course.oneIn(3)) {
+                runInVain(export, model);
+            }
+            if (!playRound(export, model, round)) {
+                break;
+            }
+            instructor.regrades = true;
+            model.adjust();
+        }
+        Stream.of("adjusted and absent", "adjusted and present", "replaced", "kept", "filled", "not graded", "broken set-up",
+                "last round").forEach(event -> {
+                    Statistics.label(event).collect(model.events.contains(event));
+                    Statistics.label(event).coverage(coverage -> coverage.check(true).count(count -> count > 5));
+                });
+    }
+
+    /// The instructor first mistypes the column, and then has a broken set-up.
+    private void runInVain(Export export, Rounds model) throws IOException {
+        instructor.column = "Weak 3";
+        assertThatIOException().isThrownBy(this::grade);
+        assertThat(instructor.upload()).exists();
+        if (model.exported.size() > 1) {
+            model.events.add("broken set-up");
+            instructor.grader = ClassProperties::failToCompile;
+            assertThat(run(export)).isFalse();
+            assertThat(instructor.upload()).doesNotExist();
+        }
+    }
+
+    /// Returns false if the export is too small to be matched.
+    private boolean playRound(Export export, Rounds model, int round) throws IOException {
+        // The grader itself fails on the work that earns this score.
+        int fatal = export.course.oneIn(5) ? Course.FULL_MARK : -1;
+        instructor.grader = (student, card) -> {
+            Marks marks = Instructor.grade(student, card, "in round " + round);
+            if (marks.score() == fatal) {
+                throw new IOException("the grader failed on " + student.name());
+            }
+            return marks;
+        };
+        run(export);
+        if (says("unmatched ") || says("check ")) {
+            return false;
+        }
+        List<List<String>> upload = upload(export);
+        Function<Person, Optional<Integer>> scores = person -> model.scoreInExport(person).filter(score -> score != fatal);
+        boolean isImported = !export.course.oneIn(4);
+        for (Person person : export.course.enrolled()) {
+            String id = export.row(person).get(export.idColumn);
+            String cell = upload.get(export.line(person)).get(export.markColumn);
+            String description = "%s in round %s%n%s%n%s".formatted(id, round, export, output());
+            Optional<Integer> score = scores.apply(person);
+            model.checkCell(person, score, cell, description).ifPresent(word ->
+                    assertThat(instructor.says(word + " " + id, "")).as("%s: %s", word, description).isTrue());
+            score.ifPresent(points -> model.results.put(person, new Result(points, round)));
+            if (model.results.containsKey(person)) {
+                checkCardAndRow(id, model.results.get(person), description);
+                model.events.add(score.equals(model.scoreInExport(person)) ? "graded" : "not graded");
+            }
+            if (isImported) {
+                model.cells.put(person, cell.replace(',', '.'));
+            }
+        }
+        checkReturnedCards(export, scores);
+        model.events.add(round == ROUNDS ? "last round" : "round");
+        return true;
+    }
+
+    private void checkCardAndRow(String id, Result result, String description) throws IOException {
+        assertThat(instructor.card(id)).as(description).content(UTF_8)
+                .startsWith("score %s in round %s ".formatted(result.score(), result.round()));
+        assertThat(records(instructor.sheet(), UTF_8, ',')).as(description)
+                .filteredOn(row -> row.getFirst().replaceFirst("^'", "").equals(id)).map(row -> row.get(1))
+                .containsExactly("" + result.score());
+        assertThat(instructor.says("missing " + id, "")).as(description).isFalse();
+    }
+
     @Property(tries = 30)
     void aSecondRunOnTheUploadChangesNothing(@ForAll("exports") Export export) throws IOException {
         export.write(root);
-        run(export, root.resolve("roster.csv"), "first", export.statesMaximum, ClassProperties::grade);
-        Path upload = root.resolve("first/upload/roster.csv");
-        output.setLength(0);
-        run(export, upload, "second", export.statesMaximum, ClassProperties::grade);
-        assertThat(root.resolve("second/upload/roster.csv")).hasSameBinaryContentAs(upload);
-        assertThat(output).doesNotContain("replaced");
+        instructor.scales = export.statesMaximum;
+        run(export);
+        Path roster = Files.move(instructor.upload(), root.resolve("roster.csv"), StandardCopyOption.REPLACE_EXISTING);
+        run(export);
+        assertThat(instructor.upload()).hasSameBinaryContentAs(roster);
+        assertThat(says("replaced ")).isFalse();
     }
 
     @Property(tries = 30)
     void aBrokenSetUpLeavesNoUpload(@ForAll("exports") Export export) throws IOException {
         export.write(root);
         Assume.that(ClassFolder.students(root.resolve("class"), _ -> Map.of()).size() > 1);
-        run(export, root.resolve("roster.csv"), "first", false, ClassProperties::grade);
-        assertThat(run(export, root.resolve("roster.csv"), "first", false,
-                (_, _) -> new Marks(List.of(0), Course.FULL_MARK, "compile error", List.of("javac is too old")))).isFalse();
-        assertThat(root.resolve("first/upload/roster.csv")).doesNotExist();
-        assertThat(output).contains("with: javac is too old");
+        run(export);
+        instructor.grader = ClassProperties::failToCompile;
+        assertThat(run(export)).isFalse();
+        assertThat(instructor.upload()).doesNotExist();
+        assertThat(instructor.returnedCards()).isEmpty();
+        assertThat(output()).contains("with: javac is too old");
     }
 
-    private boolean run(Export export, Path roster, String name, boolean scales, ClassRun.Grader grader) throws IOException {
-        Path results = root.resolve(name);
-        ClassList list = ClassList.read(root.resolve("class"), _ -> Map.of(), Optional.of(roster),
-                Optional.of(export.column), results).outOf(Course.FULL_MARK, scales);
-        return new ClassRun(List.of("task"), 1, results, output::append).run(list, 1, grader);
+    private static Marks failToCompile(Student student, Path card) {
+        return new Marks(List.of(0), Course.FULL_MARK, "compile error", List.of("javac is too old"));
     }
 
-    /// The code is its own score.
-    static Marks grade(Student student, Path card) throws IOException {
-        int score = 0;
-        try (SubmittedFiles files = SubmittedFiles.of(student)) {
-            files.openZips(_ -> true);
-            for (SubmittedFiles.Entry file : files.files()) {
-                try (InputStream code = file.content().open()) {
-                    score += file.name().endsWith(".java") ? Integer.parseInt(new String(code.readAllBytes(), UTF_8)) : 0;
-                }
-            }
-        }
-        return new Marks(List.of(score), Course.FULL_MARK, "graded", List.of());
+    private boolean run(Export export) throws IOException {
+        instructor.column = export.column;
+        return grade();
     }
 
-    private List<List<String>> upload(Export export, String name) throws IOException {
-        String text = Files.readString(root.resolve(name).resolve("upload/roster.csv"), export.charset).substring(1);
-        try (CsvReader<CsvRecord> reader = CsvReader.builder().fieldSeparator(export.separator).ofCsvRecord(text)) {
+    private boolean grade() throws IOException {
+        return instructor.grade(root.resolve("class"), Optional.of(root.resolve("roster.csv")));
+    }
+
+    private List<List<String>> upload(Export export) throws IOException {
+        return records(instructor.upload(), export.charset, export.separator);
+    }
+
+    private static List<List<String>> records(Path file, Charset charset, char separator) throws IOException {
+        String withoutBom = Files.readString(file, charset).substring(1);
+        try (CsvReader<CsvRecord> reader = CsvReader.builder().fieldSeparator(separator).ofCsvRecord(withoutBom)) {
             return reader.stream().map(CsvRecord::getFields).toList();
         }
     }
 
-    private static Optional<Double> number(String cell) {
+    static Optional<Double> number(String cell) {
         return Optional.of(cell.replace(',', '.')).filter(text -> text.matches("[\\d.]+")).map(Double::valueOf);
     }
 
-    private boolean says(String start) {
-        return output.toString().lines().anyMatch(line -> line.startsWith(start));
+    private String output() {
+        return String.join("\n", instructor.lines());
     }
 
-    /// Whether a line begins with these words, and has `part`.
-    private boolean says(String start, String part) {
-        return output.toString().lines().anyMatch(line -> (line.startsWith(start + " ") || line.startsWith(start + ":"))
-                && line.contains(part));
+    private boolean says(String start) {
+        return instructor.lines().stream().anyMatch(line -> line.startsWith(start));
     }
 }

@@ -102,15 +102,19 @@ class ClassRunTest {
     }
 
     @Test
-    void theSetUpIsSuspectOnlyIfSeveralSubmissionsAllFail() throws IOException {
+    void theSetUpIsSuspectOnlyIfSeveralSubmissionsAllFailForOneCause() throws IOException {
         ClassRun.Marks uncompiled = new ClassRun.Marks(List.of(0), 1, "compile error", List.of("no _ in Java 17"));
         ClassRun.Marks wrong = new ClassRun.Marks(List.of(0), 1, "graded", List.of());
         ClassRun.Marks starter = new ClassRun.Marks(List.of(0), 1, "graded", List.of("A.java was not submitted"));
+        ClassRun.Marks untidy = new ClassRun.Marks(List.of(0), 1, "graded", List.of("Ignored B.java"), List.of());
         assertThat(succeeds(uncompiled)).isTrue();
-        assertThat(succeeds(uncompiled, new ClassRun.Marks(List.of(0), 1, "stopped", List.of("no start")))).isFalse();
+        assertThat(succeeds(uncompiled, new ClassRun.Marks(List.of(0), 1, "stopped", List.of("no start")))).isTrue();
+        assertThat(succeeds(untidy, untidy)).isTrue();
+        assertThat(printed).doesNotContain("with: Ignored");
         assertThat(succeeds(starter, starter)).isFalse();
+        assertThat(printed).contains("their marks are in " + root.resolve("grades.csv"));
         assertThat(succeeds(wrong, wrong)).isTrue();
-        assertThat(succeeds(uncompiled, uncompiled, wrong)).isFalse();
+        assertThat(succeeds(uncompiled, uncompiled, wrong)).isTrue();
         printed.setLength(0);
         assertThat(succeeds(uncompiled, uncompiled, new ClassRun.Marks(List.of(1), 1, "graded", List.of()))).isTrue();
         assertThat(printed).contains("2 of 3 submissions got no points, with: no _ in Java 17");

@@ -102,6 +102,10 @@ final class Course {
                 .toList();
     }
 
+    boolean worksWith(Person person, Person other) {
+        return hasTeams ? person.team().equals(other.team()) : person.equals(other);
+    }
+
     /// Also if one's first name is the other's last.
     boolean hasNamesake(Person person) {
         return people.stream().anyMatch(other -> !other.equals(person)

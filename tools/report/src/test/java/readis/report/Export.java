@@ -32,6 +32,10 @@ final class Export {
     final String platform;
     /// What the submitted files contain, by their paths.
     final Map<String, String> files = new TreeMap<>();
+    /// Whose each of those files is.
+    private final Map<String, Person> authors = new TreeMap<>();
+    /// By the number in their files' names.
+    final Map<Integer, Person> numbered = new TreeMap<>();
     /// The headings, any rows of the platform's own, and a row for each enrolled student.
     final List<List<String>> rows = new ArrayList<>();
     /// Why some students may not be identifiable. Without any, everyone must get their mark.
@@ -87,6 +91,7 @@ final class Export {
             String late = person.work().orElseThrow().isLate() ? "LATE_" : "";
             String prefix = isAnonymous ? late + "anon_" + Integer.toString(course.random.nextInt(1 << 24, 1 << 25), 36)
                     : garbled(name.replaceAll("[^\\p{L}\\d]", "")) + "_" + late + person.number();
+            numbered.put(person.number(), person);
             submit(person, _ -> prefix + "_" + (9000 + files.size()) + "_");
         }
         note(isAnonymous, "anonymous");
@@ -123,6 +128,7 @@ final class Export {
             String own = isAnonymous ? words.get(1).replaceAll("[ /]", "") : person.name();
             String name = course.hasTeams ? person.team() : own;
             int number = course.hasTeams ? course.firstNumber + course.teams.indexOf(person.team()) : person.number();
+            numbered.put(number, person);
             submit(person, _ -> garbled(name) + "_" + number + "_assignsubmission_file" + end);
             note(isAnonymous && !garbled(name).equals(name), "garbled");
             note(obstacles.contains("no column of teams") && !garbled(name).equals(name), "teams that look like students");
@@ -143,6 +149,7 @@ final class Export {
                     "Week_3_%s_attempt_2026-10-05-12-%s-09".formatted(person.username(), attempt.minute());
             submit(person, attempt -> prefix.apply(attempt) + "_");
             person.work().orElseThrow().attempts().forEach(attempt -> files.put(prefix.apply(attempt) + ".txt", "receipt"));
+            files.keySet().forEach(file -> authors.putIfAbsent(file, person));
         }
     }
 
@@ -249,12 +256,48 @@ final class Export {
                 files.put(prefix.apply(attempt) + course.pick(List.of("report.pdf", "report.pdf.zip")), "");
             }
         }
+        files.keySet().forEach(file -> authors.putIfAbsent(file, person));
     }
 
-    /// Writes `class/` and `roster.csv`. The zip `X.zip` holds the file `X`.
+    /// The submitters who have code.
+    List<Person> programmers() {
+        return authors.keySet().stream().filter(file -> file.contains(".java")).map(authors::get).distinct().toList();
+    }
+
+    List<String> row(Person person) {
+        return rows.get(line(person));
+    }
+
+    /// Counted from 0.
+    int line(Person person) {
+        return rows.size() - course.enrolled().size() - (platform.equals("Canvas") ? 1 : 0)
+                + course.enrolled().indexOf(person);
+    }
+
+    /// Writes `class/` and `roster.csv`.
     void write(Path root) throws IOException {
+        write(root, files);
+    }
+
+    /// The same in a later round.
+    ///
+    /// @param scores what the code earns now, for those submitters who are in the export
+    void write(Path root, Map<Person, Integer> scores, Map<Person, String> cells) throws IOException {
+        cells.forEach((person, cell) -> row(person).set(markColumn, decimal(cell)));
+        Map<String, String> some = new TreeMap<>();
+        authors.forEach((file, person) -> {
+            if (scores.containsKey(person)) {
+                some.put(file, file.contains(".java") ? "" + scores.get(person) : files.get(file));
+            }
+        });
+        write(root, some);
+    }
+
+    /// The zip `X.zip` holds the file `X`.
+    private void write(Path root, Map<String, String> contents) throws IOException {
+        Folders.delete(root.resolve("class"));
         Path folder = Files.createDirectories(root.resolve("class"));
-        for (Map.Entry<String, String> entry : files.entrySet()) {
+        for (Map.Entry<String, String> entry : contents.entrySet()) {
             Path file = FileNames.resolve(folder, entry.getKey());
             Files.createDirectories(file.getParent());
             Files.writeString(file, entry.getValue());

@@ -64,7 +64,7 @@ class UploadTest {
 
     @Test
     void whatIsNotANumberStaysAndEveryChangeIsListed() throws IOException {
-        String roster = "ID,Lab\na,EX\nb,%s\nc,72.00\nd,N/A\ne,-\nf,85%%\ng,55.5\n";
+        String roster = "ID,Lab\na,EX\nb,%s\nc,72.00\nd,N/A\ne,?\nf,85%%\ng,55.5\n";
         assertThat(grade(roster(roster.formatted("87.50")), "Lab", "a", "b", "c", "d", "e", "f"))
                 .hasContent(roster.formatted("71"));
         assertThat(output.toString().lines()).containsSequence(
@@ -79,11 +79,50 @@ class UploadTest {
     }
 
     @Test
-    void aPlatformsOwnSignForNoMarkIsReplaced() throws IOException {
-        String roster = "ID,Assignment: Lab (Real),Quiz [Total Pts: 100 Score] |31\nada,%s,%s\n";
+    void aPlatformsOwnSignForNoMarkIsEmpty() throws IOException {
+        String roster = "ID,Praktikum 2 (Punkte),Quiz [Total Pts: 100 Score] |31\nada,%s,%s\nbob,-,\n";
         Path file = roster(roster.formatted("-", "Needs Grading"));
-        assertThat(grade(file, "Assignment: Lab (Real)", "ada")).hasContent(roster.formatted(70, "Needs Grading"));
+        assertThat(grade(file, "Praktikum 2 (Punkte)", "ada")).hasContent(roster.formatted(70, "Needs Grading"));
         assertThat(grade(file, "Quiz", "ada")).hasContent(roster.formatted("-", 70));
+        assertThat(output).doesNotContain("replaced ada", "kept");
+    }
+
+    @Test
+    void anotherAttemptOnBlackboardGetsItsMark() throws IOException {
+        String roster = "ID,Quiz [Total Pts: 100 Score] |31\nada,%s\nbob,%s\n";
+        assertThat(grade(roster(roster.formatted("Needs Grading(10.00)", "Needs Grading(71.00)")), "Quiz", "ada", "bob"))
+                .hasContent(roster.formatted(70, 71));
+        assertThat(output).contains("replaced ada: Needs Grading(10.00) by 70").doesNotContain("replaced bob");
+    }
+
+    @Test
+    void pointsAreNotScaledIntoAColumnOfPercentages() throws IOException {
+        Path roster = roster("ID,Quiz [Total Pts: 20 Percentage] |31\nada,\n");
+        grade(roster, "Quiz", "ada");
+        assertThat(output).contains("displayed as Percentage").doesNotContain("add --scale");
+        scales = true;
+        assertThatThrownBy(() -> grade(roster, "Quiz", "ada")).hasMessageContaining("displayed as Percentage");
+    }
+
+    @Test
+    void moodlesCommentsAreLeftOutInAnyLanguage() throws IOException {
+        for (String date : List.of("\"Tuesday, 29 December 2026, 9:46 AM\"", "\"Dienstag, 29. Dezember 2026, 09:46\"",
+                "2026年 12月 29日(火曜日) 09:46")) {
+            String roster = "\uFEFFID,Name,Note,Max,Abgabe,Text,Bewertet%s\r\n"
+                    + "Teilnehmer/in1,Ada Lee,%s,100," + date + ",Hallo,-%s\r\n"
+                    + "Teilnehmer/in2,Bo Kim,5,100,-,," + date + "%s";
+            Path file = roster(roster.formatted(",Kommentar", "", ",\"See <String>,\nand \"\"here\"\"\"", "," + date));
+            assertThat(grade(file, "Note", "Ada Lee")).hasBinaryContent(roster.formatted("", 70, "", "").getBytes(UTF_8));
+            file = roster(roster.formatted("", "", "", ""));
+            assertThat(grade(file, "Note", "Ada Lee")).hasBinaryContent(roster.formatted("", 70, "", "").getBytes(UTF_8));
+        }
+    }
+
+    @Test
+    void aStudentsTextThatMoodleWouldMisreadIsLeftOut() throws IOException {
+        String roster = "Identifier,Full name,Grade,Submitted%s,Graded\nParticipant 1,Ada Lee,%s,-%s,-\n";
+        assertThat(grade(roster(roster.formatted(",Online text", "", ",\"a\\\"\"b\"")), "Grade", "Ada Lee"))
+                .hasContent(roster.formatted("", 70, ""));
     }
 
     @Test

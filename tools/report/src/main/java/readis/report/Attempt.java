@@ -1,0 +1,54 @@
+package readis.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// Those of one student's exported files that are graded.
+///
+/// @param notes what the card says about the others
+/// @param doubt present if the student may have meant other files
+record Attempt(List<ExportedFile> files, List<String> notes, Optional<Doubt> doubt) {
+
+    /// @param text what the instructor should check
+    /// @param explainsZero whether the files themselves may cost all points, so that 0 is no mark
+    record Doubt(String text, boolean explainsZero) {
+    }
+
+    /// The last attempt that has source files, because students hand in their report afterwards.
+    static Attempt lastWithSources(List<ExportedFile> all) {
+        NavigableMap<String, List<ExportedFile>> attempts = new TreeMap<>();
+        all.forEach(file -> attempts.computeIfAbsent(file.name().attempt(), _ -> new ArrayList<>()).add(file));
+        if (attempts.size() == 1) {
+            return new Attempt(all, List.of(), Optional.empty());
+        }
+        String last = attempts.descendingKeySet().stream().filter(time -> !sources(attempts.get(time)).isEmpty()).findFirst()
+                .orElse(attempts.lastKey());
+        List<ExportedFile> files = attempts.remove(last);
+        List<String> notes = attempts.keySet().stream().map(time -> "Ignored the attempt of %s: %s, of %s, was graded."
+                .formatted(time, attempts.higherKey(last) == null ? "the last one" : "the last one with source files", last))
+                .toList();
+        return new Attempt(files, notes, leftBehind(attempts.values().stream().flatMap(List::stream).toList(), files));
+    }
+
+    /// A student who uploads two files one after the other has made two attempts.
+    private static Optional<Doubt> leftBehind(List<ExportedFile> ignored, List<ExportedFile> graded) {
+        Set<String> names = sources(ignored);
+        names.removeAll(sources(graded));
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Doubt(("only an earlier attempt has %s, and it was ignored. If the attempts belong together, "
+                + "put their files into one folder that is named after the student's ID.")
+                .formatted(SubmittedFiles.someOf(List.copyOf(names))), false));
+    }
+
+    private static Set<String> sources(List<ExportedFile> files) {
+        return files.stream().flatMap(file -> file.sources().stream()).collect(Collectors.toCollection(TreeSet::new));
+    }
+}

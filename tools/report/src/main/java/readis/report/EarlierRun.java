@@ -1,0 +1,100 @@
+package readis.report;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import readis.report.ClassList.Row;
+import readis.report.GradeSheet.Line;
+
+/// The run that `--regrade` continues: the lines of its `grades.csv`, and whose they are in this run.
+///
+/// @param others the lines that stay although this run has no row for them, such as those of students who have left
+/// @param superseded the lines whose submissions this run lists under another name
+record EarlierRun(Map<Row, Line> lines, List<Line> others, List<Line> superseded) {
+
+    private static final String ADVICE = "Repeat that run's options, or start a new run without --regrade";
+
+    /// @throws IOException with a message for the instructor, unless `results` has a run of the same work
+    static EarlierRun read(ResultsFolder results, ClassList.Work work, List<Row> rows, boolean hasRoster)
+            throws IOException {
+        if (!Files.exists(results.sheet())) {
+            throw new IOException("%s has no run for --regrade to continue. Give --results the folder of that run"
+                    .formatted(results.path()));
+        }
+        List<String> headings = GradeSheet.headings(results.sheet());
+        if (headings.equals(GradeSheet.headings(work.columns(), !hasRoster))) {
+            throw mismatch(results, hasRoster ? "had no --roster" : "had a --roster");
+        }
+        if (!headings.equals(GradeSheet.headings(work.columns(), hasRoster))) {
+            throw mismatch(results, "has the columns %s, and this one %s".formatted(String.join(",", headings),
+                    String.join(",", GradeSheet.headings(work.columns(), hasRoster))));
+        }
+        List<Line> all = GradeSheet.read(results.sheet(), work.columns().size());
+        requireSameWork(results, work, all);
+        EarlierRun run = assign(all, rows, hasRoster);
+        // Everyone would count as new, and lose an adjusted mark.
+        if (hasRoster && run.lines.keySet().stream().noneMatch(row -> row.member().isPresent())) {
+            throw mismatch(results, "has none of this roster's IDs. Export the roster as then, in the same language");
+        }
+        return run;
+    }
+
+    /// Different exercises have the same task numbers, so only the cards tell them apart.
+    private static void requireSameWork(ResultsFolder results, ClassList.Work work, List<Line> all) throws IOException {
+        for (Line line : all.stream().filter(one -> one.score().isPresent()).toList()) {
+            Optional<String> suite = ReportFiles.suite(results.card(line.encodedId()));
+            if (suite.isPresent() && work.suite().isPresent() && !suite.equals(work.suite())) {
+                throw mismatch(results, "is of %s, and this one of %s".formatted(suite.get(), work.suite().get()));
+            }
+            if (!line.maxScore().equals(String.valueOf(work.fullMark()))) {
+                throw mismatch(results, "has the maximum %s, and this one %s".formatted(line.maxScore(), work.fullMark()));
+            }
+        }
+    }
+
+    private static IOException mismatch(ResultsFolder results, String difference) {
+        return new IOException(Report.printable("the run in %s %s. %s".formatted(results.path(), difference, ADVICE)));
+    }
+
+    private static EarlierRun assign(List<Line> all, List<Row> rows, boolean hasRoster) {
+        Map<String, Line> rest = new LinkedHashMap<>();
+        all.forEach(line -> rest.put(line.id(), line));
+        Map<Row, Line> lines = new HashMap<>();
+        for (Row row : rows) {
+            Optional.ofNullable(rest.remove(Report.printable(row.id()))).ifPresent(line -> lines.put(row, line));
+        }
+        Set<String> submitted = rows.stream().flatMap(row -> row.work().stream()).map(work -> owner(work.name()))
+                .collect(Collectors.toSet());
+        Map<String, Long> counts = all.stream().filter(line -> isNamedAfterItsSubmission(line, hasRoster))
+                .collect(Collectors.groupingBy(EarlierRun::owner, Collectors.counting()));
+        // Several lines of one owner only imitate a platform's names.
+        Map<Boolean, List<Line>> bySuperseded = rest.values().stream().collect(Collectors.partitioningBy(line ->
+                isNamedAfterItsSubmission(line, hasRoster) && submitted.contains(owner(line))
+                        && counts.get(owner(line)) == 1));
+        return new EarlierRun(lines, bySuperseded.get(false), bySuperseded.get(true));
+    }
+
+    private static boolean isNamedAfterItsSubmission(Line line, boolean hasRoster) {
+        return !hasRoster || line.id().equals(Row.UNMATCHED + line.submission());
+    }
+
+    private static String owner(Line line) {
+        return owner(line.submission().isEmpty() ? line.id() : line.submission());
+    }
+
+    /// The name of a platform's submission changes with every attempt, but its owner does not.
+    private static String owner(String submission) {
+        String name = FileNames.encode(Report.printable(submission));
+        return ExportName.parse(name).map(ExportName::owner).orElse(name);
+    }
+
+    Optional<Line> lineOf(Row row) {
+        return Optional.ofNullable(lines.get(row));
+    }
+}

@@ -1,0 +1,85 @@
+package readis.report;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import readis.report.Attempt.Doubt;
+import readis.report.ClassList.Row;
+import readis.report.ClassRun.Marks;
+
+/// Grades the submissions of a class on several threads, and prints a line per row, in the order of the rows.
+///
+/// @param results gets the cards
+record GradingJobs(ClassList list, ResultsFolder results, ClassRun.Grader grader, Consumer<String> out) {
+
+    private static final Marks MISSING = Marks.none(GradeSheet.MISSING, List.of());
+    private static final Marks INTERRUPTED = Marks.none(GradeSheet.NOT_GRADED, List.of("the run was interrupted"));
+
+    List<Outcome> run(int jobs) {
+        List<Outcome> outcomes = new ArrayList<>();
+        try (ExecutorService workers = Executors.newFixedThreadPool(Math.min(jobs, list.rows.size()))) {
+            Map<Student, Future<Marks>> pending = submit(workers);
+            for (Row row : list.rows) {
+                if (Thread.currentThread().isInterrupted()) {
+                    outcomes.add(outcome(row, row.work().map(_ -> INTERRUPTED)));
+                } else {
+                    out.accept("[%s/%s] %-40s ".formatted(outcomes.size() + 1, list.rows.size(), row.label()));
+                    outcomes.add(outcome(row, row.work().map(work -> await(pending.get(work)))));
+                    out.accept(Report.printable(outcomes.getLast().text()) + "\n");
+                }
+            }
+        }
+        return outcomes;
+    }
+
+    private Outcome outcome(Row row, Optional<Marks> marks) {
+        return new Outcome(row, marks.orElse(MISSING), list.earlier.flatMap(earlier -> earlier.lineOf(row)));
+    }
+
+    /// A team's work is graded once, so that its members get the same mark even if the code is random.
+    private Map<Student, Future<Marks>> submit(ExecutorService workers) {
+        Map<Student, List<Path>> cards = new LinkedHashMap<>();
+        for (Row row : list.rows) {
+            row.work().ifPresent(work ->
+                    cards.computeIfAbsent(work, _ -> new ArrayList<>()).add(results.card(row.encodedId())));
+        }
+        Map<Student, Future<Marks>> pending = new HashMap<>();
+        cards.forEach((work, team) -> pending.put(work, workers.submit(() -> grade(work, team))));
+        return pending;
+    }
+
+    private Marks grade(Student work, List<Path> cards) throws IOException {
+        Marks marks = grader.grade(work, cards.getFirst());
+        for (Path card : cards.subList(1, cards.size())) {
+            Folders.copy(cards.getFirst(), card);
+        }
+        Optional<Doubt> doubt = list.folder.doubt(work).filter(Doubt::explainsZero);
+        if (marks.score() == 0 && doubt.isPresent()) {
+            throw new IOException(doubt.get().text());
+        }
+        return marks;
+    }
+
+    private static Marks await(Future<Marks> pending) {
+        try {
+            return pending.get();
+        } catch (ExecutionException failed) {
+            Throwable cause = failed.getCause();
+            return Marks.none(GradeSheet.NOT_GRADED,
+                    List.of(cause instanceof IOException && cause.getMessage() != null ? cause.getMessage() : "" + cause));
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return INTERRUPTED;
+        }
+    }
+}

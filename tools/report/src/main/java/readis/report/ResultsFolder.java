@@ -1,0 +1,76 @@
+package readis.report;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Where the results of a class are:
+///
+///     grades.csv         a row per student, which `--regrade` reads back
+///     cards/STUDENT/     the card, and the files that it names
+///     upload/ROSTER      the marks, for the course platform
+///     upload/cards.zip   the cards, for the course platform
+///     pending-run/       the results of a run that has not ended, or whose set-up is suspect
+///
+/// A run grades into [#pending()], so one that is stopped leaves the earlier results as they were.
+record ResultsFolder(Path path) {
+
+    ResultsFolder pending() {
+        return new ResultsFolder(path.resolve("pending-run"));
+    }
+
+    Path sheet() {
+        return path.resolve(GradeSheet.FILE);
+    }
+
+    Path cards() {
+        return path.resolve("cards");
+    }
+
+    Path upload(Path roster) {
+        return path.resolve("upload").resolve(roster.getFileName());
+    }
+
+    Path returnedCards() {
+        return path.resolve("upload").resolve("cards.zip");
+    }
+
+    /// An ID from a roster may be any text, so it is kept from naming another folder.
+    Path card(String encodedId) {
+        String folder = cards().toUri().toString().replaceFirst("/?$", "/");
+        return Path.of(URI.create(folder + encodedId.replaceAll("%2F|%00|^\\.", "_")));
+    }
+
+    /// @throws IOException if a run would overwrite a file that no run has written
+    void requireOnlyOwnFiles() throws IOException {
+        GradeSheet.requireOwn(sheet());
+        if (Files.exists(returnedCards()) && !ReturnedCards.isOwn(returnedCards())) {
+            throw notOwn(returnedCards());
+        }
+    }
+
+    static IOException notOwn(Path file) {
+        return new IOException(file + " was not written by the grader. Choose another folder with --results");
+    }
+
+    /// Deletes the files that a grader writes. Any others in the student's folder are the instructor's.
+    void deleteCard(String encodedId) throws IOException {
+        Path card = card(encodedId);
+        ReportFiles.delete(card);
+        for (Path file : Folders.children(card)) {
+            if (ReportFiles.isReplay(file)) {
+                Files.delete(file);
+            }
+        }
+        if (Files.isDirectory(card) && !Files.isSymbolicLink(card) && Folders.children(card).isEmpty()) {
+            Files.delete(card);
+        }
+    }
+
+    /// Replaces a student's card as a whole by the pending one, or by none.
+    void replaceCard(String encodedId) throws IOException {
+        deleteCard(encodedId);
+        Folders.copy(pending().card(encodedId), card(encodedId));
+    }
+}

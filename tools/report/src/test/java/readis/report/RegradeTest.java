@@ -1,0 +1,151 @@
+package readis.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import readis.report.ClassList.Work;
+import readis.report.ClassRun.Marks;
+
+/// A second run in the same results folder.
+class RegradeTest {
+
+    private static final String ROSTER = "ID,Lab\nada,%s\nbob,%s\ncy,%s\n";
+
+    @TempDir
+    private Path root;
+    private Instructor instructor;
+
+    @BeforeEach
+    void gradeTheFirstRound() throws IOException {
+        instructor = new Instructor(root);
+        instructor.grade(ROSTER.formatted("", "", ""), Map.of("ada/A.java", "70", "bob/A.java", "40"));
+        instructor.regrades = true;
+    }
+
+    @Test
+    void usage() throws IOException {
+        instructor.grade(ROSTER.formatted(60, 35, ""), Map.of("ada/A.java", "70", "bob/A.java", "90", "cy/A.java", "50"));
+        assertThat(instructor.upload()).hasContent(ROSTER.formatted(60, 90, 50));
+        assertThat(instructor.lines()).contains("replaced bob: 35 by 90",
+                "kept ada: 60, because the score is the same as before. The mark would be 70");
+
+        assertThat(instructor.grade(ROSTER.formatted(60, 80, 50), Map.of("cy/A.java", "55"))).isTrue();
+        assertThat(instructor.upload()).hasContent(ROSTER.formatted(60, 80, 55));
+        assertThat(instructor.lines()).noneMatch(line -> line.contains("missing"))
+                .contains("kept bob: 80, because the student is not in this export. The mark would be 90");
+        assertThat(instructor.card("bob")).content().startsWith("score 90");
+        assertThat(instructor.sheet()).content().contains("\"ada\",70,", "\"bob\",90,", "\"cy\",55,");
+    }
+
+    @Test
+    void withoutTheOptionARunReplacesTheEarlierOneAndSaysSo() throws IOException {
+        instructor.regrades = false;
+        instructor.grade(ROSTER.formatted(60, 35, ""), Map.of("ada/A.java", "70"));
+        assertThat(instructor.lines().getFirst()).contains("replaces", "--regrade");
+        assertThat(instructor.upload()).hasContent(ROSTER.formatted(70, 35, ""));
+        assertThat(instructor.card("bob")).doesNotExist();
+    }
+
+    @Test
+    void aCardIsReplacedAsAWholeAndTheInstructorsFilesStay() throws IOException {
+        for (String student : List.of("ada", "bob")) {
+            for (String file : List.of(ReportFiles.TRANSCRIPT, "replay-2.html", "remarks.txt")) {
+                Files.writeString(instructor.card(student).resolveSibling(file), "");
+            }
+        }
+        instructor.grade(ROSTER.formatted(70, 40, ""), Map.of("ada/A.java", "90"));
+        assertThat(instructor.card("ada").getParent().toFile().list())
+                .containsExactlyInAnyOrder("card.txt", "card.md", "results.json", "junit.xml", "remarks.txt");
+        assertThat(instructor.card("bob").getParent().toFile().list()).hasSize(7);
+    }
+
+    @Test
+    void onlyARunOfTheSameWorkAndClassIsContinued() throws IOException {
+        byte[] sheet = Files.readAllBytes(instructor.sheet());
+        Work same = instructor.work;
+        Map.of(new Work(List.of("task_2"), 90, same.suite()), "task_2",
+                new Work(same.columns(), 50, same.suite()), "has the maximum 90, and this one 50",
+                new Work(same.columns(), 90, Optional.of("exercise 09a")), "is of exercise 01a").forEach((work, message) -> {
+                    instructor.work = work;
+                    assertRefused(ROSTER.formatted("", "", ""), message);
+                });
+        instructor.work = same;
+        assertRefused("", "had a --roster");
+        assertRefused("ID,Lab\n417,\n", "none of this roster's IDs");
+        assertRefused("ID,Quiz\nada,\n", "no column 'Lab'");
+        assertThat(instructor.sheet()).hasBinaryContent(sheet);
+        assertThat(instructor.upload()).hasContent(ROSTER.formatted(70, 40, ""));
+
+        Files.writeString(instructor.sheet(), Files.readString(instructor.sheet()).replace("90,40", "90,forty"));
+        assertRefused(ROSTER.formatted("", "", ""), "line 3 of");
+        Files.delete(instructor.sheet());
+        assertRefused(ROSTER.formatted("", "", ""), "has no run for --regrade");
+    }
+
+    private void assertRefused(String roster, String message) {
+        assertThatIOException().isThrownBy(() -> instructor.grade(roster, Map.of("ada/A.java", "1")))
+                .withMessageContaining(message);
+    }
+
+    @Test
+    void anInterruptedRunChangesNothing() throws IOException {
+        byte[] sheet = Files.readAllBytes(instructor.sheet());
+        Thread runner = Thread.currentThread();
+        instructor.regrades = false;
+        instructor.grader = (_, _) -> new Marks(List.of(1), 90, "graded", List.of());
+        instructor.listener = _ -> runner.interrupt();
+        try {
+            assertThat(instructor.grade(ROSTER.formatted(70, 40, ""), Map.of("ada/A.java", "1"))).isFalse();
+        } finally {
+            Thread.interrupted();
+        }
+        assertThat(instructor.sheet()).hasBinaryContent(sheet);
+        assertThat(instructor.card("bob")).exists();
+        assertThat(instructor.upload()).exists();
+    }
+
+    @Test
+    void theZerosOfASuspectRunAreKeptApart() throws IOException {
+        instructor.grader = (_, _) -> new Marks(List.of(0), 90, "compile error", List.of("no _ in Java 17"));
+        assertThat(instructor.grade(ROSTER.formatted(70, 40, ""), Map.of("ada/A.java", "", "cy/A.java", ""))).isFalse();
+        Path pending = root.resolve("marks/pending-run/grades.csv");
+        assertThat(instructor.lines().getLast()).endsWith("their marks are in " + pending + ".");
+        assertThat(pending).content().contains("\"ada\",0,");
+        assertThat(instructor.sheet()).content().contains("\"ada\",70,");
+    }
+
+    @Test
+    void aStudentWhoHasLeftKeepsTheRow() throws IOException {
+        instructor.grade("ID,Lab\nada,70\n", Map.of("ada/A.java", "70"));
+        assertThat(instructor.sheet()).content().contains("\"bob\",40,");
+        assertThat(instructor.card("bob")).exists();
+    }
+
+    @Test
+    void anUnmatchedRowGoesWhenTheRosterHasItsStudent() throws IOException {
+        instructor.grade(ROSTER.formatted(70, 40, ""), Map.of("di/A.java", "5"));
+        assertThat(instructor.card("unmatched di")).exists();
+        instructor.grade(ROSTER.formatted(70, 40, "") + "di,\n", Map.of("di/A.java", "5"));
+        assertThat(instructor.sheet()).content().doesNotContain("unmatched");
+        assertThat(instructor.card("unmatched di")).doesNotExist();
+    }
+
+    @Test
+    void withoutARosterAResubmissionIsRecognizedUnderItsNewName() throws IOException {
+        instructor = new Instructor(Files.createDirectory(root.resolve("other")));
+        instructor.grade("", Map.of("leeada_17_901_A.java.zip", "10", "kimbo_18_902_A.java", "20", "007/A.java", "30"));
+        instructor.regrades = true;
+        instructor.grade("", Map.of("leeada_LATE_17_950_B.java.zip", "80"));
+        assertThat(Files.readAllLines(instructor.sheet())).map(line -> line.replaceFirst(",90,.*", "")).hasSize(4)
+                .contains("\"leeada_LATE_17_950_B.java\",80", "\"kimbo_18\",20", "\"'007\",30");
+    }
+}
