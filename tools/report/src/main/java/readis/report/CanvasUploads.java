@@ -30,8 +30,12 @@ final class CanvasUploads {
         }
 
         boolean replaces(Uploaded earlier) {
-            return isLate != earlier.isLate
-                    || (file.originalName().equals(earlier.file.originalName()) && sharesASourceWith(earlier));
+            return sharesASourceWith(earlier)
+                    && (isLate != earlier.isLate || file.originalName().equals(earlier.file.originalName()));
+        }
+
+        boolean mayBeOfAnotherAttemptThan(Uploaded other) {
+            return !equals(other) && (sharesASourceWith(other) || isLate != other.isLate);
         }
 
         String name() {
@@ -61,18 +65,18 @@ final class CanvasUploads {
                 graded.add(upload);
             }
         }
-        return new Attempt(files, notes, overlap(graded.reversed()));
+        return new Attempt(files, notes, doubt(graded.reversed()));
     }
 
     /// `week3.zip` and `fixed.zip` may be two attempts, or one with a backup.
-    private static Optional<Doubt> overlap(List<Uploaded> graded) {
+    private static Optional<Doubt> doubt(List<Uploaded> graded) {
         List<String> names = graded.stream()
-                .filter(one -> graded.stream().anyMatch(other -> !other.equals(one) && other.sharesASourceWith(one)))
+                .filter(one -> graded.stream().anyMatch(one::mayBeOfAnotherAttemptThan))
                 .map(Uploaded::name).toList();
         if (names.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Doubt(("the uploads %s have source files of the same name, so they may be several attempts. "
-                + "Keep only the one that counts.").formatted(SubmittedFiles.someOf(names)), true));
+        return Optional.of(new Doubt("the uploads %s may be several attempts. Keep only the files that count."
+                .formatted(SubmittedFiles.someOf(names)), true));
     }
 }

@@ -18,7 +18,7 @@ import readis.report.GradeSheet.Line;
 /// @param superseded the lines whose submissions this run lists under another name
 record EarlierRun(Map<Row, Line> lines, List<Line> others, List<Line> superseded) {
 
-    private static final String ADVICE = "Repeat that run's options, or start a new run without --regrade";
+    private static final String ADVICE = "Repeat that run's options, or start a new run in another folder";
 
     /// @throws IOException with a message for the instructor, unless `results` has a run of the same work
     static EarlierRun read(ResultsFolder results, ClassList.Work work, List<Row> rows, boolean hasRoster)
@@ -32,8 +32,10 @@ record EarlierRun(Map<Row, Line> lines, List<Line> others, List<Line> superseded
             throw mismatch(results, hasRoster ? "had no --roster" : "had a --roster");
         }
         if (!headings.equals(GradeSheet.headings(work.columns(), hasRoster))) {
-            throw mismatch(results, "has the columns %s, and this one %s".formatted(String.join(",", headings),
-                    String.join(",", GradeSheet.headings(work.columns(), hasRoster))));
+            String items = headings.stream().dropWhile(heading -> !heading.equals("max_score")).skip(1)
+                    .takeWhile(heading -> !heading.equals("seed")).collect(Collectors.joining(", "));
+            throw mismatch(results, items.equals(String.join(", ", work.columns())) ? "has had its columns edited"
+                    : "graded %s, and this one %s".formatted(items, String.join(", ", work.columns())));
         }
         List<Line> all = GradeSheet.read(results.sheet(), work.columns().size());
         requireSameWork(results, work, all);

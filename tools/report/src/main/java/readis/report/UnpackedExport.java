@@ -27,6 +27,8 @@ public final class UnpackedExport implements Closeable {
         this.temporary = temporary;
     }
 
+    /// Unpacks the export if necessary.
+    ///
     /// @param export a zip; anything else is taken for a folder
     /// @throws IOException with a message for the instructor
     public static UnpackedExport of(Path export) throws IOException {

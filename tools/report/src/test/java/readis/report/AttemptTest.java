@@ -52,6 +52,8 @@ class AttemptTest {
     void uploadsThatMayBeTwoAttemptsAreListedAndNeverGiveZero() throws IOException {
         assertMarkOnCanvas(30, Map.of("leeada_17_901_A.java", "10", "leeada_17_902_backup.zip", "20"));
         assertThat(instructor.says("check 17", "A.java, backup.zip")).isTrue();
+        assertMarkOnCanvas(30, Map.of("leeada_17_901_A.java", "10", "leeada_LATE_17_950_B.java", "20"));
+        assertThat(instructor.says("check 17", "A.java, B.java")).isTrue();
         assertMarkOnCanvas(70, Map.of("leeada_17_901_week3.zip", "0", "leeada_17_950_fixed.zip", "0"));
         assertThat(instructor.sheet()).content().contains("not graded", "may be several attempts");
     }
