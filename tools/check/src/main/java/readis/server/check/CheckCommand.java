@@ -15,6 +15,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import readis.report.ClassOptions;
 import readis.report.Report;
 import readis.report.Student;
 import readis.server.nodes.Interruption;
@@ -52,8 +53,8 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(names = "--own-work", description = "Give no points to Redis, Valkey or Readis itself.")
     private boolean requiresOwnWork;
 
-    @Option(names = "--class", paramLabel = "FOLDER",
-            description = "Run the command in each student's folder or zip, with --all and --own-work, and write a CSV.")
+    @Option(names = "--class", paramLabel = "EXPORT",
+            description = "Check each student in a course platform's zip, or in a folder, with --all and --own-work.")
     private Path submissions;
 
     @Option(names = "--roster", paramLabel = "FILE",
@@ -66,6 +67,10 @@ public final class CheckCommand implements Callable<Integer> {
 
     @Option(names = "--scale", description = "With --column, convert the marks to the maximum that the roster states.")
     private boolean scales;
+
+    @Option(names = "--regrade",
+            description = "With --class, continue the run in --results: keep absent students' cards, and adjusted marks.")
+    private boolean regrades;
 
     @Option(names = "--submission", paramLabel = "PATH", description = "Check one student's folder or zip as --class does.")
     private Path submission;
@@ -138,6 +143,7 @@ public final class CheckCommand implements Callable<Integer> {
         require(submissions != null || jobs == 1, "--jobs needs --class.");
         require(submissions == null || !resumes, "--resume does not apply to --class.");
         require(submissions != null || roster == null, "--roster needs --class.");
+        require(submissions != null || !regrades, "--regrade needs --class.");
         require(roster != null || column == null, "--column needs --roster.");
         require(column != null || !scales, "--scale needs --column.");
         require(submission == null || (submissions == null && !resumes), "--submission excludes --class and --resume.");
@@ -173,8 +179,8 @@ public final class CheckCommand implements Callable<Integer> {
         try {
             ClassCheck check = new ClassCheck(checker(CLASS_SEED), build(), command, stages);
             if (submissions != null) {
-                return check.check(submissions, Optional.ofNullable(roster), Optional.ofNullable(column), scales, jobs,
-                        results, this::print) ? 0 : 1;
+                return check.check(new ClassOptions(submissions, Optional.ofNullable(roster), Optional.ofNullable(column),
+                        scales, regrades, jobs, results), this::print) ? 0 : 1;
             }
             Scorecard card = check.check(Student.of(submission), results, this::print);
             print(Report.printable(card.notice(card.summary() + "\n")) + "The reports are in " + results + ".\n");

@@ -7,14 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import readis.report.ClassList;
+import readis.report.ClassOptions;
 import readis.report.ClassRun;
 import readis.report.ClassRun.Marks;
-import readis.report.GradeSheet;
 import readis.report.Report;
 import readis.report.ReportFiles;
 import readis.report.Student;
+import readis.report.UnpackedExport;
 import readis.server.nodes.TemporaryFolder;
 
 /// Checks submitted work, each in a copy of its own: a class with `--class`, or one student with `--submission`.
@@ -23,13 +25,18 @@ import readis.server.nodes.TemporaryFolder;
 /// @param build runs in each student's folder
 record ClassCheck(Checker checker, Optional<Build> build, List<String> command, List<Stage> stages) {
 
-    /// Writes `cards/STUDENT/` and `grades.csv` into `results`, and returns whether every submission has a score.
-    boolean check(Path folder, Optional<Path> roster, Optional<String> column, boolean scales, int jobs, Path results,
-            Consumer<String> out) throws IOException {
-        GradeSheet.delete(results);
-        ClassList list = ClassList.read(folder, _ -> Map.of(), roster, column, results).outOf(stages.size(), scales);
-        return new ClassRun(stages.stream().map(stage -> "stage_" + stage.id()).toList(), checker.seed(), results, out)
-                .run(list, jobs, (student, reports) -> marks(check(student, reports, _ -> { })));
+    /// `javac`'s `Dict.java:12: error: MESSAGE`, and the line of code below it.
+    private static final Pattern JAVAC_ERROR = Pattern.compile("(?m)^\\s*(?:.*/)?(.+\\.java):\\d+: (error: .*)\n\\s*(.*)");
+
+    /// Writes `cards/STUDENT/` and `grades.csv` into the results, and returns whether every submission has a score.
+    boolean check(ClassOptions options, Consumer<String> out) throws IOException {
+        ClassList.Work work = new ClassList.Work(stages.stream().map(stage -> "stage_" + stage.id()).toList(), stages.size(),
+                Optional.empty());
+        try (UnpackedExport export = UnpackedExport.of(options.export())) {
+            return new ClassRun(work.columns(), checker.seed(), options.results(), out)
+                    .run(options.list(export, _ -> Map.of(), work), options.jobs(),
+                            (student, reports) -> marks(check(student, reports, _ -> { })));
+        }
     }
 
     Scorecard check(Student student, Path reports, Consumer<String> out) throws IOException {
@@ -51,9 +58,22 @@ record ClassCheck(Checker checker, Optional<Build> build, List<String> command, 
     private Marks marks(Scorecard card) {
         String status = card.status();
         List<String> notes = new ArrayList<>(card.notes());
+        List<String> causes = new ArrayList<>();
         if (!status.equals("graded")) {
-            notes.add(card.startFailure().orElseGet(card::summary));
+            String failure = card.startFailure().orElseGet(card::summary);
+            notes.add(failure);
+            causes.addAll(card.notesOnMissingFiles());
+            List<String> errors = compileErrors(card.report().notice());
+            causes.addAll(errors.isEmpty() ? List.of(failure) : errors);
         }
-        return new Marks(card.report().items().stream().map(Report.Item::score).toList(), stages.size(), status, notes);
+        List<Integer> points = card.report().items().stream().map(Report.Item::score).toList();
+        return new Marks(points, stages.size(), status, notes, causes);
+    }
+
+    /// An old compiler rejects the same code in every program, but in different lines and not always first. So each error
+    /// has its code instead of its line's number.
+    private static List<String> compileErrors(String notice) {
+        return JAVAC_ERROR.matcher(notice).results().map(error -> "The program does not compile: %s: %s, in: %s"
+                .formatted(error.group(1), error.group(2), error.group(3))).toList();
     }
 }

@@ -32,6 +32,8 @@ final class JavaSources {
     private static final String BETWEEN_ARGUMENTS = "[\\s;&|'\"]+";
     /// The folder in `find src` or `cd src`.
     private static final Pattern TREE = Pattern.compile("\\b(?:find|cd) +['\"]?(?:\\./?)?((?:\\w[-\\w./]*)?)");
+    /// What chapters 15 and 16 tell students to write beside their server.
+    private static final Set<String> BOOKS_TESTS = Set.of("DictProperties", "Simulator", "Wire", "MemoryDisk");
 
     private final String build;
     private final List<JavaSource> all = new ArrayList<>();
@@ -151,11 +153,29 @@ final class JavaSources {
         return outermost.getFirst();
     }
 
+    /// The student's tests, and the classes that only they use. Notes about files that every student hands in would hide
+    /// the important ones.
+    private List<JavaSource> tests() {
+        List<JavaSource> rest = new ArrayList<>(all.stream()
+                .filter(source -> !used.contains(source) && !copies.containsKey(source)).toList());
+        List<JavaSource> tests = new ArrayList<>(rest.stream().filter(source -> ("/" + source.name()).contains("/test/")
+                || BOOKS_TESTS.stream().anyMatch(source::isNamedAfter)).toList());
+        for (int i = 0; i < tests.size(); i++) {
+            rest.removeAll(tests);
+            Set<String> words = tests.get(i).words();
+            rest.stream().filter(source -> source.types().stream().anyMatch(words::contains)).forEach(tests::add);
+        }
+        return tests;
+    }
+
     /// Files are emptied and not deleted, because the build may name them.
     private List<String> keepUsed() throws IOException {
         Map<String, List<String>> skipped = new LinkedHashMap<>();
+        List<JavaSource> tests = tests();
         for (JavaSource source : all) {
-            if (!used.contains(source)) {
+            if (tests.contains(source)) {
+                write(source.file(), "");
+            } else if (!used.contains(source)) {
                 write(source.file(), "");
                 skipped.computeIfAbsent(copies.getOrDefault(source, "the graded code does not use it"),
                         _ -> new ArrayList<>()).add(source.name());

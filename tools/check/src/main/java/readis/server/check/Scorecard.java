@@ -69,13 +69,17 @@ final class Scorecard {
 
     /// What the student should know about the submitted files.
     List<String> notes() {
-        List<String> notes = new ArrayList<>(workspace.map(Workspace::notes).orElse(List.of()));
+        List<String> notes = new ArrayList<>(notesOnMissingFiles());
+        notes.addAll(workspace.map(Workspace::notes).orElse(List.of()));
         notes.addAll(sourceNotes);
-        if (items.values().stream().noneMatch(Report.Item::passed)) {
-            workspace.map(Workspace::missing).filter(files -> !files.isEmpty())
-                    .ifPresent(files -> notes.addFirst("The submission has no " + String.join(" and no ", files) + "."));
-        }
         return notes;
+    }
+
+    /// The only notes that may explain a score of 0.
+    List<String> notesOnMissingFiles() {
+        return workspace.map(Workspace::missing)
+                .filter(files -> !files.isEmpty() && items.values().stream().noneMatch(Report.Item::passed))
+                .map(files -> "The submission has no " + String.join(" and no ", files) + ".").stream().toList();
     }
 
     void pass(Stage stage, long millis) {

@@ -71,7 +71,7 @@ record Workspace(Path folder, List<String> notes, List<String> missing) {
     }
 
     private static Path copy(SubmittedFiles submitted, Entry entry, Path root) throws IOException {
-        if (("/" + entry.name() + "/").contains("/../") || entry.name().contains("\0")) {
+        if (FileNames.leavesItsFolder(entry.name())) {
             throw new IOException("its zip has a file outside of its folder: " + entry.name());
         }
         Path file = FileNames.resolve(root, entry.name());

@@ -52,6 +52,7 @@ class CheckCommandTest {
         assertThat(run(2, "--stage=jm1", "--skip=jm1", "--", "true")).startsWith("--skip leaves no stage");
         assertThat(run(2, "--jobs=2", "--", "true")).startsWith("--jobs needs --class");
         assertThat(run(2, "--class", folder.resolve("none").toString(), "--", "true")).contains("there is no folder");
+        assertThat(run(2, "--regrade", "--", "true")).startsWith("--regrade needs --class");
         assertThat(run(2, "--column=Lab", "--", "true")).startsWith("--column needs --roster");
         assertThat(run(2, "--timeout", "0", "--", "true")).startsWith("--timeout must be");
         Path file = Files.createFile(folder.resolve("file"));
@@ -106,6 +107,35 @@ class CheckCommandTest {
         assertThat(runClass(1, "true", "--stage=qq0,la7", "--", "sh", "run.sh")).contains("0 / 2  stopped",
                 "with: The program does not start: java.lang.UnsupportedClassVersionError");
         assertThat(folder.resolve("upload/roster.csv")).doesNotExist();
+    }
+
+    @Test
+    void compileErrorsHaveOneCauseOnlyIfTheyAreInTheSameCode() throws IOException {
+        failToCompile("ada", "A.java:3: error: bad\\n  int _;");
+        failToCompile("bob", "A.java:3: error: bad\\n  int int;");
+        assertThat(runClass(1, "sh build.sh", "--stage=jm1", "--", "true")).doesNotContain("suspect", "Ignored");
+        assertThat(folder.resolve("upload/roster.csv")).hasContent("ID,Lab\nada,0\n");
+
+        failToCompile("bob", "A.java:3: error: bad\\n  int int;\\nsrc/A.java:70: error: bad\\n\\tint _;");
+        assertThat(runClass(1, "sh build.sh", "--stage=jm1", "--", "true"))
+                .contains("with: The program does not compile: A.java: error: bad, in: int _;", "suspect");
+        assertThat(folder.resolve("upload/roster.csv")).doesNotExist();
+    }
+
+    private void failToCompile(String student, String errors) throws IOException {
+        Path work = Files.createDirectories(folder.resolve("class").resolve(student));
+        Files.writeString(work.resolve("build.sh"), "printf '" + errors + "'; exit 1");
+        Files.writeString(work.resolve("backup.rar"), "");
+    }
+
+    @Test
+    void aMistakeLeavesTheResultsOfAClassAlone() throws IOException {
+        failToCompile("ada", "error");
+        runClass(0, "sh build.sh", "--stage=jm1", "--", "true");
+        assertThat(runClass(2, "sh build.sh", "--stage=rg2", "--regrade", "--", "true")).contains("stage_jm1", "stage_rg2");
+        assertThat(runClass(2, "sh build.sh", "--stage=jm1", "--scale", "--", "true")).contains("--scale needs a maximum");
+        assertThat(List.of("grades.csv", "upload/roster.csv", "cards/ada/card.txt"))
+                .allSatisfy(file -> assertThat(folder.resolve(file)).exists());
     }
 
     @Test

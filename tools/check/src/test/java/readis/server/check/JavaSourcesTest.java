@@ -55,6 +55,17 @@ class JavaSourcesTest {
     }
 
     @Test
+    void theTestsThatTheBookAsksForGetNoNote() throws IOException {
+        submit("test/DictProperties.java", "class DictProperties { Store store; }");
+        submit("Simulator.java", "class Simulator { Checks checks; void main() { } }");
+        submit("Checks.java", "class Checks { void unfinished(");
+        submit("Wire.java", "class Wire { }");
+        submit("test/Store.java", "class Store { }");
+        assertThat(prepare()).containsExactly("Ignored test/Store.java: Store.java has the same class, and was graded.");
+        assertThat(folder.resolve("Checks.java")).isEmptyFile();
+    }
+
+    @Test
     void everyEncodingBecomesUtf8() throws IOException {
         for (byte[] bytes : List.of(STORE.getBytes(ISO_8859_1), STORE.getBytes(UTF_16),
                 ("\uFEFF" + STORE).getBytes(UTF_8))) {
