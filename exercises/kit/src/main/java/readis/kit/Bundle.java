@@ -56,18 +56,26 @@ final class Bundle {
                 .collect(Collectors.toSet())::contains;
     }
 
-    /// Writes a zip for Gradescope that grades one exercise, with the overlay and the seed of `grading`.
+    /// Writes a zip for Gradescope that grades one exercise, with the tasks, the overlay and the seed of `grading`.
     static void autograder(Grading grading, Path zip) {
         Exercise exercise = grading.course().exercise(grading.exercise().id());
         Bundle bundle = new Bundle(grading.course(), List.of(exercise));
         bundle.addAll(_ -> _ -> true);
         bundle.add("setup.sh", template("setup.sh"));
-        bundle.add("run_autograder", template("run_autograder").replace("EXERCISE", exercise.id())
+        bundle.add("run_autograder", template("run_autograder").replace("EXERCISE", exercise.id() + taskOption(grading))
                 .replace("SEED", String.valueOf(grading.seed())));
         grading.overlay().map(Overlay::folder).ifPresent(overlay -> Sources.below(overlay, "").stream()
                 .filter(file -> !file.startsWith(overlay.resolve(Sources.ANSWER)))
                 .forEach(file -> bundle.copy("overlay/" + folder(exercise) + "/" + overlay.relativize(file), file)));
         bundle.write(zip);
+    }
+
+    /// Empty for a whole exercise, whose card would otherwise list its tasks in the heading.
+    private static String taskOption(Grading grading) {
+        Exercise whole = grading.overlay().map(Overlay::manifest)
+                .orElseGet(() -> grading.course().exercise(grading.exercise().id()));
+        return grading.exercise().tasks().size() == whole.tasks().size() ? "" : grading.exercise().tasks().stream()
+                .map(task -> String.valueOf(task.number())).collect(Collectors.joining(",", " --task ", ""));
     }
 
     private void addAll(Function<Exercise, Predicate<String>> neededTests) {

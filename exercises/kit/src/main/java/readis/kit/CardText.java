@@ -51,8 +51,12 @@ final class CardText {
                 + compileErrors(this::isPublic);
         String details = (card.wasTested() ? taskDetails() : compileErrors(error -> !isPublic(error)))
                 + (seed == Examination.DEFAULT_SEED ? "" : "\n Graded with --seed " + seed + ".\n");
-        return new Report("exercise " + card.exercise().id(), card.exercise().heading(), "task",
+        return new Report(suite(card.exercise()), card.exercise().heading(), "task",
                 card.tasks().stream().map(this::item).toList(), notice, details);
+    }
+
+    static String suite(Exercise exercise) {
+        return "exercise " + exercise.id();
     }
 
     /// Never cut short: the reason follows the names of the files.
@@ -155,7 +159,8 @@ final class CardText {
     private String signposts(TaskResult result) {
         StringBuilder text = new StringBuilder();
         card.replays().stream().filter(page -> Replays.belongsTo(result, page))
-                .forEach(page -> text.append(" Replay: ").append(page.toAbsolutePath().normalize().toUri()).append('\n'));
+                .map(page -> page.isAbsolute() ? page.normalize().toUri().toString() : page + ", beside this card")
+                .forEach(link -> text.append(" Replay: ").append(link).append('\n'));
         // The checks of an exercise's own simulator are not those of the SIM laws, even where they have the same name.
         boolean hasOwnSimulator = card.exercise().program("simulator").isPresent();
         result.failures().stream().filter(failure -> failure.stub().isEmpty() && !hasOwnSimulator)

@@ -8,35 +8,41 @@ import java.util.Optional;
 import readis.kit.Exercise.ExerciseTask;
 import readis.kit.ScoreCard.TaskResult;
 import readis.report.ClassList;
+import readis.report.ClassOptions;
 import readis.report.ClassRun;
 import readis.report.ClassRun.Marks;
-import readis.report.GradeSheet;
 import readis.report.Student;
+import readis.report.UnpackedExport;
 
-/// `grade --class`: grades each student, and writes `cards/STUDENT/` and `grades.csv` into `results`.
-record ClassGrading(Grading grading, Path results, PrintStream out) {
+/// `grade --class`: grades each student, and writes `cards/STUDENT/` and `grades.csv` into the results.
+record ClassGrading(Grading grading, ClassOptions options, PrintStream out) {
 
     /// Returns whether every submission has a score and a student.
-    boolean grade(Path folder, Optional<Path> roster, Optional<String> column, boolean scales, int jobs)
-            throws IOException {
-        List<String> columns = grading.exercise().tasks().stream().map(task -> "task_" + task.number()).toList();
-        return new ClassRun(columns, grading.seed(), results, out::print)
-                .run(list(folder, roster, column, scales), jobs, this::marks);
-    }
-
-    /// Call it first, so that a run that fails leaves no earlier sheet behind.
-    static void deleteSheet(Path results) {
-        try {
-            GradeSheet.delete(results);
-        } catch (IOException kept) {
-            throw new KitException(kept.getMessage());
+    boolean grade() throws IOException {
+        Exercise exercise = grading.exercise();
+        ClassList.Work work = new ClassList.Work(exercise.tasks().stream().map(task -> "task_" + task.number()).toList(),
+                exercise.tasks().stream().mapToInt(ExerciseTask::points).sum(), Optional.of(CardText.suite(exercise)));
+        try (UnpackedExport export = unpack()) {
+            boolean isComplete = new ClassRun(work.columns(), grading.seed(), options.results(), out::print)
+                    .run(list(export, work), options.jobs(), this::marks);
+            if (grading.overlay().isPresent()) {
+                out.println("The cards can show the overlay's hidden tests. Return them only after the last deadline.");
+            }
+            return isComplete;
         }
     }
 
-    private ClassList list(Path folder, Optional<Path> roster, Optional<String> column, boolean scales) {
+    private UnpackedExport unpack() {
         try {
-            return ClassList.read(folder, new LooseJavaFiles(grading.exercise()), roster, column, results)
-                    .outOf(grading.exercise().tasks().stream().mapToInt(ExerciseTask::points).sum(), scales);
+            return UnpackedExport.of(options.export());
+        } catch (IOException mistake) {
+            throw new KitException(mistake.getMessage());
+        }
+    }
+
+    private ClassList list(UnpackedExport export, ClassList.Work work) {
+        try {
+            return options.list(export, new LooseJavaFiles(grading.exercise()), work);
         } catch (IOException mistake) {
             throw new KitException(mistake.getMessage());
         }
@@ -44,9 +50,10 @@ record ClassGrading(Grading grading, Path results, PrintStream out) {
 
     private Marks marks(Student student, Path folder) throws IOException {
         try {
-            ScoreCard card = grading.grade(student, folder);
-            return new Marks(card.tasks().stream().map(TaskResult::score).toList(), card.most(), card.status(),
-                    card.remarks());
+            // The card is read elsewhere, so a path to its replays would lead nowhere.
+            ScoreCard card = grading.grade(student, folder, Path::getFileName);
+            List<Integer> points = card.tasks().stream().map(TaskResult::score).toList();
+            return new Marks(points, card.most(), card.status(), card.remarks(), card.causes());
         } catch (KitException failure) {
             throw new IOException(failure.getMessage(), failure);
         }

@@ -18,6 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import readis.kit.ScoreCard.TaskResult;
+import readis.report.ClassOptions;
 import readis.report.Report;
 import readis.report.ReportFiles;
 
@@ -30,9 +31,10 @@ public final class Grade implements Callable<Integer> {
     /// The options that choose what to do, each with the other options that it takes.
     private static final Map<String, List<String>> MODES = Map.of(
             "--all", List.of("--seed", "--min", "--overlay", "--submission", "--results", "--handout"),
-            "--class", List.of("--seed", "--task", "--overlay", "--results", "--jobs", "--roster", "--column", "--scale"),
+            "--class", List.of("--seed", "--task", "--overlay", "--results", "--jobs", "--roster", "--column", "--scale",
+                    "--regrade"),
             "--watch", List.of("--seed", "--task", "--overlay"),
-            "--gradescope", List.of("--seed", "--overlay"),
+            "--gradescope", List.of("--seed", "--task", "--overlay"),
             "--handout", List.of("--all", "--update"),
             "--pack", List.of(),
             "--serve", List.of(), "--upgrade", List.of(), "--starter", List.of(), "--check", List.of());
@@ -73,8 +75,8 @@ public final class Grade implements Callable<Integer> {
             description = "grade the Java files in this folder or zip instead of the exercise's own")
     private Path handedIn;
 
-    @Option(names = "--class", paramLabel = "DIR",
-            description = "grade one folder or zip per student, and write a card each and grades.csv")
+    @Option(names = "--class", paramLabel = "EXPORT",
+            description = "grade each student in a course platform's zip, or in a folder, and write cards and grades.csv")
     private Path students;
 
     @Option(names = "--roster", paramLabel = "CSV",
@@ -87,6 +89,10 @@ public final class Grade implements Callable<Integer> {
 
     @Option(names = "--scale", description = "with --column, convert the marks to the maximum that the roster states")
     private boolean scales;
+
+    @Option(names = "--regrade",
+            description = "with --class, continue the run in --results: keep absent students' cards, and adjusted marks")
+    private boolean regrades;
 
     @Option(names = "--jobs", paramLabel = "N", description = "with --class, grade this many students at once (default: 1)")
     private Integer jobs;
@@ -157,6 +163,9 @@ public final class Grade implements Callable<Integer> {
         if ((roster != null && students == null) || (update && handout == null)) {
             throw new KitException(update ? "--update needs --handout" : "--roster needs --class");
         }
+        if (regrades && students == null) {
+            throw new KitException("--regrade needs --class");
+        }
         if ((column != null && roster == null) || (scales && column == null)) {
             throw new KitException(column == null ? "--scale needs --column" : "--column needs --roster");
         }
@@ -194,9 +203,9 @@ public final class Grade implements Callable<Integer> {
             return 0;
         }
         if (students != null) {
-            ClassGrading.deleteSheet(results(exercise));
-            return new ClassGrading(grading(exercise), results(exercise), out).grade(students,
-                    Optional.ofNullable(roster), Optional.ofNullable(column), scales, jobs == null ? 1 : jobs) ? 0 : 1;
+            ClassOptions options = new ClassOptions(students, Optional.ofNullable(roster), Optional.ofNullable(column),
+                    scales, regrades, jobs == null ? 1 : jobs, results(exercise));
+            return new ClassGrading(grading(exercise), options, out).grade() ? 0 : 1;
         }
         if (pack != null) {
             return new Pack(grading(exercise), out).write(pack) ? 0 : 1;

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import readis.report.ReportFiles;
 import readis.report.Student;
 
@@ -16,10 +17,11 @@ record Grading(Course course, Exercise exercise, Optional<Overlay> overlay, long
 
     /// Grades the folder, zip or Java file `upload`, and replaces the card in `results`.
     ScoreCard grade(Path upload, Path results) throws IOException {
-        return grade(Student.of(upload), results);
+        return grade(Student.of(upload), results, Path::toAbsolutePath);
     }
 
-    ScoreCard grade(Student student, Path results) throws IOException {
+    /// @param link what the card calls a replay
+    ScoreCard grade(Student student, Path results, UnaryOperator<Path> link) throws IOException {
         clear(results);
         for (Student.Part part : student.parts()) {
             if (!Files.exists(part.path())) {
@@ -29,7 +31,8 @@ record Grading(Course course, Exercise exercise, Optional<Overlay> overlay, long
         Path work = newWorkspace();
         try {
             ScoreCard graded = gradeIn(work, student);
-            ScoreCard card = graded.withReplays(Replays.collect(graded, work, work.resolve("classes"), results));
+            List<Path> replays = Replays.collect(graded, work, work.resolve("classes"), results);
+            ScoreCard card = graded.withReplays(replays.stream().map(link).toList());
             ReportFiles.write(text(card).report(), results);
             return card;
         } finally {
@@ -79,7 +82,7 @@ record Grading(Course course, Exercise exercise, Optional<Overlay> overlay, long
             List<CompileError> errors = card.errors().stream()
                     .map(error -> error.relativeTo(work.resolve(Intake.FOLDER))).toList();
             List<String> notes = errors.isEmpty() ? intake.notes() : intake.notesAfterErrors();
-            return new ScoreCard(exercise, card.tasks(), errors, notes);
+            return new ScoreCard(exercise, card.tasks(), errors, notes, List.of(), !intake.hasWork());
         } catch (Intake.Rejected rejected) {
             return ScoreCard.rejected(exercise, rejected.getMessage(), intake.notes());
         }

@@ -33,6 +33,7 @@ final class Intake {
     /// The classes of the starter that are missing or unchanged.
     private final List<String> lacking = new ArrayList<>();
     private final List<CompileError> wrongPackages = new ArrayList<>();
+    private boolean hasWork;
 
     /// The submission cannot be graded, for a reason that the student can fix.
     static final class Rejected extends Exception {
@@ -73,6 +74,11 @@ final class Intake {
         Path layer = trusted.work().resolve(FOLDER);
         accepted.forEach((name, text) -> Sources.write(layer.resolve(name), text));
         return trusted.with(exercise, layer);
+    }
+
+    /// Whether the student has changed any class of the starter.
+    boolean hasWork() {
+        return hasWork;
     }
 
     /// What the card says about files that were missing, unchanged or ignored.
@@ -140,6 +146,7 @@ final class Intake {
         }
         Optional<StudentFile> file = versions.graded();
         if (!versions.changed().isEmpty()) {
+            hasWork = true;
             notes.addAll(versions.notes());
         } else if (!exercise.optional().contains(type)) {
             notes.addAll(versions.notes());

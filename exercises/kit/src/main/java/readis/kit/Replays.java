@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import readis.kit.ScoreCard.TaskResult;
+import readis.report.ReportFiles;
 import readis.simulation.SimulateCommand;
 
 /// The simulated runs that a card links for failed tasks. A graded test that uses `Replay` leaves its own run as
@@ -23,8 +24,8 @@ final class Replays {
 
     /// The pages in `folder`.
     static List<Path> in(Path folder) {
-        return !Files.isDirectory(folder) ? List.of() : Sources.children(folder).stream()
-                .filter(file -> file.getFileName().toString().matches("replay-\\d+(-[\\w-]+)?\\.html")).toList();
+        return !Files.isDirectory(folder) ? List.of()
+                : Sources.children(folder).stream().filter(ReportFiles::isReplay).toList();
     }
 
     static boolean belongsTo(TaskResult result, Path page) {

@@ -11,8 +11,9 @@ import readis.kit.Exercise.ExerciseTask;
 /// @param errors why nothing could be run; empty when it could
 /// @param notes what the student should know about the submitted files
 /// @param replays the pages that show failed tasks in the simulator's viewer
+/// @param isStarter whether the submission changes no class of the starter
 public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileError> errors, List<String> notes,
-        List<Path> replays) {
+        List<Path> replays, boolean isStarter) {
 
     private static final String REJECTED = "rejected";
 
@@ -24,8 +25,13 @@ public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileE
         this(exercise, tasks, errors, notes, List.of());
     }
 
+    public ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileError> errors, List<String> notes,
+            List<Path> replays) {
+        this(exercise, tasks, errors, notes, replays, false);
+    }
+
     ScoreCard withReplays(List<Path> pages) {
-        return new ScoreCard(exercise, tasks, errors, notes, pages);
+        return new ScoreCard(exercise, tasks, errors, notes, pages, isStarter);
     }
 
     /// The card of a submission that did not reach the compiler.
@@ -101,9 +107,22 @@ public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileE
     List<String> remarks() {
         Stream<String> uncompiled = errors.stream().limit(1)
                 .map(error -> error.text(exercise.folder().toString()).lines().findFirst().orElse(""));
-        Stream<String> ended = tasks.stream().filter(result -> wasTested() && !result.trouble().isEmpty())
+        return Stream.of(uncompiled, troubles(), notes.stream()).flatMap(lines -> lines).toList();
+    }
+
+    /// Why points were lost other than by a failed test, without the paths and line numbers in which students differ.
+    List<String> causes() {
+        Stream<String> rejected = notes.stream().limit(status().equals(REJECTED) ? 1 : 0);
+        Stream<String> starter = isStarter ? Stream.of("No class of the starter is changed.") : Stream.empty();
+        Stream<String> uncompiled = errors.stream().map(error -> "The code does not compile: "
+                + error.message().lines().findFirst().orElse("")
+                + (error.source().isBlank() ? "" : ", in: " + error.source().strip()));
+        return Stream.of(rejected, starter, uncompiled, troubles()).flatMap(lines -> lines).toList();
+    }
+
+    private Stream<String> troubles() {
+        return tasks.stream().filter(result -> wasTested() && !result.trouble().isEmpty())
                 .map(result -> "Task %s: %s.".formatted(result.task().number(), result.trouble()));
-        return Stream.of(uncompiled, ended, notes.stream()).flatMap(lines -> lines).toList();
     }
 
     /// Whether anything is written yet: a starter as it came fails of nothing but blanked methods.

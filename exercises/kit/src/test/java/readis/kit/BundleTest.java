@@ -139,6 +139,16 @@ class BundleTest {
                 .contains("\"score\": 80.0").contains("\"status\": \"failed\"");
     }
 
+    @Test
+    void anAutograderGradesOnlyTheChosenTasks() throws Exception {
+        assertThat(toy.run("--gradescope", root.resolve("autograder.zip"), "--task", "2-3")).endsWith("exit 0");
+        Files.move(unpacked("autograder.zip"), Files.createDirectories(root.resolve("autograder")).resolve("source"));
+        Sources.write(root.resolve("autograder/submission/Counter.java"), ToyCourse.ANSWER);
+        run(root.resolve("autograder"), "source/run_autograder");
+        assertThat(root.resolve("autograder/results/results.json")).content().startsWith("{\n  \"score\": 50.0")
+                .doesNotContain("\"number\": \"1\"");
+    }
+
     private static URL[] jars(Path handout) throws IOException {
         List<URL> jars = new ArrayList<>();
         for (Path jar : Sources.below(handout.resolve("lib"), ".jar")) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +81,44 @@ class GradeTest {
         assertThat(toy.run("--class", outside, "--roster", root.resolve("roster.csv"), "--column", "Lab", "--results", root))
                 .containsPattern("1/2] ada +100 / 100");
         assertThat(root.resolve("upload/roster.csv")).hasContent("ID,Lab\nada,100\nbob,\n");
+    }
+
+    @Test
+    void lateWorkJoinsTheEarlierRunAndAMistakeDeletesNothing() throws IOException {
+        Path export = Files.write(outside.resolve("export.zip"),
+                IntakeTest.zip("Ada Lee_1_assignsubmission_file/Counter.java", ANSWER.getBytes(UTF_8)));
+        Path roster = outside.resolve("roster.csv");
+        Sources.write(roster, "Identifier,Full name,Grade\nParticipant 1,Ada Lee,\nParticipant 2,Bo Kim,\n");
+        assertThat(grade(export, roster, "Grade", "1")).contains("cards.zip").endsWith("exit 0");
+
+        assertThat(grade(export, roster, "Grad", "1")).endsWith("exit 2");
+        assertThat(grade(export, roster, "Grade", "9")).endsWith("exit 2");
+        assertThat(grade(export, roster, "Grade", "2", "--regrade")).contains("task_1", "task_2").endsWith("exit 2");
+        assertThat(root.resolve("marks/upload/roster.csv")).content().contains("Ada Lee,50");
+
+        Files.write(export, IntakeTest.zip("Bo Kim_2_assignsubmission_file/Counter.java", ANSWER.getBytes(UTF_8)));
+        Sources.write(roster, "Identifier,Full name,Grade\nParticipant 1,Ada Lee,45\nParticipant 2,Bo Kim,\n");
+        assertThat(grade(export, roster, "Grade", "1", "--regrade")).contains("from the earlier run").endsWith("exit 0");
+        assertThat(root.resolve("marks/upload/roster.csv")).content().contains("Ada Lee,45", "Bo Kim,50");
+        assertThat(Sources.below(root.resolve("marks/cards"), "card.txt")).hasSize(2);
+    }
+
+    private String grade(Path export, Path roster, String column, String tasks, String... more) {
+        return toy.run(Stream.concat(Stream.of("--class", export, "--roster", roster, "--column", column, "--task", tasks,
+                "--results", root.resolve("marks")), Stream.of(more)).toArray());
+    }
+
+    @Test
+    void aNoteThatCostsNoPointsIsNotTheCauseOfZeros() {
+        for (String student : List.of("ada", "bob")) {
+            Sources.write(outside.resolve(student + "/Counter.java"), ANSWER.replace("return 1;", "return 0;"));
+            Sources.write(outside.resolve(student + "/Scratch.java"), "class Scratch { }");
+        }
+        assertThat(toy.run("--class", outside, "--task", 1)).doesNotContain("got no points").endsWith("exit 0");
+        Sources.delete(outside.resolve("ada/Counter.java"));
+        Sources.delete(outside.resolve("bob/Counter.java"));
+        assertThat(toy.run("--class", outside, "--task", 1)).contains("with: No class of the starter is changed.")
+                .doesNotContain("with: Ignored").endsWith("exit 1");
     }
 
     @Test
@@ -175,6 +214,8 @@ class GradeTest {
         assertThat(JsonParser.parseString(Sources.read(results)).getAsJsonObject().getAsJsonArray("tests"))
                 .map(test -> test.getAsJsonObject().get("visibility").getAsString())
                 .containsExactly("visible", "after_due_date", "visible", "after_due_date");
+        assertThat(toy.run("--overlay", outside, "--class", toy.exercise().sources(), "--task", 2))
+                .contains("can show the overlay's hidden tests");
     }
 
     @Test
