@@ -3,6 +3,7 @@ package readis.docs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import readis.docs.Page.Fence;
 import readis.site.Program;
 import readis.site.Project;
 
-/// Runs the commands under "Grade a week" in `check.md` on a made-up class, exported as Canvas does it.
+/// Runs the commands of `grading.md` on two rounds of a made-up class, exported as Canvas does it.
 @Tag("ci")
 class GradeAWeekTest {
 
@@ -44,11 +45,13 @@ class GradeAWeekTest {
 
     @TempDir
     private Path folder;
+    private final Map<String, byte[]> export = new HashMap<>();
 
     @Test
     void everyStudentsMarkReachesTheGradebook() throws IOException, InterruptedException {
         Project solved = YourTurnTask.bookWithSolutions(YourTurnTask.all(), folder.resolve("book"));
-        Map<String, String> right = Program.before(solved, CHAPTER, Integer.MAX_VALUE).sources();
+        Map<String, String> right = new HashMap<>(Program.before(solved, CHAPTER, Integer.MAX_VALUE).sources());
+        right.put("test/DictProperties.java", "import net.jqwik.api.*; class DictProperties { }");
         Map<String, String> untidy = new HashMap<>(right);
         untidy.put("Scratch.java", "class Scratch { void unfinished(");
         untidy.put("TinyRedis copy.java", right.get("TinyRedis.java").replace("main(", "old("));
@@ -58,32 +61,51 @@ class GradeAWeekTest {
         submit("typodee_104_9004_tiny.zip", "tiny/", right, text -> text.replace("Math.addExact(", "Math.addExactly("));
         Files.writeString(folder.resolve("gradebook.csv"), GRADEBOOK.formatted("", "0.50", "", "EX"));
 
-        List<Fence> fences = Page.read(Repository.here().docs().resolve("check.md")).fences().stream()
+        List<Fence> fences = Page.read(Repository.here().docs().resolve("grading.md")).fences().stream()
                 .dropWhile(fence -> !fence.info().equals("sh")).toList();
-        assertThat(run(fences.get(0)).lines()).containsSequence(fences.get(1).lines());
+        String commands = String.join("\n", fences.get(0).lines());
+        assertThat(run(commands).lines()).containsSequence(fences.get(1).lines());
 
         assertThat(folder.resolve("week3/upload/gradebook.csv")).hasContent(GRADEBOOK.formatted(1, 0, 1, "EX"));
         assertThat(folder.resolve("week3/cards/101/card.txt")).content(UTF_8)
                 .contains("Ignored Scratch.java, TinyRedis copy.java");
         assertThat(folder.resolve("week3/cards/102/card.txt")).content(UTF_8).contains("> PEXPIRE", "03-expiration.md");
         assertThat(folder.resolve("week3/cards/104/card.txt")).content(UTF_8).contains("does not compile", "addExactly");
+        assertThat(folder.resolve("week3/upload/cards.zip")).exists();
+
+        // Cai has got a penalty, and Ben has handed in again.
+        export.keySet().removeIf(name -> !name.startsWith("latecai"));
+        submit("wrongben_LATE_102_9010_tiny-1.zip", "", right, text -> text);
+        Files.writeString(folder.resolve("gradebook.csv"), GRADEBOOK.formatted("1.00", "0.00", "0.50", "EX"));
+        assertThat(run(commands.replace("--results week3", "--results week3 --regrade")))
+                .contains("replaced 102 Wrong, Ben: 0 by 1", "kept 103 Late, Cai: 0.50");
+        assertThat(folder.resolve("week3/upload/gradebook.csv")).hasContent(GRADEBOOK.formatted("1.00", 1, "0.50", "EX"));
+        assertThat(folder.resolve("week3/cards/104/card.txt")).content(UTF_8).contains("addExactly");
     }
 
     private void submit(String name, String prefix, Map<String, String> sources, UnaryOperator<String> edit)
             throws IOException {
-        Path file = Files.createDirectories(folder.resolve("submissions")).resolve(name);
-        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
-            for (Map.Entry<String, String> source : sources.entrySet()) {
-                zip.putNextEntry(new ZipEntry(prefix + source.getKey()));
-                zip.write(edit.apply(source.getValue()).getBytes(UTF_8));
-            }
-        }
+        Map<String, byte[]> files = new HashMap<>();
+        sources.forEach((file, text) -> files.put(prefix + file, edit.apply(text).getBytes(UTF_8)));
+        export.put(name, zip(files));
     }
 
-    private String run(Fence commands) throws IOException, InterruptedException {
+    private static byte[] zip(Map<String, byte[]> files) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            for (Map.Entry<String, byte[]> file : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(file.getKey()));
+                zip.write(file.getValue());
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    private String run(String commands) throws IOException, InterruptedException {
+        Files.write(folder.resolve("submissions.zip"), zip(export));
         assertThat(Files.writeString(folder.resolve("readis"), LAUNCHER).toFile().setExecutable(true)).isTrue();
         Path output = folder.resolve("output");
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", String.join("\n", commands.lines()))
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", commands)
                 .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().put("JDK", System.getProperty("java.home"));
         builder.environment().put("READIS_CLASSES", System.getProperty("java.class.path"));

@@ -19,7 +19,7 @@ import java.util.zip.ZipOutputStream;
 /// @param syllabus the heading above its table
 /// @param program `check` or `grade`
 /// @param selection the rest of the row's command
-/// @param script the page's commands that complete it
+/// @param script the commands of `docs/grading.md` that complete it
 public record Assignment(String syllabus, int week, String program, String selection, int maximum, String script) {
 
     private static final Pattern ROW = Pattern.compile("\\| (\\d+) \\| `(check|grade) (.+)` \\| (\\d+) \\|");
@@ -40,19 +40,22 @@ public record Assignment(String syllabus, int week, String program, String selec
     /// All rows of the page, in order.
     public static List<Assignment> in(Path project) throws IOException {
         String page = Files.readString(project.resolve("docs/weeks.md"));
+        String manual = Files.readString(project.resolve("docs/grading.md"));
         List<Assignment> rows = new ArrayList<>();
         for (String section : page.split("\n## ", -1)) {
             String heading = section.lines().findFirst().orElseThrow();
             ROW.matcher(section).results().forEach(row -> rows.add(new Assignment(heading, Integer.parseInt(row.group(1)),
-                    row.group(2), row.group(3), Integer.parseInt(row.group(4)), script(page, row.group(2)))));
+                    row.group(2), row.group(3), Integer.parseInt(row.group(4)), script(manual, row.group(2)))));
         }
         assertThat(rows).hasSize((int) page.lines().filter(line -> line.matches("\\| \\d.*")).count()).isNotEmpty();
         return rows;
     }
 
-    private static String script(String page, String program) {
-        return String.join("", COMMANDS.matcher(page).results().map(block -> block.group(1))
-                .filter(block -> !block.contains("SELECTION") || block.startsWith("./readis " + program)).toList());
+    private static String script(String manual, String program) {
+        return COMMANDS.matcher(manual).results().map(block -> block.group(1))
+                .filter(block -> block.contains("./readis " + program)).findFirst().orElseThrow()
+                .replaceFirst("(?<=readis " + program + " ).* --class \\S+", "SELECTION --class submissions")
+                .replaceFirst("--column '.*' --results \\S+", "--column Assignment --results marks");
     }
 
     /// Grades a class of two students in the empty `folder`, as an instructor would. The work is given as files by name.
