@@ -24,7 +24,7 @@ import readis.report.Report.Item;
 public final class ReportFiles {
 
     /// The whole transcript of the failed stages, which the checker writes beside the card.
-    public static final String TRANSCRIPT = "transcript.txt";
+    public static final String TRANSCRIPT = "card-transcript.txt";
 
     private static final String TEXT = "card.txt";
     private static final String MARKDOWN = "card.md";

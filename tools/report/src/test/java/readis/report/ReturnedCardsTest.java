@@ -43,7 +43,7 @@ class ReturnedCardsTest {
         instructor.grade(WORKSHEET, Map.of("Ida Voss_1_assignsubmission_file/A.java", "90",
                 "Bo Kim_2_assignsubmission_file_A.java", "10"));
         assertThat(instructor.returnedCards()).containsOnlyKeys("card_1_assignfeedback_file_card.txt",
-                "card_2_assignfeedback_file_card.txt", "card_2_assignfeedback_file_transcript.txt");
+                "card_2_assignfeedback_file_card.txt", "card_2_assignfeedback_file_card-transcript.txt");
         assertThat(instructor.returnedCards().get("card_2_assignfeedback_file_card.txt")).startsWith("score 10");
     }
 
@@ -73,7 +73,7 @@ class ReturnedCardsTest {
         instructor.grade("", Map.of("leeada_17_901_tiny.zip", "10", "leeada_17_902_report.pdf", "",
                 "kimbo_LATE_18_903_A-1.java", "20", "ngcy_19_904_report.pdf", ""));
         assertThat(instructor.returnedCards()).containsOnlyKeys("card_17_901_card.zip/card.txt",
-                "card_17_901_card.zip/transcript.txt", "card_18_903_card.txt");
+                "card_17_901_card.zip/card-transcript.txt", "card_18_903_card.txt");
         assertThat(instructor.returnedCards().get("card_18_903_card.txt")).startsWith("score 20").endsWith("> PING");
         assertThat(instructor.says("not returned ngcy_19", "could not open")).isTrue();
     }

@@ -177,11 +177,11 @@ class FailureReportTest {
         List<Stage> stages = List.of(stage("one", PARTS), stage("two", PARTS));
         run(stages, FAILS_PART_5);
         assertThat(results.resolve("card.txt")).content().doesNotContain("UNRELATED").containsSubsequence(
-                "\none ", "transcript.txt", "ok       4.", "\ntwo ", "transcript.txt", "ok       4.");
-        assertThat(results.resolve("transcript.txt")).content()
+                "\none ", "card-transcript.txt", "ok       4.", "\ntwo ", "card-transcript.txt", "ok       4.");
+        assertThat(results.resolve("card-transcript.txt")).content()
                 .containsSubsequence("## one", "> UNRELATED", "is wrong", "## two", "> UNRELATED", "is wrong");
         run(stages, OK + OK + ERROR + OK + "$-1\r\n+PONG\r\n");
-        assertThat(results.resolve("transcript.txt")).doesNotExist();
+        assertThat(results.resolve("card-transcript.txt")).doesNotExist();
     }
 
     private void run(List<Stage> stages, String replies) throws IOException {
