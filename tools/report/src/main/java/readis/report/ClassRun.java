@@ -61,7 +61,7 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
         ResultsFolder folder = new ResultsFolder(results);
         folder.requireOnlyOwnFiles();
         boolean hasEarlierRun = Files.exists(folder.sheet());
-        Folders.delete(folder.pending().path());
+        folder.deletePending();
         Files.createDirectories(folder.pending().cards());
         if (hasEarlierRun && list.earlier.isEmpty()) {
             println("This run replaces the one in %s when it ends. To continue that one instead, stop now and add --regrade."
@@ -72,7 +72,7 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
         List<Outcome> outcomes = new GradingJobs(list, folder.pending(), grader, out).run(jobs);
         boolean isInterrupted = Thread.currentThread().isInterrupted();
         if (isInterrupted && hasEarlierRun) {
-            Folders.delete(folder.pending().path());
+            folder.deletePending();
             println("The run was interrupted, so the earlier one in %s is unchanged.".formatted(results));
             return false;
         }
@@ -121,7 +121,7 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
             new ReturnedCards(list, folder, this::println).write(outcomes);
         }
         if (!staysPending) {
-            Folders.delete(folder.pending().path());
+            folder.deletePending();
         }
         return !common.makesSetUpSuspect();
     }

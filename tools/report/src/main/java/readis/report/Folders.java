@@ -45,6 +45,12 @@ final class Folders {
         }
     }
 
+    static void deleteIfEmpty(Path folder) throws IOException {
+        if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS) && children(folder).isEmpty()) {
+            Files.delete(folder);
+        }
+    }
+
     static void delete(Path folder) throws IOException {
         for (Path file : walk(folder).reversed()) {
             Files.delete(file);

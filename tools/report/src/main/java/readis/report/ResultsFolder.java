@@ -45,6 +45,7 @@ record ResultsFolder(Path path) {
     /// @throws IOException if a run would overwrite a file that no run has written
     void requireOnlyOwnFiles() throws IOException {
         GradeSheet.requireOwn(sheet());
+        GradeSheet.requireOwn(pending().sheet());
         if (Files.exists(returnedCards()) && !ReturnedCards.isOwn(returnedCards())) {
             throw notOwn(returnedCards());
         }
@@ -63,9 +64,17 @@ record ResultsFolder(Path path) {
                 Files.delete(file);
             }
         }
-        if (Files.isDirectory(card) && !Files.isSymbolicLink(card) && Folders.children(card).isEmpty()) {
-            Files.delete(card);
-        }
+        Folders.deleteIfEmpty(card);
+    }
+
+    /// Other files there are the instructor's, who may have worked on the marks of a suspect run.
+    void deletePending() throws IOException {
+        ResultsFolder pending = pending();
+        Folders.delete(pending.cards());
+        Files.deleteIfExists(pending.sheet());
+        Files.deleteIfExists(pending.returnedCards());
+        Folders.deleteIfEmpty(pending.returnedCards().getParent());
+        Folders.deleteIfEmpty(pending.path());
     }
 
     /// Replaces a student's card as a whole by the pending one, or by none.

@@ -124,6 +124,18 @@ class RegradeTest {
     }
 
     @Test
+    void theInstructorsFilesBesideAPendingRunStay() throws IOException {
+        Path pending = root.resolve("marks/pending-run");
+        assertThat(pending).doesNotExist();
+        Files.writeString(Files.createDirectory(pending).resolve("grades.ods"), "");
+        instructor.grade(ROSTER.formatted(70, 40, ""), Map.of("ada/A.java", "70"));
+        assertThat(pending.toFile().list()).containsExactly("grades.ods");
+
+        Files.writeString(pending.resolve("grades.csv"), "my own marks");
+        assertRefused(ROSTER.formatted(70, 40, ""), "was not written by the grader");
+    }
+
+    @Test
     void aStudentWhoHasLeftKeepsTheRow() throws IOException {
         instructor.grade("ID,Lab\nada,70\n", Map.of("ada/A.java", "70"));
         assertThat(instructor.sheet()).content().contains("\"bob\",40,");
