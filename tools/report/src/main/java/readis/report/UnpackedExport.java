@@ -11,6 +11,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -73,7 +75,8 @@ public final class UnpackedExport implements Closeable {
         }
         Files.createDirectories(file.getParent());
         long size = 0;
-        try (InputStream input = zip.getInputStream(entry);
+        CRC32 checksum = new CRC32();
+        try (InputStream input = new CheckedInputStream(zip.getInputStream(entry), checksum);
                 OutputStream output = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
             for (byte[] chunk = input.readNBytes(1 << 16); chunk.length > 0; chunk = input.readNBytes(1 << 16)) {
                 size += chunk.length;
@@ -85,6 +88,10 @@ public final class UnpackedExport implements Closeable {
             }
         } catch (FileAlreadyExistsException twice) {
             throw new IOException("it has two files called " + name, twice);
+        }
+        // ZipFile does not compare it, and the student would lose the points for the damage.
+        if (checksum.getValue() != entry.getCrc()) {
+            throw new IOException("its file %s is damaged. Download the zip again".formatted(name));
         }
         FileTime modified = entry.getLastModifiedTime();
         if (modified != null) {

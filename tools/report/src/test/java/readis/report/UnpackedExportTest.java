@@ -1,5 +1,6 @@
 package readis.report;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -67,6 +68,18 @@ class UnpackedExportTest {
         assertThatIOException().isThrownBy(() -> entries("ada/A.java", "ada\\A.java")).withMessageContaining("two files");
         Path text = Files.writeString(root.resolve("gradebook.csv"), "ID,Lab\n");
         assertThatIOException().isThrownBy(() -> UnpackedExport.of(text)).withMessageContaining("cannot be unpacked");
+    }
+
+    @Test
+    void aDamagedFileIsNotTakenForTheStudentsWork() throws IOException {
+        Path file = root.resolve("damaged.zip");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            zip.setLevel(Deflater.NO_COMPRESSION);
+            zip.putNextEntry(new ZipEntry("ada/A.java"));
+            zip.write("class A {}".getBytes(ISO_8859_1));
+        }
+        Files.writeString(file, Files.readString(file, ISO_8859_1).replace("class", "clasz"), ISO_8859_1);
+        assertThatIOException().isThrownBy(() -> UnpackedExport.of(file)).withMessageContaining("ada/A.java is damaged");
     }
 
     @Test
