@@ -119,11 +119,23 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
                 list.upload.get().write(outcomes, this::println);
             }
             new ReturnedCards(list, folder, this::println).write(outcomes);
+            warnOfLostScores(outcomes, common);
         }
         if (!staysPending) {
             folder.deletePending();
         }
         return !common.makesSetUpSuspect();
+    }
+
+    /// Once the set-up is fixed, these students will have another score, as if they had handed in again.
+    private void warnOfLostScores(List<Outcome> outcomes, CommonCause common) {
+        for (Outcome outcome : outcomes) {
+            int earlierScore = outcome.earlierScore().orElse(0);
+            if (earlierScore > 0 && common.explains(outcome.marks())) {
+                println("check %s: the score fell from %s to 0. If the set-up is at fault, fix it and regrade, and then "
+                        .formatted(outcome.row().label(), earlierScore) + "adjust the mark again if you had adjusted it.");
+            }
+        }
     }
 
     private static void replaceCards(ClassList list, List<Outcome> outcomes, ResultsFolder folder) throws IOException {

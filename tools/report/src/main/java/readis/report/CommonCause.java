@@ -32,6 +32,11 @@ record CommonCause(List<String> causes, long count, int submissions) {
         return submissions > 1 && count == submissions;
     }
 
+    /// Whether this result is a zero with one of the causes.
+    boolean explains(Marks marks) {
+        return marks.exist() && marks.score() == 0 && marks.causes().stream().anyMatch(causes::contains);
+    }
+
     List<String> lines() {
         return causes.stream().map(cause -> "%s of %s submissions got no points, with: %s".formatted(count, submissions,
                 cause)).toList();

@@ -124,6 +124,16 @@ class RegradeTest {
     }
 
     @Test
+    void aScoreThatIsLostToACommonCauseIsListed() throws IOException {
+        instructor.grader = (student, _) -> new Marks(List.of(0), 90, "compile error",
+                List.of(student.name().equals("bob") ? "a typo" : "no _ in Java 17"));
+        instructor.grade(ROSTER.formatted(60, 40, ""), Map.of("ada/A.java", "", "bob/A.java", "", "cy/A.java", ""));
+        assertThat(instructor.upload()).hasContent(ROSTER.formatted(0, 0, 0));
+        assertThat(instructor.lines()).filteredOn(line -> line.startsWith("check")).singleElement().asString()
+                .startsWith("check ada: the score fell from 70 to 0.").contains("adjust the mark again");
+    }
+
+    @Test
     void theInstructorsFilesBesideAPendingRunStay() throws IOException {
         Path pending = root.resolve("marks/pending-run");
         assertThat(pending).doesNotExist();
