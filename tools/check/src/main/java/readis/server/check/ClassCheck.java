@@ -64,7 +64,7 @@ record ClassCheck(Checker checker, Optional<Build> build, List<String> command, 
             notes.add(failure);
             causes.addAll(card.notesOnMissingFiles());
             List<String> errors = compileErrors(card.report().notice());
-            causes.addAll(errors.isEmpty() ? List.of(failure) : errors);
+            causes.addAll(errors.isEmpty() ? List.of(card.asCause(failure)) : errors);
         }
         List<Integer> points = card.report().items().stream().map(Report.Item::score).toList();
         return new Marks(points, stages.size(), status, notes, causes);

@@ -110,6 +110,16 @@ class CheckCommandTest {
     }
 
     @Test
+    void aCauseIsTheSameInEveryFolderAndOnEveryPort() throws IOException {
+        for (String project : List.of("ada", "bob/my project")) {
+            Files.writeString(Files.createDirectories(folder.resolve("class/" + project)).resolve("run.sh"),
+                    "echo cannot run $PWD/server $1 $2; exit 1");
+        }
+        assertThat(runClass(1, "true", "--stage=jm1", "--", "sh", "run.sh")).contains("./server --port N", "suspect");
+        assertThat(folder.resolve("upload/roster.csv")).doesNotExist();
+    }
+
+    @Test
     void compileErrorsHaveOneCauseOnlyIfTheyAreInTheSameCode() throws IOException {
         failToCompile("ada", "A.java:3: error: bad\\n  int _;");
         failToCompile("bob", "A.java:3: error: bad\\n  int int;");
