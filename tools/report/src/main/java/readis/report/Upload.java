@@ -105,7 +105,7 @@ record Upload(Gradebook gradebook, int column, Set<Integer> omitted, Path file, 
             cell.explanation().ifPresent(out);
         }
         if (cells.stream().anyMatch(cell -> cell.action() == Action.KEEP_ADJUSTED)) {
-            out.accept("If such a number is not an adjustment, for example because the last upload was never imported, "
+            out.accept("If a kept number is not an adjustment, for example because the last upload was never imported, "
                     + "empty its cell in the roster and run this again.");
         }
         Files.createDirectories(file.getParent());
