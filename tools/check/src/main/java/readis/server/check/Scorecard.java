@@ -69,7 +69,8 @@ final class Scorecard {
 
     /// A failure without what differs between students who have the same fault: their folder, and numbers such as the port.
     String asCause(String failure) {
-        return workspace.map(own -> failure.replace(own.folder().toString(), ".")).orElse(failure).replaceAll("\\d{4,}", "N");
+        return workspace.map(own -> failure.replace(own.folder().toString(), ".")).orElse(failure)
+                .replaceAll("\\d{4,}", "N");
     }
 
     /// What the student should know about the submitted files.
