@@ -4,11 +4,15 @@ import readis.protocol.Reply;
 import readis.protocol.command.CommandException;
 
 /// Whether Lua's native library can be used. It cannot on Windows, where luajava's DLL exports no `lua_*` symbols, nor when
-/// the temporary folder into which it is unpacked is missing or forbids execution. The rest of the server works without it.
+/// the temporary folder into which it is unpacked is missing or forbids execution, nor when luajava is on the module path.
+/// The rest of the server works without it.
 ///
 /// A failure may pass, as when the disk is full or descriptors run out, so the next script tries again. That is why this
 /// check precedes any use of [LuaLibrary]: the JVM never retries a failed class initialization.
 final class LuaAvailability {
+
+    /// The automatic module of luajava's loader. It looks for the library only in its own jar, which does not hold it.
+    private static final String LOADER_MODULE = "gdx.jnigen.loader";
 
     private LuaAvailability() {
     }
@@ -25,7 +29,14 @@ final class LuaAvailability {
     static void require() {
         if (!isAvailable()) {
             throw new CommandException(Reply.error("ERR Scripts are unavailable: the native Lua library cannot be loaded. "
-                    + "On Windows, use WSL. Elsewhere, check that java.io.tmpdir is writable and allows execution."));
+                    + advice()));
         }
+    }
+
+    private static String advice() {
+        return ModuleLayer.boot().findModule(LOADER_MODULE).isPresent()
+                ? "luajava cannot find it from the module path. Put luajava and its dependencies on the class path; in "
+                        + "Maven Surefire, set useModulePath to false."
+                : "On Windows, use WSL. Elsewhere, check that java.io.tmpdir is writable and allows execution.";
     }
 }
