@@ -45,6 +45,11 @@ public final class ClusterBus {
         receiver = new MessageReceiver(cluster, links, sender, heartbeats, detector, claims, manual, election, votes);
     }
 
+    /// Adds `millis` to the deadline of CLUSTER FAILOVER, when a test has set the clock back.
+    public void shiftFailoverDeadline(long millis) {
+        manual.shiftDeadline(millis);
+    }
+
     /// Registers an inbound connection and returns its link number.
     ///
     /// @param remoteIp the peer's address

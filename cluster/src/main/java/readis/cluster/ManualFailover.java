@@ -86,6 +86,10 @@ final class ManualFailover {
         }
     }
 
+    void shiftDeadline(long millis) {
+        deadline += millis;
+    }
+
     void checkTimeout() {
         if (isActive() && deadline < cluster.now()) {
             cluster.notices().warning("Manual failover timed out.");

@@ -1,6 +1,7 @@
 package readis.replication;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import readis.persistence.Notices;
 import readis.replication.Handshake.Outcome;
@@ -80,6 +81,13 @@ final class Failover {
         state = new WaitingForSync(options);
         notices.notice("FAILOVER requested to " + targetName() + ".");
         actions.accept(new HoldWrites(true));
+    }
+
+    void shiftDeadline(long millis) {
+        if (state instanceof WaitingForSync(FailoverWanted options) && options.deadline().isPresent()) {
+            OptionalLong deadline = OptionalLong.of(options.deadline().getAsLong() + millis);
+            state = new WaitingForSync(new FailoverWanted(options.target(), deadline, options.isForced()));
+        }
     }
 
     private String targetName() {

@@ -49,6 +49,11 @@ public final class ReplicaProgress {
         }
     }
 
+    /// Keeps the lag of each replica when a test has moved the clock by `millis`.
+    public void shiftLastReceived(long millis) {
+        role.replicas().forEach(replica -> replica.lastReceived += millis);
+    }
+
     /// Whether every replica has acknowledged the whole stream.
     public boolean isInSync() {
         return lagging().isEmpty();

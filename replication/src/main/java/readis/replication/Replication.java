@@ -215,6 +215,11 @@ public final class Replication implements Subsystem {
         return isMidWrite ? Optional.empty() : node.position(selected);
     }
 
+    /// Adds `millis` to the deadline of FAILOVER TIMEOUT, when a test has set the clock back.
+    public void shiftFailoverDeadline(long millis) {
+        node.failover().shiftDeadline(millis);
+    }
+
     /// Sends `request` to the replicas without running it here (DEBUG REPLICATE).
     public void replicateAlone(Request request) {
         if (node.hasStream()) {

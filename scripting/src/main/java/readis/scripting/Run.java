@@ -5,7 +5,7 @@ import readis.protocol.command.Session;
 
 /// A script while it runs.
 ///
-/// Owned by the command thread.
+/// Owned by the command thread. Other threads may ask whether it is busy, and kill it.
 final class Run {
 
     /// How it was called: that decides by which command it can be ended.
@@ -19,8 +19,8 @@ final class Run {
     private final boolean shortOfMemory;
     private final long begun;
     private boolean hasWritten;
-    private boolean busy;
-    private boolean killed;
+    private volatile boolean busy;
+    private volatile boolean killed;
 
     /// @param caller who asked for it; it speaks RESP2 until it wishes otherwise
     /// @param request what he asked

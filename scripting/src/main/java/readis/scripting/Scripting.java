@@ -146,9 +146,19 @@ public final class Scripting implements Subsystem {
         libraries.restore(sources, policy);
     }
 
-    /// What all but a few commands are answered now: empty unless a script takes too long.
+    /// What all but a few commands are answered now: empty unless a script takes too long. May be called from any thread.
     public Optional<Reply.Error> busyReply() {
         return stage.busyReply();
+    }
+
+    /// Whether a script or a function is running. May be called from any thread.
+    public boolean isRunning() {
+        return stage.running().isPresent();
+    }
+
+    /// Kills the running script or function, even if it has written. May be called from any thread.
+    public void abort() {
+        stage.running().ifPresent(Run::kill);
     }
 
     /// How many bytes the texts of all cached scripts have.

@@ -43,7 +43,7 @@ final class Stage {
             .formerly("lua-time-limit");
     private final Directive<Long> memory = Directive.memory("lua-memory-limit", 512L << 20, 0, Long.MAX_VALUE);
     private final JsonLibrary json = new JsonLibrary();
-    private Optional<Run> running = Optional.empty();
+    private volatile Optional<Run> running = Optional.empty();
     private OptionalLong loadDeadline = OptionalLong.empty();
     private Optional<Reply> counted = Optional.empty();
     private boolean allowsEveryCommand;

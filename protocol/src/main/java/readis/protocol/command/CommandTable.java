@@ -142,7 +142,12 @@ public final class CommandTable {
     /// What a change asks for that was written down or sent by a master: it may have the name that the command had at first.
     public Optional<Command> findReplayed(Request request) {
         Optional<Command> found = find(request);
-        return found.isPresent() ? found : find(request, named(request.name(), commands));
+        return found.isPresent() ? found : findOriginal(request);
+    }
+
+    /// Like [#find], by the name that the command had before any `rename-command`.
+    public Optional<Command> findOriginal(Request request) {
+        return find(request, named(request.name(), commands));
     }
 
     private static Optional<Command> find(Request request, Optional<Command> command) {

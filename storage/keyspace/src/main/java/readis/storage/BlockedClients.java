@@ -58,12 +58,23 @@ public final class BlockedClients implements KeyspaceListener {
         }
         session.block();
         if (!waiters.containsKey(session)) {
-            Entry waiter = new Entry(++lastNumber, session, request, wanted);
-            waiters.put(session, waiter);
-            byDeadline.add(waiter);
-            places(waiter).forEach(place -> queues.computeIfAbsent(place, _ -> new BlockedClientQueue()).add(waiter));
+            enter(new Entry(++lastNumber, session, request, wanted));
         }
         return Reply.NONE;
+    }
+
+    private void enter(Entry waiter) {
+        waiters.put(waiter.session(), waiter);
+        byDeadline.add(waiter);
+        places(waiter).forEach(place -> queues.computeIfAbsent(place, _ -> new BlockedClientQueue()).add(waiter));
+    }
+
+    /// Adds `millis` to every deadline, when a test has set the clock back. Each client keeps its place in the queues.
+    public void shiftDeadlines(long millis) {
+        for (Entry waiter : List.copyOf(waiters.values())) {
+            byDeadline.remove(waiter);
+            enter(new Entry(waiter.number(), waiter.session(), waiter.request(), waiter.wanted().shiftedBy(millis)));
+        }
     }
 
     private static List<Place> places(Entry waiter) {

@@ -59,6 +59,11 @@ public record Wait(int database, List<Bytes> keys, Class<? extends Value> type, 
         return milliseconds == 0 ? FOREVER : now + milliseconds;
     }
 
+    /// The same wait with `millis` added to its deadline, if it has one.
+    Wait shiftedBy(long millis) {
+        return deadline == FOREVER ? this : new Wait(database, keys, type, alsoWithoutKey, deadline + millis);
+    }
+
     /// Whether it is worth running the command again now that one of the keys holds `value`.
     boolean wants(Optional<Value> value) {
         return alsoWithoutKey || value.filter(type::isInstance).isPresent();

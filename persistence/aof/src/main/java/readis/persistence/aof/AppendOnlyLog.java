@@ -235,6 +235,11 @@ public final class AppendOnlyLog implements Effects.Listener {
         writer.flush(true);
     }
 
+    /// Keeps the time until the next sync when a test has moved the clock by `millis`.
+    public void shiftLastSync(long millis) {
+        writer.shiftLastSync(millis);
+    }
+
     /// From now on `counter` says how far the data set has come, for [#safePlace].
     void countBy(LongSupplier counter) {
         writer.countBy(counter);

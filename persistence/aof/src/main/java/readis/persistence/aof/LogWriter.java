@@ -311,6 +311,10 @@ final class LogWriter {
                 || settings.syncsEverySecond() && (unsynced || syncFailure.isPresent()) && isSecondOver() && !syncing;
     }
 
+    void shiftLastSync(long millis) {
+        lastSync += millis;
+    }
+
     private boolean isSecondOver() {
         return clock.millis() - lastSync >= SECOND_MS;
     }

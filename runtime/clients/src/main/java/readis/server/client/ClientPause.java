@@ -81,6 +81,16 @@ public final class ClientPause {
         end = 0;
     }
 
+    /// How long CLIENT PAUSE still lasts, in ms.
+    public long remainingMillis() {
+        return Math.max(0, end - clock.millis());
+    }
+
+    /// Adds `millis` to the end of CLIENT PAUSE, when a test has set the clock back. A pause that is over stays over.
+    public void shiftEnd(long millis) {
+        end = Math.max(0, end + millis);
+    }
+
     /// Wraps `policy` so that expired keys are hidden but not deleted during a pause.
     public DeadlinePolicy hiding(DeadlinePolicy policy) {
         return new DeadlinePolicy() {

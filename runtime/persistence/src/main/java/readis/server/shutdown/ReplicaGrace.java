@@ -59,6 +59,12 @@ final class ReplicaGrace {
         return end.orElse(0) - clock.millis();
     }
 
+    void shiftEnd(long millis) {
+        if (end.isPresent()) {
+            end = OptionalLong.of(end.getAsLong() + millis);
+        }
+    }
+
     void end() {
         end = OptionalLong.empty();
         pause.holdWrites(ClientPause.Holder.SHUTDOWN, false);

@@ -135,6 +135,11 @@ public final class Shutdown implements Subsystem {
         }
     }
 
+    /// Adds `millis` to the end of the wait for replicas, when a test has set the clock back.
+    public void shiftDeadline(long millis) {
+        grace.shiftEnd(millis);
+    }
+
     /// Whether the server waits for replicas before it ends.
     boolean isWaiting() {
         return grace.isOn();
