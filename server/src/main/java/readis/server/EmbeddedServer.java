@@ -3,20 +3,25 @@ package readis.server;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import readis.persistence.FileDisk;
 import readis.protocol.Reply;
 import readis.protocol.Request;
+import readis.protocol.command.Command;
+import readis.protocol.command.CommandFlag;
+import readis.protocol.command.Errors;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
 import readis.server.client.ClientState;
 import readis.server.config.ConfigurationLine;
+import readis.server.execution.CommandOrigin;
 import readis.server.execution.FaultInjector;
 import readis.server.network.ClientServices;
 import readis.server.process.ServerMode;
@@ -24,7 +29,8 @@ import readis.server.process.ServerMode;
 /// A server inside another program, such as a test. It has its own thread and real sockets, but leaves signals, logging, the
 /// locale, standard output and process exit to that program.
 ///
-/// Its methods may be called from any thread but its own.
+/// Its methods may be called from any thread but its own. Those that wait for that thread throw an `IllegalStateException`
+/// if the server has ended, or if another client's script holds the thread for too long.
 public final class EmbeddedServer implements AutoCloseable {
 
     /// The stack of the thread that runs commands: scripts can serialize deeply nested tables.
@@ -36,12 +42,14 @@ public final class EmbeddedServer implements AutoCloseable {
     private final ServerLoop loop;
     private final Session session = Session.forReplay();
     private final CompletableFuture<Void> end = new CompletableFuture<>();
+    private final CommandThreadCalls calls;
 
     private EmbeddedServer(Server server) throws IOException {
         this.server = server;
         services = server.clientServices();
         loop = new ServerLoop(server, 0);
         loop.requirePort();
+        calls = new CommandThreadCalls(server, loop, end);
         Thread.ofPlatform().name("readis-" + port()).daemon().stackSize(STACK).start(this::serve);
     }
 
@@ -77,7 +85,7 @@ public final class EmbeddedServer implements AutoCloseable {
         server.security().start();
         server.settings().admin().check(server.security());
         EmbeddedServer started = new EmbeddedServer(server);
-        while (started.call(server.files()::isIncomplete)) {
+        while (started.calls.call(server.files()::isIncomplete)) {
             Thread.onSpinWait();
         }
         return started;
@@ -102,19 +110,44 @@ public final class EmbeddedServer implements AutoCloseable {
         return ask(session, Request.of(words));
     }
 
-    /// Runs a command for an in-process `client`, without blocking and unaffected by injected faults.
+    /// Runs a command for an in-process `client`, without blocking and unaffected by injected faults. A command that
+    /// Redis allows during a busy script, such as SCRIPT KILL, does not wait for that script to end.
     public Reply ask(Session client, Request request) {
-        return call(() -> {
-            client.allowBlocking(false);
-            Reply reply = server.faults().bypass(() -> server.dispatch(client, request));
-            server.executor().chooseGates();
+        return calls.call(() -> {
+            Reply reply = withoutFaults(client, () -> server.dispatch(client, request));
             return ClientState.of(client).takePostponed().isPresent() ? Reply.error("ERR clients are paused") : reply;
+        }, () -> server.table().find(request).filter(command -> command.has(CommandFlag.ALLOW_BUSY)).isPresent());
+    }
+
+    /// Runs a command by which the embedding program controls the server. Unlike [#ask], it takes the name that the command
+    /// had before `rename-command`, and also runs during a pause.
+    public Reply control(Session client, Request request) {
+        return calls.call(() -> server.table().findOriginal(request)
+                .map(command -> withoutFaults(client, () -> runDespitePause(client, command, request)))
+                .orElseGet(() -> Errors.unknownCommand(request)));
+    }
+
+    /// A request that is postponed has passed every gate that could refuse it. Those of a master do not postpone.
+    private Reply runDespitePause(Session client, Command command, Request request) {
+        services.clock().refresh();
+        Reply reply = server.executor().execute(CommandOrigin.CLIENT, client, command, request);
+        return ClientState.of(client).takePostponed().isEmpty() ? reply
+                : server.executor().execute(CommandOrigin.MASTER, client, command, request);
+    }
+
+    private Reply withoutFaults(Session client, Supplier<Reply> command) {
+        client.allowBlocking(false);
+        Reply reply = server.faults().bypass(() -> {
+            server.executor().chooseGates();
+            return command.get();
         });
+        server.executor().chooseGates();
+        return reply;
     }
 
     /// Replaces the injected faults.
     public void inject(FaultInjector.Plan faults) {
-        call(() -> {
+        calls.call(() -> {
             server.faults().inject(faults);
             server.executor().chooseGates();
             return true;
@@ -127,8 +160,8 @@ public final class EmbeddedServer implements AutoCloseable {
         long before = -1;
         for (int round = 0; round < MAX_DRAIN_ROUNDS; round++) {
             awaitRound();
-            long progress = call(() -> services.statistics().bytesRead + services.statistics().commandsProcessed);
-            if (progress == before && !call(this::awaitsSnapshot)) {
+            long progress = calls.call(() -> services.statistics().bytesRead + services.statistics().commandsProcessed);
+            if (progress == before && !calls.call(this::awaitsSnapshot)) {
                 return;
             }
             before = progress;
@@ -141,25 +174,35 @@ public final class EmbeddedServer implements AutoCloseable {
 
     /// Announces a jump of the clock. [#catchUp] must follow, and then expires the keys in the order of their deadlines.
     public void expectJump() {
-        call(() -> {
+        calls.call(() -> {
             server.clockJump().expect();
             return true;
+        });
+    }
+
+    /// Lets `move` change the clock while no command runs, and adjusts the timeouts that clients wait for.
+    ///
+    /// @param move returns the distance, which is negative if the clock went back
+    /// @return that distance
+    public Duration moveClock(Supplier<Duration> move) {
+        return calls.call(() -> {
+            Duration distance = move.get();
+            server.timeouts().followJump(distance.toMillis());
+            return distance;
         });
     }
 
     /// Processes a jump of the clock. On return, expired keys are deleted, overdue blocked clients have timed out, and the
     /// resulting messages have been sent.
     public void catchUp() {
-        call(() -> {
-            server.clockJump().catchUp();
-            return true;
-        });
+        loop.execute(() -> server.clockJump().catchUp()); // Runs even if the wait fails, or expiry would stay suspended.
+        awaitRound();
         awaitRound();
     }
 
     /// Replies are sent at the end of a round, so they have been written once the next one begins.
     private void awaitRound() {
-        call(() -> true);
+        calls.call(() -> true);
     }
 
     /// Retries the postponed request of `client`. May be called from any thread.
@@ -167,26 +210,46 @@ public final class EmbeddedServer implements AutoCloseable {
         loop.execute(() -> services.clients().find(client.id()).ifPresent(found -> found.connection().resume()));
     }
 
-    /// Runs `question` on the command thread.
-    ///
-    /// @throws IllegalStateException when the server has ended
-    private <T> T call(Supplier<T> question) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        loop.execute(() -> answer.completeAsync(question, Runnable::run));
-        try {
-            CompletableFuture.anyOf(answer, end).join();
-        } catch (CompletionException failed) {
-            throw new IllegalStateException(failed.getCause().getMessage(), failed.getCause());
-        }
-        if (!answer.isDone()) {
-            throw new IllegalStateException("the server has ended");
-        }
-        return answer.join();
+    /// Runs `question` on the command thread, between two commands. Unlike a command, it does not show in MONITOR or the
+    /// statistics.
+    public <T> T inspect(Function<Server, T> question) {
+        return calls.call(() -> question.apply(server));
+    }
+
+    /// Whether CLIENT PAUSE, a failover or a shutdown makes clients wait.
+    public boolean isPaused() {
+        return calls.call(server.pause()::isOn);
+    }
+
+    /// How long CLIENT PAUSE still lasts, by the server's clock.
+    public Duration remainingPause() {
+        return Duration.ofMillis(calls.call(server.pause()::remainingMillis));
+    }
+
+    /// Whether a script has been running for longer than `busy-reply-threshold`.
+    public boolean isBusy() {
+        return server.scripting().busyReply().isPresent();
+    }
+
+    /// Runs `work` on this thread. Meanwhile a busy script that delays a method of this class is killed, even if it has
+    /// written.
+    public void abortingScripts(Runnable work) {
+        calls.abortingScripts(work);
+    }
+
+    /// False once the server has been closed, has shut down or has failed.
+    public boolean isRunning() {
+        return !end.isDone();
     }
 
     /// Stops the server and closes its connections. Does nothing if it has stopped already.
     @Override
     public void close() {
+        try {
+            abortingScripts(this::awaitRound);
+        } catch (IllegalStateException ended) {
+            // It only remains to wait for the thread.
+        }
         try {
             loop.stop();
         } catch (InterruptedException interrupted) {

@@ -26,6 +26,7 @@ final class DirectClient {
 
     private final EmbeddedServer server;
     private final Session session = new Session(ID, true);
+    private final ServerControl control;
     private final EmptyDatabaseWarning warning;
     private volatile int database;
     /// Whether the test has chosen [#database].
@@ -35,6 +36,7 @@ final class DirectClient {
 
     DirectClient(EmbeddedServer server) {
         this.server = server;
+        control = new ServerControl(server, session);
         warning = new EmptyDatabaseWarning(server, session);
         session.speak(RespVersion.RESP3);
     }
@@ -72,7 +74,7 @@ final class DirectClient {
 
     /// Selects a database, now and after each [#reset].
     void useDatabase(int index, boolean byTest) {
-        call("SELECT", index);
+        control.require("SELECT", String.valueOf(index));
         database = index;
         isChosen = byTest;
         hasSelected = false;
@@ -84,9 +86,10 @@ final class DirectClient {
 
     /// Discards an open transaction and watched keys, and undoes SELECT.
     void reset() {
-        ask("MULTI");
-        ask("DISCARD");
-        ask("SELECT", database);
+        // DISCARD alone would usually fail, and show in the statistics. MULTI fails only inside a transaction.
+        control.tolerate("ERR MULTI .*|OOM .*", "MULTI");
+        control.require("DISCARD");
+        control.require("SELECT", String.valueOf(database));
         hasSelected = false;
     }
 

@@ -35,9 +35,14 @@ final class EmptyDatabaseWarning {
         if (hasWarned.get() || !isMiss(reply)) {
             return;
         }
-        ServerInspection.read(embedded, server -> keysElsewhere(server, request))
-                .filter(others -> !others.isEmpty() && !hasWarned.getAndSet(true))
-                .ifPresent(others -> log(text(others)));
+        try {
+            List<Integer> others = embedded.inspect(server -> keysElsewhere(server, request));
+            if (!others.isEmpty() && !hasWarned.getAndSet(true)) {
+                log(text(others));
+            }
+        } catch (IllegalStateException endedOrBusy) {
+            // The command has run, so the test gets its reply.
+        }
     }
 
     /// Whether a read from an empty database can have this reply. A command that removes the last key has another.

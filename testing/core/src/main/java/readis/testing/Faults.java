@@ -28,8 +28,8 @@ public final class Faults {
 
     /// Closes the connections of all clients once. They may connect again, unless that [is refused][#refuseConnections].
     public void cutConnections() {
-        redis.ask("CLIENT", "KILL", "TYPE", "normal");
-        redis.ask("CLIENT", "KILL", "TYPE", "pubsub");
+        redis.control().require("CLIENT", "KILL", "TYPE", "normal");
+        redis.control().require("CLIENT", "KILL", "TYPE", "pubsub");
     }
 
     /// Delays every command. The delay is in real time, unaffected by [TestRedis#advance].
@@ -81,7 +81,7 @@ public final class Faults {
     }
 
     boolean hasCommand(String fullName) {
-        return redis.ask("COMMAND", "INFO", fullName) instanceof Reply.Array(List<Reply> found)
+        return redis.control().require("COMMAND", "INFO", fullName) instanceof Reply.Array(List<Reply> found)
                 && found.getFirst() instanceof Reply.Array;
     }
 

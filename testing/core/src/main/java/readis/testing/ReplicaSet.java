@@ -57,7 +57,8 @@ final class ReplicaSet {
 
     void failOver() {
         if (openSentinels().isEmpty() || openReplicas().isEmpty()) {
-            master.ask("FAILOVER");
+            master.group().awaitReplicas();
+            master.control().require("FAILOVER");
             hasFailedOver = true;
             ServerGroup.await("no replica has taken over", () -> {
                 Map<String, String> state = master.replication();
@@ -65,9 +66,9 @@ final class ReplicaSet {
                         && "no-failover".equals(state.get("master_failover_state"));
             });
         } else {
+            // Makes the sentinels prefer this server in the next failover. They need CONFIG too.
+            master.control().requireAsClient("CONFIG", "SET", "replica-priority", "1");
             hasFailedOver = true;
-            // Makes the sentinels prefer this server in the next failover.
-            master.ask("CONFIG", "SET", "replica-priority", "1");
             promote(port -> port != master.port());
         }
     }
@@ -79,7 +80,7 @@ final class ReplicaSet {
         }
         if (openSentinels().isEmpty()) {
             master.awaitMaster();
-            master.ask("REPLICAOF", "NO", "ONE");
+            master.control().require("REPLICAOF", "NO", "ONE");
             attachAllTo(master.port());
         } else {
             promote(port -> port == master.port());
@@ -109,7 +110,7 @@ final class ReplicaSet {
     }
 
     private void attachAllTo(int port) {
-        others(port).forEach(server -> server.ask("REPLICAOF", master.host(), String.valueOf(port)));
+        others(port).forEach(server -> server.control().require("REPLICAOF", master.host(), String.valueOf(port)));
         ServerGroup.await("a replica has no link to its new master", () -> allFollow(port));
     }
 

@@ -2,15 +2,19 @@ package readis.testing;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import readis.protocol.Reply;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import readis.server.EmbeddedServer;
+import readis.server.client.Client;
+import readis.server.client.ClientType;
 
 /// Servers that share a clock: a master and its replicas, the nodes of a cluster, or a single server.
 final class ServerGroup {
@@ -35,23 +39,52 @@ final class ServerGroup {
     }
 
     /// Advances the clock, and waits until all servers have done the work that is due.
-    void advance(Duration duration) {
+    synchronized void advance(Duration duration) {
+        clock.checkAdvance(duration);
         jump(() -> clock.advance(duration));
     }
 
-    void setTime(Instant time) {
+    synchronized void setTime(Instant time) {
+        TestClock.checkRange(time);
         jump(() -> clock.set(time));
     }
 
-    private synchronized void jump(Runnable change) {
+    /// Returns to the system time.
+    synchronized void resetClock() {
+        if (!clock.isSystemTime()) {
+            moveClock(servers.stream().filter(EmbeddedServer::isRunning).toList(), clock::reset);
+        }
+    }
+
+    private void jump(Supplier<Duration> move) {
+        List<EmbeddedServer> expecting = new ArrayList<>();
         try {
-            servers.forEach(EmbeddedServer::expectJump);
-            change.run();
+            for (EmbeddedServer server : servers) {
+                server.expectJump();
+                expecting.add(server);
+            }
+            moveClock(expecting, move);
             clock.overshoot();
         } finally {
-            servers.forEach(EmbeddedServer::catchUp);
+            Cleanup.all(expecting.stream().map(server -> server::catchUp));
         }
         awaitReplicas();
+    }
+
+    /// Runs `move` while all of `held` wait for it, so that none runs a command between the move and the adjustment of its
+    /// timeouts.
+    private static Duration moveClock(List<EmbeddedServer> held, Supplier<Duration> move) {
+        return held.isEmpty() ? move.get() : held.getFirst().moveClock(() -> moveClock(held.subList(1, held.size()), move));
+    }
+
+    /// Runs `work`, and kills the busy scripts that delay it on any server.
+    void abortingScripts(Runnable work) {
+        Runnable nested = work;
+        for (EmbeddedServer server : servers) {
+            Runnable inner = nested;
+            nested = () -> server.abortingScripts(inner);
+        }
+        nested.run();
     }
 
     /// Waits until every connected replica has caught up with its master.
@@ -63,38 +96,58 @@ final class ServerGroup {
 
     /// A replica deletes expired keys only on its master's DEL. A disconnected replica has nothing to wait for.
     void awaitMaster(EmbeddedServer server) {
-        await("a replica has not got what its master has", () -> {
-            Map<String, String> state = replication(server);
-            return !"up".equals(state.get("master_link_status")) || offset(state) >= offsetOfMaster(state);
-        });
+        await(() -> whyBehind(server), () -> hasCaughtUp(server), Boolean::booleanValue);
+    }
+
+    private boolean hasCaughtUp(EmbeddedServer server) {
+        Map<String, String> state = new ServerControl(server).replication();
+        if (!"up".equals(state.get("master_link_status")) || offset(state) >= offsetOfMaster(state)) {
+            return true;
+        }
+        if (server.remainingPause().compareTo(TIMEOUT) > 0 && postponesMaster(server)) {
+            throw new IllegalStateException(whyBehind(server));
+        }
+        return false;
+    }
+
+    private static String whyBehind(EmbeddedServer replica) {
+        return postponesMaster(replica)
+                ? "CLIENT PAUSE keeps the replica on port %s from getting what its master has".formatted(replica.port())
+                : "a replica has not got what its master has";
+    }
+
+    private static boolean postponesMaster(EmbeddedServer replica) {
+        return replica.inspect(server -> server.clientServices().clients().all().stream().map(Client::state)
+                .anyMatch(client -> client.role() == ClientType.MASTER && client.isPostponed()));
     }
 
     /// Returns when `condition` holds.
     ///
     /// @throws IllegalStateException with `failure` on timeout
     static void await(String failure, BooleanSupplier condition) {
+        await(() -> failure, condition::getAsBoolean, Boolean::booleanValue);
+    }
+
+    /// Repeats `attempt` until its result `isWanted`, and returns that result.
+    static <T> T await(Supplier<String> failure, Supplier<T> attempt, Predicate<T> isWanted) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
+        T result = attempt.get();
+        while (!isWanted.test(result)) {
             if (System.nanoTime() - end > 0) {
-                throw new IllegalStateException(failure + " after " + TIMEOUT.toSeconds() + " s");
+                throw new IllegalStateException(failure.get() + " after " + TIMEOUT.toSeconds() + " s");
             }
             LockSupport.parkNanos(PAUSE_NS);
+            result = attempt.get();
         }
+        return result;
     }
 
     private long offsetOfMaster(Map<String, String> replica) {
         return Optional.ofNullable(byPort.get(Integer.valueOf(replica.get("master_port"))))
-                .map(master -> offset(replication(master))).orElse(0L);
+                .map(master -> offset(new ServerControl(master).replication())).orElse(0L);
     }
 
     private static long offset(Map<String, String> state) {
         return Long.parseLong(state.get("master_repl_offset"));
-    }
-
-    /// The fields of INFO replication on `server`, by name.
-    static Map<String, String> replication(EmbeddedServer server) {
-        String page = ((Reply.Verbatim) server.ask("INFO", "replication")).text().toString();
-        return page.lines().filter(line -> line.contains(":"))
-                .map(line -> line.split(":", 2)).collect(Collectors.toMap(field -> field[0], field -> field[1]));
     }
 }

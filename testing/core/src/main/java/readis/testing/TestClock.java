@@ -18,6 +18,20 @@ final class TestClock implements InstantSource {
         return time;
     };
 
+    /// For servers. They read milliseconds all the time, but an instant only for a command, such as TIME, from which a
+    /// script may compute a deadline.
+    final InstantSource forServers = new InstantSource() {
+        @Override
+        public Instant instant() {
+            return forApplications.instant();
+        }
+
+        @Override
+        public long millis() {
+            return TestClock.this.millis();
+        }
+    };
+
     private Duration offset = Duration.ZERO;
     private Optional<Instant> frozenAt = Optional.empty();
     /// By the system clock.
@@ -32,18 +46,24 @@ final class TestClock implements InstantSource {
         return frozenAt.orElseGet(Instant::now);
     }
 
-    synchronized void advance(Duration duration) {
+    /// @throws IllegalArgumentException if the clock cannot [#advance] by `duration`
+    void checkAdvance(Duration duration) {
         if (duration.isNegative()) {
             throw new IllegalArgumentException("time does not go back: " + duration + ". Use setTime for that.");
         }
         checkRange(instant().plus(duration));
-        offset = offset.plus(duration);
     }
 
-    synchronized void set(Instant time) {
-        checkRange(time);
-        offset = Duration.between(base(), time);
+    /// Returns the distance by which the clock has moved, as do [#set] and [#reset].
+    synchronized Duration advance(Duration duration) {
+        offset = offset.plus(duration);
+        return duration;
+    }
+
+    synchronized Duration set(Instant time) {
+        Duration distance = advance(Duration.between(instant(), time));
         noteUse();
+        return distance;
     }
 
     /// Records that a command, the application or the test may have computed a deadline from the current time.
@@ -70,7 +90,7 @@ final class TestClock implements InstantSource {
     }
 
     /// Redis keeps times as microseconds since 1970 in 64 bits.
-    private static void checkRange(Instant time) {
+    static void checkRange(Instant time) {
         if (time.isBefore(Instant.EPOCH) || time.getEpochSecond() >= TimeUnit.MICROSECONDS.toSeconds(Long.MAX_VALUE)) {
             throw new IllegalArgumentException("Redis cannot represent " + time + ": use a year from 1970 to 290000");
         }
@@ -86,9 +106,15 @@ final class TestClock implements InstantSource {
         set(time);
     }
 
+    synchronized boolean isSystemTime() {
+        return offset.isZero() && frozenAt.isEmpty();
+    }
+
     /// Returns to the system time.
-    synchronized void reset() {
+    synchronized Duration reset() {
+        Instant before = instant();
         offset = Duration.ZERO;
         frozenAt = Optional.empty();
+        return Duration.between(before, instant());
     }
 }

@@ -45,9 +45,9 @@ public final class TestCluster implements AutoCloseable {
             cluster.startNodes(settings.with("cluster-enabled", List.of("yes")), masters * (1 + replicas));
             cluster.formation(settings.value("requirepass")).complete();
             for (TestRedis node : cluster.nodes) {
-                node.ask("CONFIG", "SET", "cluster-node-timeout", FOR_EVER);
+                node.control().require("CONFIG", "SET", "cluster-node-timeout", FOR_EVER);
                 if (settings.usesTls()) {
-                    node.ask("CONFIG", "SET", "port", "0"); // It was open only to form the cluster.
+                    node.control().require("CONFIG", "SET", "port", "0"); // It was open only to form the cluster.
                 }
                 node.reset();
             }
@@ -82,7 +82,7 @@ public final class TestCluster implements AutoCloseable {
 
     /// Throws the error that ended a node. Over the network, that shows only as a lost connection.
     private void requireRunning() {
-        nodes.forEach(node -> node.server().ask("PING"));
+        nodes.forEach(node -> node.server().drain());
     }
 
     /// All nodes, those that began as masters first.
@@ -138,7 +138,7 @@ public final class TestCluster implements AutoCloseable {
     /// Runs [TestRedis#call] on the master that owns the command's keys. A command without keys runs on one master;
     /// as inside MULTI, INVALIDATE does not wait for the others.
     public Object call(Object... words) {
-        return DirectClient.value(openNodes().filter(node -> "master".equals(node.replication().get("role")))
+        return DirectClient.value(openNodes().filter(TestRedis::isMaster)
                 .map(node -> node.reply(words))
                 .filter(reply -> !(reply instanceof Reply.Error error && error.text().toString().startsWith("MOVED ")))
                 .findFirst().orElseThrow(() -> new IllegalStateException("the master of these keys is closed")));
@@ -155,7 +155,7 @@ public final class TestCluster implements AutoCloseable {
         TestRedis replica = openNodes().filter(node -> node.follows(master.port())).findFirst()
                 .orElseThrow(() -> new IllegalStateException("the node %s has no replica".formatted(master.uri())));
         replica.awaitMaster();
-        replica.ask("CLUSTER", "FAILOVER", "TAKEOVER");
+        replica.control().require("CLUSTER", "FAILOVER", "TAKEOVER");
         ServerGroup.await("no replica has taken over", () -> master.follows(replica.port()));
     }
 

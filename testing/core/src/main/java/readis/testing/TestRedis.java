@@ -43,6 +43,7 @@ public final class TestRedis implements AutoCloseable {
     private final Faults faults = new Faults(this, interceptor);
     private final TestFolder folder;
     private final EmbeddedServer server;
+    private final ServerControl control;
     private final int port;
     private final DirectClient client;
     private final ReplicaSet replicaSet = new ReplicaSet(this);
@@ -53,14 +54,16 @@ public final class TestRedis implements AutoCloseable {
         this.settings = settings;
         folder = TestFolder.create();
         try {
-            server = EmbeddedServer.start(group.clock(), settings.lines(folder.path()), (session, command, request) -> {
-                group.clock().noteUse();
+            TestClock clock = group.clock();
+            server = EmbeddedServer.start(clock.forServers, settings.lines(folder.path()), (session, command, request) -> {
+                clock.noteUse();
                 return interceptor.check(session, command, request);
             });
         } catch (IOException | RuntimeException failed) {
             Cleanup.after(failed, folder::delete);
             throw failed;
         }
+        control = new ServerControl(server);
         client = new DirectClient(server);
         port = settings.usesTls() ? tlsPort() : server.port();
         group.add(port, server);
@@ -124,7 +127,8 @@ public final class TestRedis implements AutoCloseable {
         group.advance(duration);
     }
 
-    /// Sets the clock, forward or back, with the guarantees of [#advance]. It runs on from there unless it is frozen.
+    /// Sets the clock, forward or back, with the guarantees of [#advance]. It runs on from there unless it is frozen. When
+    /// it goes back, blocked and paused clients keep the time that they had left.
     ///
     /// @throws IllegalArgumentException for a time before 1970
     public void setTime(Instant time) {
@@ -156,7 +160,7 @@ public final class TestRedis implements AutoCloseable {
     /// @param words strings, numbers or byte arrays
     /// @return the RESP3 reply as a `String`, `Long`, `Double`, `Boolean`, `List`, `Set`, `Map` or `null`. In a string, a
     ///     byte that is not UTF-8 becomes `U+DC00` plus its value, and is accepted as an argument in that form
-    /// @throws IllegalStateException with the text of an error reply
+    /// @throws IllegalStateException with the text of an error reply, or if a pause or a client's script is in the way
     public Object call(Object... words) {
         return DirectClient.value(reply(words));
     }
@@ -202,22 +206,12 @@ public final class TestRedis implements AutoCloseable {
     }
 
     /// Prepares for the next test: clears keys, functions, faults and [#commands], and returns to the system time.
-    /// Delayed and paused commands run first. Connections, settings and users are kept, and a namespace if it has users.
+    /// Delayed and paused commands run first, and a busy script is killed. Connections, settings and users are kept, and a
+    /// namespace if it has users.
+    ///
+    /// @throws IllegalStateException with the cause, if a step fails
     public void reset() {
-        List<TestRedis> all = Stream.concat(replicaSet.openReplicas().stream(), Stream.of(this)).toList();
-        for (TestRedis redis : all) {
-            redis.server.ask("CLIENT", "UNPAUSE");
-            redis.faults.end();
-            redis.client.reset();
-        }
-        group.clock().reset();
-        server.ask("FLUSHALL", "SYNC");
-        server.ask("FUNCTION", "FLUSH", "SYNC");
-        if (server.ask("NAMESPACES") instanceof Reply.Array(List<Reply> names)) {
-            names.forEach(name -> client.ask("NSDEL", DirectClient.value(name)));
-        }
-        all.forEach(TestRedis::awaitMaster);
-        all.forEach(redis -> redis.commands.clear());
+        group.abortingScripts(new ServerReset(this)::run);
     }
 
     /// Stops the server with its replicas and sentinels, closes their connections and deletes their files. Does nothing if
@@ -230,7 +224,8 @@ public final class TestRedis implements AutoCloseable {
     }
 
     private int tlsPort() {
-        return Integer.parseInt(((Map<?, ?>) client.call("CONFIG", "GET", "tls-port")).get("tls-port").toString());
+        Map<?, ?> found = (Map<?, ?>) DirectClient.value(control.require("CONFIG", "GET", "tls-port"));
+        return Integer.parseInt(found.get("tls-port").toString());
     }
 
     boolean isOpen() {
@@ -239,6 +234,18 @@ public final class TestRedis implements AutoCloseable {
 
     EmbeddedServer server() {
         return server;
+    }
+
+    ServerControl control() {
+        return control;
+    }
+
+    DirectClient client() {
+        return client;
+    }
+
+    CommandLog commandLog() {
+        return commands;
     }
 
     ServerGroup group() {
@@ -250,7 +257,11 @@ public final class TestRedis implements AutoCloseable {
     }
 
     Map<String, String> replication() {
-        return ServerGroup.replication(server);
+        return control.replication();
+    }
+
+    boolean isMaster() {
+        return "master".equals(replication().get("role"));
     }
 
     /// Whether this is a connected replica of the server at `masterPort`.
@@ -266,22 +277,16 @@ public final class TestRedis implements AutoCloseable {
 
     /// @param newPort 0 to stop listening
     void listenOn(int newPort) {
-        server.ask("CONFIG", "SET", settings.portSetting(), String.valueOf(newPort));
+        control.require("CONFIG", "SET", settings.portSetting(), String.valueOf(newPort));
     }
 
     /// The reply for [#call].
     Reply reply(Object... words) {
         Reply reply = client.ask(words);
         group.clock().noteUse();
-        group.awaitReplicas();
-        return reply;
-    }
-
-    /// Runs an administrative command that must succeed.
-    Reply ask(String... words) {
-        Reply reply = server.ask(words);
-        if (reply instanceof Reply.Error error) {
-            throw new IllegalStateException(String.join(" ", words) + ": " + error.text());
+        // While a script holds this server, it cannot say how far its replicas should be.
+        if (!server.isBusy()) {
+            group.awaitReplicas();
         }
         return reply;
     }

@@ -91,8 +91,9 @@ public final class TestSentinel implements AutoCloseable {
         return ((Map<?, ?>) call("SENTINEL", "MASTER", masterName)).get(name).toString();
     }
 
+    /// The sentinel may refuse for now, so the caller asks until the master has changed.
     void requestFailover() {
-        server.ask("SENTINEL", "FAILOVER", masterName);
+        new ServerControl(server).tolerate("(NOGOODSLAVE|INPROG) .*", "SENTINEL", "FAILOVER", masterName);
     }
 
     boolean isOpen() {

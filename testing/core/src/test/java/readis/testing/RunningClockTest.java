@@ -6,11 +6,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import readis.protocol.command.Gate;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
 
@@ -79,6 +81,26 @@ class RunningClockTest {
         try (Jedis jedis = new Jedis(redis.host(), redis.port())) {
             for (int i = 0; i < TRIES; i++) {
                 jedis.set("k", "v", SetParams.setParams().px(TTL.toMillis()));
+                redis.advance(TTL);
+                assertThat(jedis.dbSize()).isZero();
+            }
+        }
+    }
+
+    /// TIME may report a later millisecond than the one in which the request arrived. A slow gate makes that the rule.
+    @Test
+    void theKeyOfAScriptThatReadsTheTimeExpiresToo() {
+        String script = """
+                local time = redis.call('TIME')
+                redis.call('SET', 'k', 'v', 'PXAT', time[1] * 1000 + math.floor(time[2] / 1000) + ARGV[1])
+                """;
+        redis.faults().interceptor().add((_, _, request) -> {
+            LockSupport.parkNanos(request.name().equalsIgnoreCase("eval") ? 1_000_000 : 0);
+            return Gate.Verdict.PASS;
+        });
+        try (Jedis jedis = new Jedis(redis.host(), redis.port())) {
+            for (int i = 0; i < TRIES; i++) {
+                jedis.eval(script, 0, String.valueOf(TTL.toMillis()));
                 redis.advance(TTL);
                 assertThat(jedis.dbSize()).isZero();
             }

@@ -60,7 +60,7 @@ final class DatabaseListener extends AbstractTestExecutionListener {
             if (context.containsBean(EnvironmentOverride.NAME)) {
                 step.accept(context.getBean(EnvironmentOverride.NAME, EnvironmentOverride.class).selection());
             }
-        } catch (IllegalStateException closedOrPaused) {
+        } catch (IllegalStateException closedOrBusy) {
             // An earlier test has left the context or the server so. This one may not need them, and the next tries again.
         }
     }

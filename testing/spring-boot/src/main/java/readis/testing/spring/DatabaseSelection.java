@@ -71,7 +71,7 @@ final class DatabaseSelection {
         started.forEach((redis, database) -> {
             try {
                 switchTo(redis, new State(database, OptionalInt.empty()));
-            } catch (IllegalStateException closedOrPaused) {
+            } catch (IllegalStateException closedOrBusy) {
                 // The class may not even use this server.
             }
         });
