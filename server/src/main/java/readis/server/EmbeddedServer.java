@@ -237,19 +237,20 @@ public final class EmbeddedServer implements AutoCloseable {
         calls.abortingScripts(work);
     }
 
-    /// False once the server has been closed, has shut down or has failed.
+    /// False once the server has been closed, has shut down or has failed. If it is shutting down, this waits for the end.
     public boolean isRunning() {
-        return !end.isDone();
+        try {
+            awaitRound();
+            return true;
+        } catch (IllegalStateException endedOrBusy) {
+            return !end.isDone();
+        }
     }
 
     /// Stops the server and closes its connections. Does nothing if it has stopped already.
     @Override
     public void close() {
-        try {
-            abortingScripts(this::awaitRound);
-        } catch (IllegalStateException ended) {
-            // It only remains to wait for the thread.
-        }
+        abortingScripts(this::isRunning); // A script that never becomes busy would not notice the request to stop.
         try {
             loop.stop();
         } catch (InterruptedException interrupted) {
