@@ -2,10 +2,15 @@ package readis.testing;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
+import readis.protocol.Bytes;
+import readis.protocol.command.CommandTable;
 
 /// The replicas and sentinels of a master, and the failovers among them.
 final class ReplicaSet {
@@ -24,7 +29,7 @@ final class ReplicaSet {
         for (int i = 0; i < count; i++) {
             replicas.add(new TestRedis(settings.forPeer()
                     .with("replicaof", List.of(master.host(), String.valueOf(master.port()))), master.group()));
-            ServerGroup.await("a replica has no link to its master", () -> allFollow(master.port()));
+            await("a replica has no link to its master", () -> allFollow(master.port()));
         }
     }
 
@@ -33,7 +38,7 @@ final class ReplicaSet {
         for (int i = 0; i < count; i++) {
             sentinels.add(new TestSentinel(masterName, master.port(), count / 2 + 1, settings));
         }
-        ServerGroup.await("the sentinels have not discovered all servers",
+        await("the sentinels have not discovered all servers",
                 () -> sentinels.stream().allMatch(sentinel -> sentinel.knows(replicas.size(), count - 1)));
         sentinels.forEach(TestSentinel::endDiscovery);
     }
@@ -60,7 +65,7 @@ final class ReplicaSet {
             master.group().awaitReplicas();
             master.control().require("FAILOVER");
             hasFailedOver = true;
-            ServerGroup.await("no replica has taken over", () -> {
+            await("no replica has taken over", () -> {
                 Map<String, String> state = master.replication();
                 return "up".equals(state.get("master_link_status"))
                         && "no-failover".equals(state.get("master_failover_state"));
@@ -93,7 +98,7 @@ final class ReplicaSet {
     private void promote(IntPredicate wanted) {
         master.group().awaitReplicas();
         TestSentinel leader = openSentinels().getFirst();
-        ServerGroup.await("the sentinels have not promoted a replica", () -> {
+        await("the sentinels have not promoted a replica", () -> {
             if (leader.isFailingOver()) {
                 return false;
             }
@@ -111,7 +116,22 @@ final class ReplicaSet {
 
     private void attachAllTo(int port) {
         others(port).forEach(server -> server.control().require("REPLICAOF", master.host(), String.valueOf(port)));
-        ServerGroup.await("a replica has no link to its new master", () -> allFollow(port));
+        await("a replica has no link to its new master", () -> allFollow(port));
+    }
+
+    /// Replicas and sentinels are clients of the other servers, so `rename-command` may be why they get no further.
+    private void await(String failure, BooleanSupplier condition) {
+        ServerGroup.await(() -> {
+            List<String> renamed = master.server().inspect(server -> renamedCommands(server.table()));
+            return renamed.isEmpty() ? failure
+                    : "rename-command hides %s from the other servers, and %s".formatted(renamed, failure);
+        }, condition::getAsBoolean, Boolean::booleanValue);
+    }
+
+    private static List<String> renamedCommands(CommandTable table) {
+        return table.commands().stream()
+                .filter(command -> !table.called(Bytes.of(command.name())).equals(Optional.of(command)))
+                .map(command -> command.name().toUpperCase(Locale.ROOT)).toList();
     }
 
     private boolean allFollow(int port) {

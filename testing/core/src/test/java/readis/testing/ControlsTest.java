@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +72,13 @@ class ControlsTest {
             redis.reset();
             assertServes(redis);
         }
+    }
+
+    @Test
+    @Tag("ci")
+    void aCommandThatReplicasLackIsNamed() {
+        assertThatThrownBy(renaming("", "PSYNC", "SYNC").replicas(1)::start)
+                .hasMessageContainingAll("rename-command", "PSYNC", "no link");
     }
 
     @Test
