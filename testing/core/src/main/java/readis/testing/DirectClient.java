@@ -85,7 +85,7 @@ final class DirectClient {
     }
 
     /// Discards an open transaction and watched keys, and undoes SELECT.
-    void reset() {
+    synchronized void reset() {
         // DISCARD alone would usually fail, and show in the statistics. MULTI fails only inside a transaction.
         control.tolerate("ERR MULTI .*|OOM .*", "MULTI");
         control.require("DISCARD");

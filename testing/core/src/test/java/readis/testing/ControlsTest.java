@@ -11,6 +11,8 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -186,6 +188,18 @@ class ControlsTest {
             await(() -> !replica.follows(cluster.port()));
             replica.reset();
             assertThat(replica.clock().instant()).isBefore(Instant.now().plusSeconds(1));
+        }
+    }
+
+    @Test
+    void twoThreadsResetOneServer() {
+        try (TestRedis redis = TestRedis.start()) {
+            redis.call("SET", "k", "v");
+            Runnable resets = () -> IntStream.range(0, 200).forEach(_ -> redis.reset());
+            CompletableFuture<Void> other = CompletableFuture.runAsync(resets);
+            resets.run();
+            other.join();
+            assertThat(redis.call("DBSIZE")).isEqualTo(0L);
         }
     }
 
