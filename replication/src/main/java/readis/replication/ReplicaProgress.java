@@ -49,9 +49,11 @@ public final class ReplicaProgress {
         }
     }
 
-    /// Keeps the lag of each replica when a test has moved the clock by `millis`.
+    /// Lets no replica's lag grow or become negative when a test has moved the clock by `millis`. A replica may have
+    /// reported since.
     public void shiftLastReceived(long millis) {
-        role.replicas().forEach(replica -> replica.lastReceived += millis);
+        long skipped = Math.max(0, millis);
+        role.replicas().forEach(replica -> replica.lastReceived = Math.min(clock.millis(), replica.lastReceived + skipped));
     }
 
     /// Whether every replica has acknowledged the whole stream.

@@ -3,11 +3,11 @@ package readis.testing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -24,7 +24,8 @@ final class ServerGroup {
 
     private final TestClock clock = new TestClock();
     private final Map<Integer, EmbeddedServer> byPort = new ConcurrentHashMap<>();
-    private final Collection<EmbeddedServer> servers = byPort.values();
+    /// In the order of their start, so a master precedes its replicas.
+    private final List<EmbeddedServer> servers = new CopyOnWriteArrayList<>();
 
     TestClock clock() {
         return clock;
@@ -32,10 +33,11 @@ final class ServerGroup {
 
     void add(int port, EmbeddedServer server) {
         byPort.put(port, server);
+        servers.add(server);
     }
 
     void remove(int port) {
-        byPort.remove(port);
+        servers.remove(byPort.remove(port));
     }
 
     /// Advances the clock, and waits until all servers have done the work that is due.
@@ -71,10 +73,11 @@ final class ServerGroup {
         awaitReplicas();
     }
 
-    /// Runs `move` while all of `held` wait for it, so that none runs a command between the move and the adjustment of its
-    /// timeouts.
-    private static Duration moveClock(List<EmbeddedServer> held, Supplier<Duration> move) {
-        return held.isEmpty() ? move.get() : held.getFirst().moveClock(() -> moveClock(held.subList(1, held.size()), move));
+    /// Runs `move` between two commands of the first server. The others adjust their timeouts just afterwards: stopping
+    /// them all at once would deadlock with MIGRATE, in which one server waits for another.
+    private static void moveClock(List<EmbeddedServer> running, Supplier<Duration> move) {
+        Duration distance = running.isEmpty() ? move.get() : running.getFirst().moveClock(move);
+        Cleanup.all(running.stream().skip(1).map(server -> () -> server.moveClock(() -> distance)));
     }
 
     /// Runs `work`, and kills the busy scripts that delay it on any server.

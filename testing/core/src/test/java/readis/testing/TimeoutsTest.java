@@ -96,13 +96,13 @@ class TimeoutsTest {
     }
 
     @Test
-    void anIdleClientIsClosedInTime() {
+    void aClientIsNotIdleAfterAVisitToThePast() {
         startFrozen(TestRedis.builder().config("timeout 10"));
         try (RawClient client = new RawClient(redis)) {
             client.ask("PING");
             setBack();
-            redis.advance(Duration.ofSeconds(11));
-            assertThat(client.read()).isEqualTo("closed");
+            redis.advance(TWO_HOURS);
+            assertThat(client.ask("PING")).isEqualTo("+PONG");
         }
     }
 
@@ -168,6 +168,15 @@ class TimeoutsTest {
                 assertThat(client.ask("SET k w")).isEqualTo("+OK");
             }
         }
+    }
+
+    /// A server that is not the first of its group adjusts its timeouts after the jump.
+    @ParameterizedTest
+    @ValueSource(ints = {-2, 2})
+    void aReplicaThatHasReportedSinceTheJumpDoesNotLag(int hours) {
+        startFrozen(TestRedis.builder().replicas(1));
+        redis.server().moveClock(() -> Duration.ofHours(hours));
+        assertThat(redis.call("INFO", "replication").toString()).contains("lag=0");
     }
 
     @Test

@@ -80,11 +80,6 @@ public final class Client {
         lastActive = now;
     }
 
-    /// Keeps the idle time when a test has moved the clock by `millis`.
-    public void shiftLastActive(long millis) {
-        lastActive += millis;
-    }
-
     /// Records the size of its buffers, and returns the increase in bytes.
     long weigh(long bytes) {
         long growth = bytes - bufferBytes;
