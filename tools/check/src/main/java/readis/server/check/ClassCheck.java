@@ -63,7 +63,7 @@ record ClassCheck(Checker checker, Optional<Build> build, List<String> command, 
             String failure = card.startFailure().orElseGet(card::summary);
             notes.add(failure);
             causes.addAll(card.notesOnMissingFiles());
-            List<String> errors = compileErrors(card.report().notice());
+            List<String> errors = card.compileErrors().map(ClassCheck::asCauses).orElse(List.of());
             causes.addAll(errors.isEmpty() ? List.of(card.asCause(failure)) : errors);
         }
         List<Integer> points = card.report().items().stream().map(Report.Item::score).toList();
@@ -72,8 +72,8 @@ record ClassCheck(Checker checker, Optional<Build> build, List<String> command, 
 
     /// An old compiler rejects the same code in every program, but in different lines and not always first. So each error
     /// has its code instead of its line's number.
-    private static List<String> compileErrors(String notice) {
-        return JAVAC_ERROR.matcher(notice).results().map(error -> "The program does not compile: %s: %s, in: %s"
+    private static List<String> asCauses(String compileErrors) {
+        return JAVAC_ERROR.matcher(compileErrors).results().map(error -> "The program does not compile: %s: %s, in: %s"
                 .formatted(error.group(1), error.group(2), error.group(3))).toList();
     }
 }

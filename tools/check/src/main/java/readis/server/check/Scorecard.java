@@ -15,6 +15,7 @@ final class Scorecard {
 
     private static final String REFUSAL = "The program is Redis, Valkey or Readis, or passes requests on to one of them, "
             + "so no stage earns a point. Submit a server of your own.";
+    private static final String NOT_COMPILED = "Not run: the program does not compile.\n\n";
 
     private final List<Stage> stages;
     private final Map<String, Report.Item> items = new LinkedHashMap<>();
@@ -43,9 +44,16 @@ final class Scorecard {
         return build;
     }
 
+    /// JUnit XML has only the stages' own texts. The first has the whole message, which is too long to repeat for a track.
     void failToCompile(String errors) {
         compileErrors = Optional.of(errors);
-        stages.forEach(stage -> put(stage, false, "Not run: the program does not compile.", 0));
+        stages.forEach(stage -> put(stage, false, NOT_COMPILED + firstError(errors), 0));
+        put(stages.getFirst(), false, NOT_COMPILED + errors, 0);
+    }
+
+    /// The compiler's message, if the program does not compile.
+    Optional<String> compileErrors() {
+        return compileErrors;
     }
 
     /// For the class's CSV.

@@ -181,6 +181,15 @@ class CheckCommandTest {
                 .contains("does not compile: A.java:1: error: oops").doesNotContain("jm1");
     }
 
+    @Test
+    void junitXmlHasTheCompilersMessageOnceAndItsFirstErrorInEveryStage() {
+        run(1, "--results=" + folder, "--stage=jm1,rg2",
+                "--build=echo 'A.java:1: error: <identifier> expected'; echo 'int int;'; exit 1", "--", "true");
+        String error = "A.java:1: error: &lt;identifier&gt; expected";
+        assertThat(folder.resolve("junit.xml")).content().containsSubsequence("jm1", error, "int int;", "rg2", error)
+                .containsOnlyOnce("int int;");
+    }
+
     private String runClass(int status, String build, String... rest) throws IOException {
         Path roster = Files.writeString(folder.resolve("roster.csv"), "ID,Lab\nada,\n");
         return run(status, Stream.concat(Stream.of("--class=" + folder.resolve("class"), "--roster=" + roster,
