@@ -22,7 +22,7 @@ public final class BookCommand implements Callable<Integer> {
 
     @CommandLine.Option(names = "--program", paramLabel = "CHAPTER",
             description = "Instead of the site, write TinyRedis into FOLDER as it is at the end of a chapter, such as 07, "
-                    + "and run.sh, which starts it.")
+                    + "or at the start of a task, such as yt23; and run.sh, which starts it.")
     private String chapter;
 
     @CommandLine.Option(names = "--pdf", paramLabel = "FILE", description = "Also print the chapters to this PDF file.")

@@ -38,6 +38,15 @@ final class ChapterFiles {
                 filesByPage.put(page, files(page, before, after));
             }
             before = after;
+            addDeferred(project, page);
+        }
+    }
+
+    private void addDeferred(Project project, Path page) {
+        DeferredSection section = DeferredSection.of(project.read(page));
+        if (section.exists()) {
+            filesByPage.put(page, files(page, Program.before(project, page, section.first()).sources(),
+                    Program.before(project, page, section.last()).sources()));
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 /// the reader and the build follow the same instruction.
 ///
 ///     **Create `Dict.java`:**                        the block is the whole file
+///     **Replace `Dict.java`:**                       the same, for a file that exists
 ///     **Add to `Dict.java`:**                        each member of the block goes after the last of its kind
 ///     **In `Dict.java`, replace `put`:**             the block takes the place of that member
 ///     **In `Dict.java`, change `put`:**              the block is a diff within that member, or within `the constructor`
@@ -20,10 +21,11 @@ import java.util.regex.Pattern;
 /// @param members the names of the members that the caption mentions
 record Listing(int line, Verb verb, String file, List<String> members, List<String> code) {
 
-    enum Verb { CREATE, ADD, REPLACE, CHANGE, DELETE }
+    enum Verb { CREATE, OVERWRITE, ADD, REPLACE, CHANGE, DELETE }
 
-    private static final Pattern CAPTION = Pattern.compile("\\*\\*(Create|Add to|In) `.*");
-    private static final Pattern WHOLE_FILE = Pattern.compile("\\*\\*(Create|Add to) `((?:\\w+/)?\\w+\\.java)`:\\*\\*");
+    private static final Pattern CAPTION = Pattern.compile("\\*\\*(Create|Replace|Add to|In) `.*");
+    private static final Pattern WHOLE_FILE =
+            Pattern.compile("\\*\\*(Create|Replace|Add to) `((?:\\w+/)?\\w+\\.java)`:\\*\\*");
     private static final Pattern ONE_MEMBER =
             Pattern.compile("\\*\\*In `((?:\\w+/)?(\\w+)\\.java)`, (replace|change) (?:`(\\w+)`|the constructor):\\*\\*");
     private static final Pattern DELETION =
@@ -53,7 +55,11 @@ record Listing(int line, Verb verb, String file, List<String> members, List<Stri
         String caption = lines.get(line - 1);
         Matcher whole = WHOLE_FILE.matcher(caption);
         if (whole.matches()) {
-            Verb verb = whole.group(1).equals("Create") ? Verb.CREATE : Verb.ADD;
+            Verb verb = switch (whole.group(1)) {
+                case "Create" -> Verb.CREATE;
+                case "Replace" -> Verb.OVERWRITE;
+                default -> Verb.ADD;
+            };
             return new Listing(line, verb, whole.group(2), List.of(), block(lines, line, "java"));
         }
         Matcher one = ONE_MEMBER.matcher(caption);

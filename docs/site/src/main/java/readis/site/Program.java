@@ -13,18 +13,30 @@ import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.node.Link;
 
 /// TinyRedis, the program that grows through the book, as it is at some point. Its only source is the [Listing]s of the
-/// chapters, applied in the order of the contents.
+/// chapters, applied in the order of the contents, and then those of the [DeferredSection]s.
 public final class Program {
+
+    /// The reader goes through the chapters twice.
+    private enum Pass {
+        FIRST, DEFERRED;
+
+        static Pass of(int line, DeferredSection section) {
+            return section.contains(line) ? DEFERRED : FIRST;
+        }
+    }
 
     private final Map<String, ProgramFile> files = new TreeMap<>();
 
     private Program() {
     }
 
-    /// The program at the end of a chapter such as `07`, or of a page such as `02.1`.
+    /// The program at the end of a chapter such as `07` or of a page such as `02.1`, or at the start of a task such as `yt23`.
     ///
     /// @throws IllegalArgumentException if there is no such chapter, or a listing does not apply
     public static Program asOf(Project project, String chapter) {
+        if (chapter.startsWith("yt")) {
+            return beforeTask(project, chapter);
+        }
         String number = chapter.matches("\\d(\\.\\d)?") ? "0" + chapter : chapter;
         List<Path> pages = titles(project).entrySet().stream()
                 .filter(page -> page.getValue().startsWith(number + " · ") || page.getValue().startsWith(number + "."))
@@ -35,12 +47,37 @@ public final class Program {
         return before(project, pages.getLast(), Integer.MAX_VALUE);
     }
 
+    private static Program beforeTask(Project project, String id) {
+        for (Path page : chapters(project)) {
+            List<String> lines = project.read(page).lines().toList();
+            for (int i = 0; i < lines.size(); i++) {
+                if (lines.get(i).startsWith("### Task " + id + ":")) {
+                    return before(project, page, i + 1);
+                }
+            }
+        }
+        throw new IllegalArgumentException("no chapter has a task " + id + ". Give an ID such as yt23.");
+    }
+
     /// The program that a reader has on reaching a line of a page.
     public static Program before(Project project, Path page, int line) {
         Program program = new Program();
-        chapters(project).stream().takeWhile(earlier -> !earlier.equals(page))
-                .forEach(earlier -> program.apply(project, earlier, Integer.MAX_VALUE));
-        program.apply(project, page, line);
+        List<Path> chapters = chapters(project);
+        Pass pass = Pass.of(line, DeferredSection.of(project.read(page)));
+        if (pass == Pass.DEFERRED) {
+            program.applyAll(project, chapters, Pass.FIRST);
+        }
+        program.applyAll(project, chapters.stream().takeWhile(earlier -> !earlier.equals(page)).toList(), pass);
+        program.apply(project, page, line, pass);
+        return program;
+    }
+
+    /// The program after every listing, including the deferred ones.
+    public static Program complete(Project project) {
+        Program program = new Program();
+        for (Pass pass : Pass.values()) {
+            program.applyAll(project, chapters(project), pass);
+        }
         return program;
     }
 
@@ -60,9 +97,16 @@ public final class Program {
         return titles;
     }
 
-    private void apply(Project project, Path page, int end) {
+    private void applyAll(Project project, List<Path> pages, Pass pass) {
+        pages.forEach(page -> apply(project, page, Integer.MAX_VALUE, pass));
+    }
+
+    private void apply(Project project, Path page, int end, Pass pass) {
+        String text = project.read(page);
+        DeferredSection deferred = DeferredSection.of(text);
         try {
-            Listing.in(project.read(page)).stream().filter(listing -> listing.line() < end).forEach(this::apply);
+            Listing.in(text).stream().filter(listing -> listing.line() < end && Pass.of(listing.line(), deferred) == pass)
+                    .forEach(this::apply);
         } catch (IllegalArgumentException wrong) {
             throw new IllegalArgumentException(page + ":" + wrong.getMessage(), wrong);
         }
@@ -75,7 +119,7 @@ public final class Program {
                 throw new IllegalArgumentException(listing.file() + (file == null ? " does not exist yet" : " exists"));
             }
             switch (listing.verb()) {
-                case CREATE -> files.put(listing.file(), new ProgramFile(listing.className(), listing.code()));
+                case CREATE, OVERWRITE -> files.put(listing.file(), new ProgramFile(listing.className(), listing.code()));
                 case ADD -> file.add(listing.code());
                 case REPLACE -> file.replace(listing.members().getFirst(), listing.code());
                 case CHANGE -> file.change(listing.members().getFirst(), listing.code());

@@ -41,4 +41,23 @@ class ChapterFilesTest {
                 .startsWith("class Dict {").doesNotContain("all");
         assertThat(book.page("settings.html").select(".files")).isEmpty();
     }
+
+    @Test
+    void theFilesOfADeferredSectionIncludeTheLaterChapters(@TempDir Path folder) throws IOException {
+        SmallBook book = SmallBook.in(folder);
+        book.add("docs/tables.md", """
+                # Hash tables
+                *Return to this section after the logs.*
+
+                **Create `Dict.java`:**
+                ```java
+                class Dict {
+                }
+                ```
+                """);
+        book.add("docs/logs.md", "# Logs\n**Create `Log.java`:**\n```java\nclass Log {\n}\n```\n");
+        book.write();
+        assertThat(book.page("tables.html").select(".files a").eachText()).containsExactly("Dict.java", "Log.java");
+        assertThat(book.page("logs.html").select(".files a").eachText()).containsExactly("Log.java");
+    }
 }

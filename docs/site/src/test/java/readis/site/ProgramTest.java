@@ -187,6 +187,29 @@ class ProgramTest {
         assertThat(root.resolve("out/Counter.java")).hasContent(COUNTER);
     }
 
+    @Test
+    void aDeferredSectionAppliesAfterTheLastChapterAndOnlyForItsTask() throws IOException {
+        page("y.md", """
+                *Return to this section after chapter 02.1.*
+                **In `Counter.java`, delete `late`.**
+                ### Task yt23: count
+                ## Exercises
+                **In `Counter.java`, delete `count`.**
+                """);
+        page("x.md", "**Add to `Counter.java`:**\n```java\nint late;\nint later;\n```\n");
+        assertThat(Program.asOf(new Project(root), "02").sources().get("Counter.java")).contains("int late;")
+                .doesNotContain("int count;");
+        assertThat(program("yt23")).as("%s", output).isZero();
+        assertThat(root.resolve("out/Counter.java")).hasContent(COUNTER.replace("int count;", "int later;"));
+    }
+
+    @Test
+    void aWholeFileMayBeReplaced() throws IOException {
+        page("y.md", "**Replace `Counter.java`:**\n```java\nclass Counter {\n}\n```\n");
+        assertThat(program("02")).as("%s", output).isZero();
+        assertThat(root.resolve("out/Counter.java")).hasContent("class Counter {\n}\n");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             **In `Counter.java`, change the constructor:**~```diff~-    reset();~``` | matches 2 places
@@ -236,7 +259,8 @@ class ProgramTest {
     @Test
     void aWrongChapterOrAMissingFolderIsExplained() {
         assertThat(program("99")).isOne();
+        assertThat(program("yt99")).isOne();
         assertThat(book("--program", "01")).isOne();
-        assertThat(output.toString()).contains("there is no chapter 99", "takes a chapter and a folder");
+        assertThat(output.toString()).contains("there is no chapter 99", "a task yt99", "takes a chapter and a folder");
     }
 }
