@@ -48,6 +48,11 @@ class TinyRedisTest {
     }
 
     @Test
+    void theDeferredListingsCompile() throws IOException {
+        TinyProgram.compile(Program.complete(TinyProgram.BOOK), folder.resolve("complete"));
+    }
+
+    @Test
     void theOneFileServerIsAlsoAnExample() {
         GeneratedPage.check(Repository.here().docs().resolve("examples/TinyRedis.java"),
                 Program.asOf(TinyProgram.BOOK, "00").sources().get("TinyRedis.java"));

@@ -30,8 +30,6 @@ import readis.site.Project;
 class WeeklyStagesTest {
 
     private static final Path CONTENTS = Path.of("docs/README.md");
-    /// Listings that solve the tracks of the syllabus.
-    private static final Path TRACKS = Path.of("docs/src/test/resources/tracks");
     private static final Pattern EXERCISE = Pattern.compile("\\b(\\d\\d[a-z])\\b(?:, tasks? (\\d)(?: (?:to|and) (\\d))?)?");
 
     @TempDir
@@ -79,16 +77,10 @@ class WeeklyStagesTest {
         List<String> done = weeks(syllabus).headMap(week, true).values().stream().flatMap(WeeklyStagesTest::workIn).toList();
         List<YourTurnTask> tasks = YourTurnTask.all().stream().filter(task -> done.contains(task.id())).toList();
         Project book = YourTurnTask.bookWithSolutions(tasks, folder.resolve("book" + week));
-        for (String name : done) {
-            Path track = TinyProgram.BOOK.root().resolve(TRACKS).resolve(name + ".txt");
-            if (Files.exists(track)) {
-                pages.add(CONTENTS.resolveSibling(name + ".md"));
-                Files.copy(track, book.root().resolve(pages.getLast()));
-            }
-        }
         Files.writeString(book.root().resolve(CONTENTS), pages.stream().map(page -> "| [-](" + page.getFileName() + ") |\n")
                 .collect(Collectors.joining("", "| chapter |\n|---|\n", "")));
-        return Program.before(book, pages.getLast(), Integer.MAX_VALUE).sources();
+        boolean hasReturned = tasks.stream().anyMatch(YourTurnTask::isDeferred);
+        return (hasReturned ? Program.complete(book) : Program.before(book, pages.getLast(), Integer.MAX_VALUE)).sources();
     }
 
     private static String section(String syllabus) {

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 import readis.seed.Seed;
 import readis.server.check.OneStage;
 import readis.site.Program;
-import readis.site.Project;
 
 /// The track `your-turn` gives the printed program nothing, the reference solutions everything, and a mistake no point.
 class YourTurnMarksTest {
@@ -33,6 +32,11 @@ class YourTurnMarksTest {
     ///
     /// @param showsLater whether it shows only once the program has the later chapters
     private record Mistake(String stage, boolean showsLater, String file, String text, String replacement, String step) {
+
+        /// Whether `step` quotes the rule of the part that must fail.
+        boolean namesRule() {
+            return OneStage.DEFERRED_TASKS.contains(stage);
+        }
     }
 
     private static final Duration GENEROUS = Duration.ofSeconds(50);
@@ -50,9 +54,7 @@ class YourTurnMarksTest {
 
     @BeforeAll
     static void solveAllTasks() throws IOException {
-        Project book = YourTurnTask.bookWithSolutions(TASKS, folder.resolve("book"));
-        Program last = Program.before(book, Program.chapters(book).getLast(), Integer.MAX_VALUE);
-        solved = TinyProgram.compile(last, folder.resolve("solved"));
+        solved = TinyProgram.compile(YourTurnTask.allSolved(folder), folder.resolve("solved"));
         pool = Executors.newFixedThreadPool(3);
     }
 
@@ -77,7 +79,7 @@ class YourTurnMarksTest {
     @Tag("ci")
     @Tag("slow")
     List<DynamicTest> thePrintedProgramPassesNoStage() throws IOException {
-        TinyProgram printed = TinyProgram.finished(folder.resolve("printed"));
+        TinyProgram printed = TinyProgram.compile(Program.complete(TinyProgram.BOOK), folder.resolve("printed"));
         return TASKS.stream().map(task -> check(task.id(), printed, GENEROUS, failure ->
                 assertThat(failure.orElseThrow()).containsPattern("-ERR |is not one of"))).toList();
     }
@@ -129,7 +131,7 @@ class YourTurnMarksTest {
     @Tag("long")
     List<DynamicTest> theSolutionsBreakNoOtherTrack() {
         return Stream.of("base", "network", "transactions", "optimistic-locking", "pub-sub", "persistence", "recovery",
-                        "replication", "copies", "cluster")
+                        "replication", "copies", "cluster", "lists", "sorted-sets", "random")
                 .flatMap(track -> OneStage.idsOfTrack(track).stream()).map(id -> passes(id, solved)).toList();
     }
 
@@ -163,8 +165,13 @@ class YourTurnMarksTest {
     private static List<DynamicTest> allFail(List<Mistake> mistakes) throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         for (Mistake mistake : mistakes) {
-            tests.add(check(mistake.stage, with(mistake), SHORT, failure ->
-                    assertThat(failure.orElse("the stage passed")).as(mistake.toString()).contains(mistake.step)));
+            List<String> command = with(mistake).command();
+            long seed = Seed.random().nextLong();
+            Future<Optional<String>> failure = pool.submit(() -> mistake.namesRule()
+                    ? OneStage.brokenRule(mistake.stage, command, SHORT, seed)
+                    : OneStage.firstFailure(mistake.stage, command, SHORT, seed));
+            tests.add(DynamicTest.dynamicTest(mistake.stage + " with seed " + seed, () ->
+                    assertThat(failure.get().orElse("the stage passed")).as(mistake.toString()).contains(mistake.step)));
         }
         return tests;
     }

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import javax.tools.ToolProvider;
-import readis.site.Program;
 
 /// One mechanical change to a line that a task's reference solution adds.
 ///
@@ -23,7 +22,7 @@ record YourTurnMutant(String name, String file, String source) {
 
     /// @param folder for the files that are generated
     static List<YourTurnMutant> of(YourTurnTask task, Path folder) throws IOException, ReflectiveOperationException {
-        Map<String, String> printed = Program.before(TinyProgram.BOOK, task.page(), Integer.MAX_VALUE).sources();
+        Map<String, String> printed = task.programIn(TinyProgram.BOOK).sources();
         List<YourTurnMutant> mutants = new ArrayList<>();
         try (URLClassLoader mutator = compileMutator(folder.resolve("mutator"))) {
             for (Map.Entry<String, String> file : task.solvedAlone(folder).sources().entrySet()) {

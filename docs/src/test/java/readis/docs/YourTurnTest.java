@@ -18,14 +18,15 @@ import readis.site.Project;
 class YourTurnTest {
 
     private final List<YourTurnTask> tasks = YourTurnTask.all();
-    private final List<Path> chapters = Program.chapters(TinyProgram.BOOK);
 
     @TempDir
     private Path folder;
 
     @Test
     void everyTaskHasAStage() {
-        assertThat(tasks).extracting(YourTurnTask::id).containsExactlyElementsOf(OneStage.idsOfTrack("your-turn"));
+        assertThat(tasks).filteredOn(task -> !task.isDeferred()).extracting(YourTurnTask::id)
+                .containsExactlyElementsOf(OneStage.idsOfTrack("your-turn"));
+        assertThat(tasks).extracting(YourTurnTask::id).containsAll(OneStage.DEFERRED_TASKS);
     }
 
     @Test
@@ -69,6 +70,6 @@ class YourTurnTest {
 
     private Program lastProgram(List<YourTurnTask> done) throws IOException {
         Project book = YourTurnTask.bookWithSolutions(done, Files.createTempDirectory(folder, "book"));
-        return Program.before(book, chapters.getLast(), Integer.MAX_VALUE);
+        return Program.complete(book);
     }
 }

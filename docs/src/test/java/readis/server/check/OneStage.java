@@ -10,6 +10,7 @@ import readis.server.process.ServerCommandLine;
 public final class OneStage {
 
     public static final List<String> FINAL_STAGES = Selection.FINAL_STAGES;
+    public static final List<String> DEFERRED_TASKS = Selection.DEFERRED_TASKS;
 
     private static final long SEED = 1;
 
@@ -19,7 +20,7 @@ public final class OneStage {
     /// The stages that `--track` chooses.
     public static List<String> idsOfTrack(String track) {
         return Catalog.stages().stream().filter(stage -> stage.track().name().equals(track)).map(Stage::id)
-                .filter(id -> !FINAL_STAGES.contains(id)).toList();
+                .filter(Selection::isChosenWithTrack).toList();
     }
 
     /// Returns the checker's report of the failure, or nothing if the program that `command` starts passes.
@@ -37,6 +38,13 @@ public final class OneStage {
             throws IOException {
         return checker(command, timeout, seed).check(new Selection().stage(id), _ -> { }, Duration.ZERO)
                 .map(report -> report.outcome() + "\n" + report.rule() + "\n" + report.transcript());
+    }
+
+    /// Like [#firstFailure], but returns only the rule of the part that has failed, on one line.
+    public static Optional<String> brokenRule(String id, List<String> command, Duration timeout, long seed)
+            throws IOException {
+        return checker(command, timeout, seed).check(new Selection().stage(id), _ -> { }, Duration.ZERO)
+                .map(report -> report.rule().replaceAll("\\s+", " "));
     }
 
     private static Checker checker(List<String> command, Duration timeout, long seed) {

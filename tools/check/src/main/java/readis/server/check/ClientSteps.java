@@ -14,6 +14,8 @@ final class ClientSteps {
 
     /// A timer may fire slightly early by the checker's clock.
     private static final long TIMER_SLACK_MILLIS = 20;
+    /// A client that no stage with waiting clients uses for anything else.
+    private static final int BYSTANDER = 9;
 
     private final StageRun run;
     private long lastRequestNanos;
@@ -32,6 +34,7 @@ final class ClientSteps {
                 new Step.Rule("-- client (\\d) receives --", step -> expect(step.number(1), step.body())),
                 new Step.Rule("-- client (\\d) receives in any order --", this::expectInAnyOrder),
                 new Step.Rule("-- client (\\d) (?:waits|receives nothing more) --", step -> expectSilence(step.number(1))),
+                new Step.Rule("-- client (\\d) waits in (.*) --", step -> startWaiting(step.number(1), step.text(2))),
                 new Step.Rule("-- that took at least (\\d+) ms --", step -> expectDelay(step.number(1))),
                 new Step.Rule("-- repeat (.*) until the reply is --", step -> poll(step.text(1), step.body())),
                 new Step.Rule("-- split (.*) at every byte --", step -> split(run.encode(step.text(1)), step.body())),
@@ -45,7 +48,7 @@ final class ClientSteps {
         if (reply.isEmpty()) {
             send(client, run.encode(command));
         } else {
-            check(client, repeatWhile(client, command, received -> received.bytes().startsWith("-LOADING")), reply);
+            check(client, repeatWhile(client, command, ClientSteps::isLoading), reply);
         }
     }
 
@@ -112,6 +115,23 @@ final class ClientSteps {
         if (!bytes.isEmpty()) {
             throw new StageFailure("Client " + client + " should receive nothing here.\n" + ByteDiff.draw("", bytes));
         }
+    }
+
+    /// The first PING shows that the program has accepted the client, and the second that it has had a turn to read the
+    /// command. So even on a busy machine, clients begin to wait in the order of the steps.
+    private void startWaiting(int client, String command) throws IOException {
+        ping(client, "The reply to a PING that client " + client + " sends first");
+        send(client, run.encode(command));
+        ping(BYSTANDER, "The reply to another client's PING");
+        expectSilence(client);
+    }
+
+    private void ping(int client, String subject) throws IOException {
+        repeatWhile(client, "PING", ClientSteps::isLoading).require(subject, run.expectation(List.of("PONG")));
+    }
+
+    private static boolean isLoading(Received received) {
+        return received.bytes().startsWith("-LOADING");
     }
 
     private void expectDelay(int millis) {

@@ -11,11 +11,23 @@ import readis.protocol.Reply;
 /// @param nestedRules the rules for the nested steps
 record ConditionalSteps(StageRun run, List<Step.Rule> nestedRules) {
 
+    /// Fails at an error reply, and [ModelSequences] then leaves out the sequence that it sets up.
+    static final String PREREQUISITES = "-- skip this part if one of these is an error --";
+
     List<Step.Rule> rules() {
         return List.of(
+                new Step.Rule(PREREQUISITES, step -> requireCommands(step.body())),
                 rule("-- unless (.*) is an error --", reply -> !(reply instanceof Reply.Error)),
                 rule("-- unless (.*) is an error or empty --", ConditionalSteps::hasSetting),
                 rule("-- if (.*) is an error --", reply -> reply instanceof Reply.Error));
+    }
+
+    private void requireCommands(List<String> commands) throws IOException {
+        for (String command : commands) {
+            if (run.ask(command).reply() instanceof Reply.Error) {
+                throw new StageFailure("The program refuses `" + command + "`.");
+            }
+        }
     }
 
     /// No stage specifies CONFIG GET for an unknown setting, so the reply may also be its name with nil or an empty value.

@@ -12,8 +12,13 @@ import readis.protocol.Reply;
 /// The steps that compare a copy of the data with the original: the program after a restart, or a replica.
 ///
 /// A master may rewrite a command before it propagates it, so the replication stream is not compared with the requests.
-/// Instead Readis loads the snapshot and runs the stream, and its data is compared.
+/// Instead Readis loads the snapshot and runs the stream, and its data is compared. A stage that leaves the formats open
+/// makes a [Recording].
 final class CopySteps implements Closeable {
+
+    private interface CommandConsumer {
+        void accept(Received command, Deadline deadline) throws IOException;
+    }
 
     private final StageRun run;
     private final ReplicaSteps replicas;
@@ -31,6 +36,8 @@ final class CopySteps implements Closeable {
                 new Step.Rule("-- note the reply to (.*) --", step -> note(step.text(1))),
                 new Step.Rule("-- the noted replies are the same --", _ -> compareWithProgram()),
                 new Step.Rule("-- replica (\\d) gives the noted replies --", step -> compareWithReplica(step.number(1))),
+                new Step.Rule("-- replica (\\d) records everything up to that marker --",
+                        step -> readUpToMarker(step.number(1), (command, _) -> run.recording().add(command))),
                 new Step.Rule("-- replica (\\d) answers (.*) --", this::askReplica));
     }
 
@@ -73,22 +80,27 @@ final class CopySteps implements Closeable {
             copies.get(replica).awaitLoading();
         }
         run.ask("SET {marker} {marker}");
+        readUpToMarker(replica, (command, deadline) -> apply(command, copies.get(replica), deadline));
+        return copies.get(replica);
+    }
+
+    /// Ends after `SET {marker}`, or after the transaction that contains it.
+    private void readUpToMarker(int replica, CommandConsumer consumer) throws IOException {
         Deadline deadline = Deadline.after(run.checker().timeout().multipliedBy(2));
         boolean hasMarker = false;
         boolean isInTransaction = false;
         while (!hasMarker || isInTransaction) {
             Received command = replicas.stream(replica).next(deadline).orElseGet(() -> Received.nothing(deadline));
-            apply(command, copies.get(replica), deadline);
+            if (!command.isComplete() || Resp.items(command.reply()).isEmpty() || deadline.isOver()) {
+                throw command.mismatch("The next command for the replica", run.encode("SET {marker} {marker}"));
+            }
+            consumer.accept(command, deadline);
             hasMarker |= command.isCommand("SET", run.values().of("marker"));
             isInTransaction = command.isCommand("MULTI") || (isInTransaction && !command.isCommand("EXEC"));
         }
-        return copies.get(replica);
     }
 
-    private void apply(Received command, Reference copy, Deadline deadline) throws IOException {
-        if (!command.isComplete() || Resp.items(command.reply()).isEmpty() || deadline.isOver()) {
-            throw command.mismatch("The next command for the replica", run.encode("SET {marker} {marker}"));
-        }
+    private static void apply(Received command, Reference copy, Deadline deadline) throws IOException {
         if (!copy.server().client(1).ask(command.bytes(), deadline).isComplete()) {
             String words = Resp.items(command.reply()).stream().map(Resp::text).collect(Collectors.joining(" "));
             throw new StageFailure("The replica received `" + Resp.escape(words) + "`, which blocks or disconnects.");

@@ -36,11 +36,15 @@ final class MasterSteps implements Closeable {
     List<Step.Rule> rules() {
         return List.of(
                 new Step.Rule("-- the master answers PING and REPLCONF --", _ -> run.perform(HANDSHAKE, rules())),
+                new Step.Rule("-- a new master begins a full resync --", _ -> beginFullResync()),
+                new Step.Rule("-- the master waits until the replica has caught up --", _ -> awaitReplica()),
                 new Step.Rule("-- the master receives no replies --", _ -> expectNoReplies()),
                 new Step.Rule("-- the master receives REPLCONF ACK (.*) --", step -> expectAck(step.text(1))),
                 new Step.Rule("-- the master receives (.*) --", step -> answer(step.text(1), step.body())),
                 new Step.Rule("-- the master sends a snapshot --", step -> sendSnapshot(step.body())),
                 new Step.Rule("-- the master sends --", step -> propagate(step.body())),
+                new Step.Rule("-- the master sends (\\d+) times (.*) --", this::propagateMany),
+                new Step.Rule("-- the master sends the recording --", _ -> playBack(run.recording())),
                 new Step.Rule("-- the master writes one byte at a time --", _ -> writesSingleBytes = true),
                 new Step.Rule("-- the master cuts the link --", _ -> cut()));
     }
@@ -89,7 +93,11 @@ final class MasterSteps implements Closeable {
         } else {
             received.requireCommand(SUBJECT, run.values().words(command));
         }
-        for (String line : reply) {
+        reply(reply);
+    }
+
+    private void reply(List<String> lines) {
+        for (String line : lines) {
             List<String> words = run.values().words(line);
             if (words.getFirst().equals("FULLRESYNC")) {
                 offset = Long.parseLong(words.getLast());
@@ -102,17 +110,58 @@ final class MasterSteps implements Closeable {
     private void sendSnapshot(List<String> entries) {
         String snapshot = Snapshot.of(entries.stream().map(run.values()::words).toList());
         entries.forEach(entry -> run.transcript().add(run.values().show(entry)));
+        appendSnapshot(snapshot);
+    }
+
+    private void appendSnapshot(String snapshot) {
         unsent.append('$').append(snapshot.length()).append("\r\n").append(snapshot);
+    }
+
+    private void appendToStream(String bytes) {
+        offset += bytes.length();
+        unsent.append(bytes);
+    }
+
+    /// Drops the link to an earlier instance of the program first. Any PSYNC is accepted, since a former master may offer
+    /// its own history.
+    private void beginFullResync() throws IOException {
+        cut();
+        run.perform(HANDSHAKE, rules());
+        flush();
+        Received request = link().receive(run.deadline());
+        if (!request.isCommand("PSYNC")) {
+            request.requireCommand(SUBJECT, List.of("PSYNC", "?", "-1"));
+        }
+        run.transcript().add("-- the master receives PSYNC --");
+        reply(List.of("FULLRESYNC {replid} 0"));
+    }
+
+    private void playBack(Recording recording) {
+        recording.showIn(run.transcript());
+        appendSnapshot(recording.snapshot());
+        appendToStream(recording.stream());
+    }
+
+    private void propagateMany(Step.Arguments step) {
+        for (int i = 1; i <= step.number(1); i++) {
+            appendToStream(run.encode(step.text(2).replace("{i}", String.valueOf(i))));
+        }
+    }
+
+    /// The PING makes the offset differ from that of any earlier ACK.
+    private void awaitReplica() throws IOException {
+        propagate(List.of("PING", "REPLCONF GETACK *"));
+        flush();
+        expectAck("{offset}");
     }
 
     /// `{offset}` becomes the offset that the replica should report next.
     private void propagate(List<String> commands) {
         for (String command : commands) {
             long before = offset;
-            offset += run.encode(command).length();
+            appendToStream(run.encode(command));
             run.values().bind("offset", command.startsWith("REPLCONF GETACK") ? before : offset);
             run.transcript().add("%-50s (offset %s to %s)".formatted(run.values().show(command), before, offset));
-            unsent.append(run.encode(command));
         }
     }
 

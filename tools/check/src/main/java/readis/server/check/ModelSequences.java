@@ -37,6 +37,11 @@ record ModelSequences(Runner runner, Duration shrinkingTime, Function<List<Step>
     /// @param setUp starts the server in that role
     private record Subject(int comparison, List<Step> setUp, String role) {
 
+        boolean lacksPrerequisite(Difference difference) {
+            int failed = difference.failure().step();
+            return failed < setUp.size() && setUp.get(failed).line().equals(ConditionalSteps.PREREQUISITES);
+        }
+
         Mismatch mismatch(String summary, Difference difference) {
             return new Mismatch(comparison, setUp.size(), summary, difference.failure(), difference.advice());
         }
@@ -72,7 +77,7 @@ record ModelSequences(Runner runner, Duration shrinkingTime, Function<List<Step>
 
     private Optional<Mismatch> compare(Subject subject, List<String> sequence) throws IOException {
         try {
-            return attempt(subject, sequence)
+            return attempt(subject, sequence).filter(first -> !subject.lacksPrerequisite(first))
                     .map(first -> first.sequence().isEmpty() ? subject.mismatch("", first) : shrink(subject, first));
         } catch (UncheckedIOException failed) {
             throw failed.getCause();

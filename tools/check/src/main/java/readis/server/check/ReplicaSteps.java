@@ -87,6 +87,7 @@ final class ReplicaSteps implements Closeable {
         }
         Snapshot.requireFraming(snapshot);
         snapshots.put(replica, snapshot);
+        run.recording().startWith(snapshot);
         stream(replica);
     }
 

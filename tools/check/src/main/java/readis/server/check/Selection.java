@@ -12,8 +12,10 @@ final class Selection {
     /// These tasks extend the book's own program, so a check of any other server leaves them out.
     private static final String TASKS = "your-turn";
 
-    /// These need all tasks at once. Only `--stage` chooses them, so the track keeps one point per task.
+    /// These need all tasks at once.
     static final List<String> FINAL_STAGES = List.of("yt91", "yt92");
+    /// The tasks that a reader returns to after chapter 09.
+    static final List<String> DEFERRED_TASKS = List.of("yt23", "yt24");
 
     @Option(names = "--track", paramLabel = "NAME", split = ",", description = "Choose the stages of these tracks.")
     private List<String> tracks = new ArrayList<>();
@@ -43,11 +45,16 @@ final class Selection {
                 ? known.stream().filter(track -> !track.equals(TASKS)).toList() : tracks;
         List<Stage> chosen = all.stream().filter(stage -> !skipped.contains(stage))
                 .filter(stage -> named.contains(stage)
-                        || (wanted.contains(stage.track().name()) && !FINAL_STAGES.contains(stage.id()))).toList();
+                        || (wanted.contains(stage.track().name()) && isChosenWithTrack(stage.id()))).toList();
         if (chosen.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--skip leaves no stage to check.");
         }
         return chosen;
+    }
+
+    /// Only `--stage` chooses the others, so `your-turn` is worth one point per task up to chapter 09.
+    static boolean isChosenWithTrack(String id) {
+        return !FINAL_STAGES.contains(id) && !DEFERRED_TASKS.contains(id);
     }
 
     Stage stage(String id) {

@@ -21,29 +21,59 @@ final class Snapshot {
     private static final char SELECT_DB = 0xFE;
     private static final char EOF = 0xFF;
     private static final char STRING_TYPE = 0;
+    private static final char LIST_TYPE = 1;
+    private static final char SORTED_SET_TYPE = 5;
     private static final int TAIL_BYTES = 20;
 
     private Snapshot() {
     }
 
-    /// @param entries each a key and a value, optionally followed by `PXAT` or `EXAT` and a Unix time
+    /// @param entries each a key and a value, optionally followed by `PXAT` or `EXAT` and a Unix time. A value is a
+    ///     string, or `(list)` and the elements, or `(zset)` and pairs of a score and a member.
     static String of(List<List<String>> entries) {
         StringBuilder file = new StringBuilder(HEADER + AUX + string("redis-ver") + string("7.2.0"));
         if (!entries.isEmpty()) {
-            long expiring = entries.stream().filter(entry -> entry.size() > 2).count();
+            long expiring = entries.stream().filter(Snapshot::hasExpiry).count();
             file.append(SELECT_DB + length(0) + RESIZE_DB + length(entries.size()) + length(expiring));
         }
-        entries.forEach(entry -> file.append(expiry(entry) + STRING_TYPE + string(entry.get(0)) + string(entry.get(1))));
+        entries.forEach(entry -> file.append(expiry(entry) + keyAndValue(entry)));
         byte[] bytes = file.append(EOF).toString().getBytes(StandardCharsets.ISO_8859_1);
         return file + littleEndian(Crc64.update(0, bytes, 0, bytes.length), Long.BYTES);
     }
 
+    private static String keyAndValue(List<String> entry) {
+        String key = string(entry.getFirst());
+        List<String> items = entry.subList(2, entry.size() - (hasExpiry(entry) ? 2 : 0));
+        return switch (entry.get(1)) {
+            case "(list)" -> LIST_TYPE + key + list(items);
+            case "(zset)" -> SORTED_SET_TYPE + key + sortedSet(items);
+            default -> STRING_TYPE + key + string(entry.get(1));
+        };
+    }
+
+    private static String list(List<String> elements) {
+        return length(elements.size()) + elements.stream().map(Snapshot::string).collect(Collectors.joining());
+    }
+
+    private static String sortedSet(List<String> pairs) {
+        StringBuilder bytes = new StringBuilder(length(pairs.size() / 2));
+        for (int i = 0; i < pairs.size(); i += 2) {
+            double score = Double.parseDouble(pairs.get(i).replace("inf", "Infinity"));
+            bytes.append(string(pairs.get(i + 1))).append(littleEndian(Double.doubleToLongBits(score), Long.BYTES));
+        }
+        return bytes.toString();
+    }
+
+    private static boolean hasExpiry(List<String> entry) {
+        return entry.size() > 2 && entry.get(entry.size() - 2).matches("[PE]XAT");
+    }
+
     private static String expiry(List<String> entry) {
-        if (entry.size() == 2) {
+        if (!hasExpiry(entry)) {
             return "";
         }
-        long time = Long.parseLong(entry.get(3));
-        return entry.get(2).equals("PXAT") ? EXPIRE_MILLIS + littleEndian(time, Long.BYTES)
+        long time = Long.parseLong(entry.getLast());
+        return entry.get(entry.size() - 2).equals("PXAT") ? EXPIRE_MILLIS + littleEndian(time, Long.BYTES)
                 : EXPIRE_SECONDS + littleEndian(time, Integer.BYTES);
     }
 

@@ -16,6 +16,7 @@ final class StageRun implements Closeable {
     private final RecentOutput output;
     private final Values values;
     private final Transcript transcript;
+    private final Recording recording = new Recording();
     private final List<Target> targets = new ArrayList<>();
 
     StageRun(Checker checker, RandomGenerator random, RecentOutput output, Transcript transcript) {
@@ -104,6 +105,10 @@ final class StageRun implements Closeable {
 
     Values values() {
         return values;
+    }
+
+    Recording recording() {
+        return recording;
     }
 
     Transcript transcript() {

@@ -22,7 +22,7 @@ import readis.protocol.Bytes;
 /// The placeholders of a transcript, such as `{key}` or `{n+1}`. Each gets its value from the seed when it is first used.
 ///
 /// An ordinary name becomes that name with a random suffix. A failure thus reads like the page, and names sort as they do
-/// on the page.
+/// on the page. Only `{now}`, the Unix time in milliseconds, has a new value at each use.
 final class Values {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(?:(slot|sha256) of )?(\\w+)(?:\\+(\\d+))?}");
@@ -78,7 +78,8 @@ final class Values {
     }
 
     private String evaluate(MatchResult placeholder) {
-        String value = of(placeholder.group(2));
+        String name = placeholder.group(2);
+        String value = name.equals("now") ? String.valueOf(System.currentTimeMillis()) : of(name);
         if (placeholder.group(1) != null) {
             return placeholder.group(1).equals("slot") ? String.valueOf(HashSlot.of(Bytes.ofLatin1(value))) : sha256(value);
         }

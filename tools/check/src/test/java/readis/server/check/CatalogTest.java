@@ -49,7 +49,7 @@ class CatalogTest {
 
     @Test
     void everyStepOfATaskIsInANumberedPartWithOneSentence() {
-        assertThat(stages).filteredOn(stage -> stage.track().name().equals("your-turn")).hasSize(13).allSatisfy(stage -> {
+        assertThat(stages).filteredOn(stage -> stage.track().name().equals("your-turn")).hasSize(15).allSatisfy(stage -> {
             List<Parts.Part> parts = Parts.of(stage.steps()).all();
             assertThat(stage.steps().subList(0, parts.getFirst().heading())).extracting(Step::line)
                     .isSubsetOf("-- define --");

@@ -17,7 +17,7 @@ final class Keys {
     /// How much of a key's time may have passed when the server is asked for the rest.
     private static final long TOLERANCE_MILLIS = 600_000;
 
-    private record Entry(String value, long millisLeft) {
+    private record Entry(Value value, long millisLeft) {
     }
 
     private final long now = System.currentTimeMillis();
@@ -55,6 +55,8 @@ final class Keys {
             return reply(request);
         } catch (NumberFormatException | ArithmeticException notAnInteger) {
             return Script.ANY_ERROR;
+        } catch (Value.WrongTypeException otherType) {
+            return Script.error("WRONGTYPE...");
         }
     }
 
@@ -63,7 +65,8 @@ final class Keys {
             case "PING" -> request.arguments().isEmpty() ? List.of("PONG") : Script.bulk(request.word(1));
             case "ECHO" -> Script.bulk(request.word(1));
             case "GET" -> get(request.word(1));
-            case "MGET" -> Script.array(request.keys().stream().map(this::get).toList());
+            case "MGET" -> Script.array(request.keys().stream().map(this::getIfString).toList());
+            case "TYPE" -> List.of(type(request.word(1)));
             case "TTL" -> timeLeft(request.word(1), 1000);
             case "PTTL" -> timeLeft(request.word(1), 1);
             case "DBSIZE" -> Script.range(entries.size(), entries.size() + (long) expired.size() + unflushed.size());
@@ -78,8 +81,11 @@ final class Keys {
             case "DEL" -> Script.integer(remove(request.keys()));
             case "RENAME" -> rename(request.word(1), request.word(2));
             case "EXPIRE", "PEXPIRE" -> expire(request, requestedMillis(request));
+            case "PEXPIREAT" -> changeDeadline(request.word(1), request.number(2) - now);
             case "PERSIST" -> changeDeadline(request.word(1), NEVER);
             case "FLUSHDB" -> flush();
+            case "RPUSH", "LPUSH", "LLEN", "LRANGE", "LPOP", "BLPOP" -> new Lists(this).reply(request);
+            case "ZADD", "ZREM", "ZCARD", "ZSCORE", "ZRANK", "ZRANGE" -> new SortedSets(this).reply(request);
             default -> throw new IllegalArgumentException("the model lacks " + request.name());
         };
     }
@@ -91,6 +97,23 @@ final class Keys {
 
     boolean exists(String key) {
         return entries.containsKey(key);
+    }
+
+    String type(String key) {
+        return find(key).map(entry -> entry.value().type()).orElse("none");
+    }
+
+    /// @throws Value.WrongTypeException if the key holds another type
+    <T extends Value> Optional<T> value(String key, Class<T> type) {
+        if (exists(key) && !type.isInstance(entries.get(key).value())) {
+            throw new Value.WrongTypeException();
+        }
+        return find(key).map(Entry::value).map(type::cast);
+    }
+
+    /// Creates the key, or replaces its value and keeps its deadline.
+    void update(String key, Value value) {
+        put(key, new Entry(value, find(key).map(Entry::millisLeft).orElse(NEVER)));
     }
 
     boolean hasDeadline(String key) {
@@ -108,7 +131,8 @@ final class Keys {
 
     /// One line for each key, as the step `-- the master sends a snapshot --` takes them.
     List<String> snapshot() {
-        return entries.entrySet().stream().map(entry -> entry.getKey() + " " + entry.getValue().value()
+        return entries.entrySet().stream().map(entry -> entry.getKey() + " "
+                + entry.getValue().value().words().map(Script::quoteIfNeeded).collect(Collectors.joining(" "))
                 + (entry.getValue().millisLeft() == NEVER ? "" : " PXAT " + (now + entry.getValue().millisLeft()))).toList();
     }
 
@@ -117,7 +141,15 @@ final class Keys {
     }
 
     private List<String> get(String key) {
-        return find(key).map(entry -> Script.bulk(entry.value())).orElse(Script.NIL);
+        return text(key).map(Script::bulk).orElse(Script.NIL);
+    }
+
+    private List<String> getIfString(String key) {
+        return type(key).equals("string") ? get(key) : Script.NIL;
+    }
+
+    private Optional<String> text(String key) {
+        return value(key, Value.Text.class).map(Value.Text::text);
     }
 
     private List<String> timeLeft(String key, long unit) {
@@ -152,7 +184,7 @@ final class Keys {
         }
         long millisLeft = request.words().size() == 3 ? NEVER : request.setsShortDeadline() ? 0
                 : request.number(4) - (request.word(3).equalsIgnoreCase("PXAT") ? now : 0);
-        put(request.word(1), new Entry(request.word(2), millisLeft));
+        put(request.word(1), new Entry(new Value.Text(request.word(2)), millisLeft));
         return Script.OK;
     }
 
@@ -160,20 +192,19 @@ final class Keys {
         if (exists(key)) {
             return Script.integer(0);
         }
-        put(key, new Entry(value, NEVER));
+        update(key, new Value.Text(value));
         return Script.integer(1);
     }
 
     private List<String> append(String key, String text) {
-        Entry old = find(key).orElse(new Entry("", NEVER));
-        put(key, new Entry(old.value() + text, old.millisLeft()));
-        return Script.integer(old.value().length() + text.length());
+        String joined = text(key).orElse("") + text;
+        update(key, new Value.Text(joined));
+        return Script.integer(joined.length());
     }
 
     private List<String> increment(String key) {
-        Entry old = find(key).orElse(new Entry("0", NEVER));
-        long sum = Math.incrementExact(Long.parseLong(old.value()));
-        put(key, new Entry(String.valueOf(sum), old.millisLeft()));
+        long sum = Math.incrementExact(Long.parseLong(text(key).orElse("0")));
+        update(key, new Value.Text(String.valueOf(sum)));
         return Script.integer(sum);
     }
 
@@ -227,7 +258,7 @@ final class Keys {
         onChange.accept(key);
     }
 
-    private int remove(List<String> keys) {
+    int remove(List<String> keys) {
         List<String> present = keys.stream().distinct().filter(this::exists).toList();
         present.forEach(entries::remove);
         present.forEach(onChange);

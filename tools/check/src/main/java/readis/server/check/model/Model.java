@@ -19,6 +19,7 @@ public final class Model {
     private final Transactions transactions = new Transactions();
     private final Keys keys = new Keys(transactions::onChange);
     private final Subscribers subscribers = new Subscribers(script);
+    private final Waiters waiters = new Waiters(script, keys);
     private final Role role;
 
     /// @param role as a stage names it
@@ -51,12 +52,13 @@ public final class Model {
             script.add(step, keys.scanned(Request.parse(scan.group(1))));
         } else if ((transactions.isAnyOpen() || !role.perform(step)) && !step.startsWith("-- ")) {
             request(Request.parse(step));
+            waiters.serve();
         }
         return script.take();
     }
 
     private void request(Request request) {
-        if (input.isInsideLine(request.client()) || !isSpecified(request)) {
+        if (input.isInsideLine(request.client()) || waiters.isWaiting(request.client()) || !isSpecified(request)) {
             return;
         }
         if (request.isMalformed()) {
@@ -87,6 +89,8 @@ public final class Model {
     private void run(Request request) {
         if (transactions.handles(request)) {
             script.request(request, transactions.run(request, keys));
+        } else if (waiters.handles(request)) {
+            waiters.add(request);
         } else if (request.name().equals("DBSIZE")) {
             // The listings have it, but no track asks for it.
             script.requestUnlessError(request, keys.run(request));
@@ -113,5 +117,6 @@ public final class Model {
     private void dropClients() {
         transactions.forgetAll();
         subscribers.forgetAll();
+        waiters.forgetAll();
     }
 }

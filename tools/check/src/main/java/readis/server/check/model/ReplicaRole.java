@@ -52,20 +52,25 @@ final class ReplicaRole implements Role {
             script.add("-- the master sends a snapshot --", keys.snapshot());
             keys.expired().clear();
         }
-        send(isFull || missed.isEmpty() ? List.of("PING") : missed);
+        send(isFull ? List.of() : missed);
         isCut = false;
     }
 
+    /// Returns the commands that succeeded, because a master propagates no others.
     private List<String> applyBacklog() {
-        List<String> commands = List.copyOf(backlog);
+        List<String> commands = new ArrayList<>();
+        for (String command : backlog) {
+            if (!Script.isError(keys.run(Request.parse(command)))) {
+                commands.add(command);
+            }
+        }
         backlog.clear();
-        commands.forEach(command -> keys.run(Request.parse(command)));
         return commands;
     }
 
     /// Waits until the replica has applied the commands.
     private void send(List<String> commands) {
-        List<String> stream = new ArrayList<>(commands);
+        List<String> stream = new ArrayList<>(commands.isEmpty() ? List.of("PING") : commands);
         stream.add("REPLCONF GETACK *");
         script.add("-- the master sends --", stream);
         script.add("-- the master receives REPLCONF ACK {offset} --");

@@ -10,23 +10,27 @@ import java.util.stream.Stream;
 record Request(int client, List<String> words) {
 
     private static final int ANY = Integer.MAX_VALUE;
+    private static final int ALL_BUT_LAST = -1;
 
     /// The least and the greatest number of a command's arguments, and how many of the first ones are keys.
     private record Syntax(int min, int max, int keys) {
     }
 
-    private static final Map<String, Syntax> COMMANDS = Map.of(
-                    "RANDOMKEY DBSIZE FLUSHDB MULTI EXEC DISCARD UNWATCH RESET ASKING", new Syntax(0, 0, 0),
-                    "PING", new Syntax(0, 1, 0),
-                    "ECHO KEYS", new Syntax(1, 1, 0),
-                    "PUBLISH", new Syntax(2, 2, 0),
-                    "SCAN SUBSCRIBE UNSUBSCRIBE PSUBSCRIBE PUNSUBSCRIBE", new Syntax(1, ANY, 0),
-                    "GET INCR PERSIST TTL PTTL", new Syntax(1, 1, 1),
-                    "SETNX APPEND EXPIRE PEXPIRE", new Syntax(2, 2, 1),
-                    "SET", new Syntax(2, ANY, 1),
-                    "RENAME", new Syntax(2, 2, 2),
-                    "DEL MGET WATCH", new Syntax(1, ANY, ANY))
-            .entrySet().stream()
+    private static final Map<String, Syntax> COMMANDS = Stream.of(
+                    Map.entry("RANDOMKEY DBSIZE FLUSHDB MULTI EXEC DISCARD UNWATCH RESET ASKING", new Syntax(0, 0, 0)),
+                    Map.entry("PING", new Syntax(0, 1, 0)),
+                    Map.entry("ECHO KEYS", new Syntax(1, 1, 0)),
+                    Map.entry("PUBLISH", new Syntax(2, 2, 0)),
+                    Map.entry("SCAN SUBSCRIBE UNSUBSCRIBE PSUBSCRIBE PUNSUBSCRIBE", new Syntax(1, ANY, 0)),
+                    Map.entry("GET INCR PERSIST TTL PTTL TYPE LLEN ZCARD", new Syntax(1, 1, 1)),
+                    Map.entry("LPOP", new Syntax(1, 2, 1)),
+                    Map.entry("SETNX APPEND EXPIRE PEXPIRE PEXPIREAT ZSCORE ZRANK", new Syntax(2, 2, 1)),
+                    Map.entry("SET RPUSH LPUSH ZREM", new Syntax(2, ANY, 1)),
+                    Map.entry("LRANGE ZRANGE", new Syntax(3, 3, 1)),
+                    Map.entry("ZADD", new Syntax(3, ANY, 1)),
+                    Map.entry("RENAME", new Syntax(2, 2, 2)),
+                    Map.entry("DEL MGET WATCH", new Syntax(1, ANY, ANY)),
+                    Map.entry("BLPOP", new Syntax(2, ANY, ALL_BUT_LAST)))
             .flatMap(row -> Stream.of(row.getKey().split(" ")).map(name -> Map.entry(name, row.getValue())))
             .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
     /// No number of arguments is enough.
@@ -61,7 +65,8 @@ record Request(int client, List<String> words) {
     }
 
     boolean isWrite() {
-        return name().matches("SET|DEL|INCR|SETNX|APPEND|RENAME|P?EXPIRE|PERSIST|FLUSHDB");
+        return name().matches("SET|DEL|INCR|SETNX|APPEND|RENAME|P?EXPIRE|PEXPIREAT|PERSIST|FLUSHDB")
+                || name().matches("[LR]PUSH|B?LPOP|ZADD|ZREM");
     }
 
     /// Whether the command is unknown, or has the wrong number of arguments.
@@ -74,7 +79,12 @@ record Request(int client, List<String> words) {
     }
 
     List<String> keys() {
-        return arguments().stream().limit(syntax().keys()).toList();
+        int count = syntax().keys() == ALL_BUT_LAST ? arguments().size() - 1 : syntax().keys();
+        return arguments().stream().limit(count).toList();
+    }
+
+    boolean hasValidTimeout() {
+        return words.getLast().matches("\\d+(\\.\\d+)?");
     }
 
     /// Whether it sets a deadline that the checker waits for. All other deadlines are past, or outlast the stage.

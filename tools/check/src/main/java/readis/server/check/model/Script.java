@@ -11,6 +11,7 @@ final class Script {
 
     static final List<String> OK = List.of("OK");
     static final List<String> NIL = List.of("(nil)");
+    static final List<String> NIL_ARRAY = List.of("(nil array)");
     static final List<String> ANY_ERROR = error("...");
 
     private static final int INLINE_CLIENT = 4;
@@ -54,8 +55,16 @@ final class Script {
         return List.of("(error) " + text);
     }
 
+    static boolean isError(List<String> reply) {
+        return reply.getFirst().startsWith("(error) ");
+    }
+
     static List<String> array(List<List<String>> elements) {
         return numbered(elements, ") ");
+    }
+
+    static List<String> bulks(List<String> texts) {
+        return array(texts.stream().map(Script::bulk).toList());
     }
 
     static List<String> inAnyOrder(List<String> texts) {

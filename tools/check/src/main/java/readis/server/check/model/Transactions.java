@@ -45,7 +45,9 @@ final class Transactions {
     /// Such a request changes nothing, and may or may not trigger a watch.
     private static boolean mayStoreTheSameEntry(Request request, Keys keys) {
         return (request.name().equals("RENAME") && request.word(1).equals(request.word(2)))
-                || (request.name().equals("PERSIST") && !keys.hasDeadline(request.word(1)));
+                || (request.name().equals("PERSIST") && !keys.hasDeadline(request.word(1)))
+                || request.command().matches("(?i)LPOP \\S+ 0")
+                || new SortedSets(keys).addsNothing(request);
     }
 
     void onChange(String key) {
@@ -91,7 +93,7 @@ final class Transactions {
         forget(request.client());
         return request.name().equals("DISCARD") ? Script.OK
                 : state.hasFailed ? Script.error("EXECABORT...")
-                : state.isOutdated ? List.of("(nil array)")
+                : state.isOutdated ? Script.NIL_ARRAY
                 : Script.array(state.queue.stream()
                         .map(queued -> queued.name().equals("UNWATCH") ? Script.OK : keys.run(queued)).toList());
     }
