@@ -42,6 +42,9 @@ final class Bundle {
     static void handout(Course course, List<Exercise> exercises, boolean hasStarters, Path zip) {
         Bundle bundle = new Bundle(course, exercises);
         bundle.addAll(Bundle::mentionedByTests);
+        bundle.add(".gitignore", template("gitignore"));
+        bundle.add(".github/workflows/grade.yml", template("grade.yml"));
+        bundle.add(".gitlab-ci.yml", template("gitlab-ci.yml"));
         if (!hasStarters) {
             exercises.forEach(exercise -> Starter.files(course, exercise).keySet()
                     .forEach(name -> bundle.files.remove("exercises/" + folder(exercise) + "/" + name)));
@@ -135,6 +138,8 @@ final class Bundle {
             add(folder + name, text);
             add(Starter.PACKAGED + exercise.id() + "/" + name, text);
         });
+        Starter.listings(course, exercise).forEach(file ->
+                copy(Starter.PACKAGED_LISTINGS + exercise.id() + "/" + file.getFileName(), file));
         add(folder + "pom.xml", HandoutPom.text(exercise, jars));
         course.mutants(exercise).stream().filter(mutant -> !mutant.isSolution())
                 // Only a Repair's tests run its plant. Elsewhere it is just the starter.

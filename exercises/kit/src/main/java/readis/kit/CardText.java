@@ -46,13 +46,22 @@ final class CardText {
 
     /// Gradescope shows the notice at once, so the seed and the lines of hidden tests belong in the details.
     Report report() {
-        String notice = (card.notes().isEmpty() ? "" : "\n" + notes())
-                + (card.errors().isEmpty() ? "" : "\n The code does not compile, so no tests were run.\n")
-                + compileErrors(this::isPublic);
         String details = (card.wasTested() ? taskDetails() : compileErrors(error -> !isPublic(error)))
                 + (seed == Examination.DEFAULT_SEED ? "" : "\n Graded with --seed " + seed + ".\n");
         return new Report(suite(card.exercise()), card.exercise().heading(), "task",
-                card.tasks().stream().map(this::item).toList(), notice, details);
+                card.tasks().stream().map(this::item).toList(), notice(), details);
+    }
+
+    private String notice() {
+        return (card.notes().isEmpty() ? "" : "\n" + notes())
+                + (card.errors().isEmpty() ? "" : "\n The code does not compile, so no tests were run.\n")
+                + compileErrors(this::isPublic);
+    }
+
+    /// The notice and the first lost task.
+    String firstFailure() {
+        return notice() + card.tasks().stream().filter(result -> card.wasTested() && !result.isPassed()).findFirst()
+                .map(result -> "\n" + explanation(result, MOST_LINES) + printed(result)).orElse("");
     }
 
     static String suite(Exercise exercise) {
@@ -67,7 +76,7 @@ final class CardText {
     private Report.Item item(TaskResult result) {
         ExerciseTask task = result.task();
         String output = card.wasTested() ? explanation(result, MOST_LINES_IN_FILES) + printed(result)
-                : "No tests were run: " + card.status() + ".\n";
+                : "No tests were run: " + card.status() + ".\n" + notes() + compileErrors(this::isPublic);
         return new Report.Item(String.valueOf(task.number()), task.title(), task.points(), result.isPassed(), task.laws(),
                 output, task.hidden(), result.millis());
     }

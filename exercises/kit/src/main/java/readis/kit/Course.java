@@ -47,15 +47,18 @@ public record Course(Path root) {
 
     /// The exercise of that short name, or of that folder.
     Exercise exercise(String name) {
-        List<Exercise> all = exercises();
-        return all.stream().filter(exercise -> isCalled(exercise, name)).findFirst().orElseThrow(() -> new KitException(
-                "there is no exercise '%s'; there are %s".formatted(name, all.stream().map(Exercise::id).toList())));
+        return find(name).orElseThrow(() -> new KitException(
+                "there is no exercise '%s'; there are %s".formatted(name, exercises().stream().map(Exercise::id).toList())));
+    }
+
+    Optional<Exercise> find(String name) {
+        return exercises().stream().filter(exercise -> isCalled(exercise, name)).findFirst();
     }
 
     /// The exercise whose folder this is.
     Exercise exerciseIn(Path folder) {
         return exercises().stream().filter(exercise -> folder.startsWith(exercise.folder())).findFirst().orElseThrow(
-                () -> new KitException("name an exercise, as in ./readis grade 01a, or use ./readis grade --all"));
+                () -> new KitException("name an exercise, as in ./readis grade 01a, or use --week 1 or --all"));
     }
 
     private static boolean isCalled(Exercise exercise, String name) {

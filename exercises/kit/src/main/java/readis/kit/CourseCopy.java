@@ -1,60 +1,150 @@
 package readis.kit;
 
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
-/// The parts of a submission that came with the course. A copy of the repository or of a handout also has other
-/// exercises, and perhaps the reference classes, which must not be taken for a student's solution.
+/// Where a student writes one exercise, in a submission that has the course's layout: a clone, a handout, or an exercise's
+/// folder. The rest of such a copy has reference solutions, and other work with classes of the same names, and is not read.
 ///
-/// All paths start with a slash.
+///     readis/                     a course folder: only its loose files are read
+///       exercises/02a-growing/    the exercise's folder: `src` and its loose files are read
+///       exercises/03a-lazy/       another exercise's: nothing is read
+///       tiny/                     TinyRedis: read only for the exercises on it
+///
+/// The innermost of these folders decides, and a file outside of them is read. All paths start with a slash.
 final class CourseCopy {
 
-    private static final Pattern EXERCISES = Pattern.compile("(?s)(.*/)exercises/(kit|\\d\\d[a-z]-[^/]*)/.*");
+    /// The folder in which the book has students write TinyRedis.
+    static final String TINY = "tiny";
+    static final String TINY_MAIN = "TinyRedis.java";
+
+    /// Limits the work for a zip whose entries have thousands of folder levels.
+    private static final int MAX_DEPTH = 32;
+    private static final Pattern NAMED_EXERCISE = Pattern.compile("(?s).*/(\\d\\d[a-z])-[^/]*/");
+    /// A file directly in a folder, or in a zip that is. The course has no Java files and no zips there.
+    private static final Pattern LOOSE = Pattern.compile("(?is)[^/]*(\\.zip/.*)?");
+
+    private enum Kind { COURSE, THIS_EXERCISE, OTHER_EXERCISE, TINY_REDIS }
+
+    private record Folder(String path, Kind kind) {
+
+        String relative(String name) {
+            return name.substring(path.length());
+        }
+
+        boolean hasLoose(String name) {
+            return LOOSE.matcher(relative(name)).matches();
+        }
+    }
 
     private final Exercise exercise;
-    private final Pattern otherSources;
-    private final Set<String> courseFolders = new HashSet<>();
-    private final boolean exists;
+    private final Set<String> files;
+    private final Set<String> folders = new TreeSet<>();
+    private final Map<String, Kind> layout = new HashMap<>();
+    private final boolean hasTiny;
 
     CourseCopy(Exercise exercise, List<String> names) {
         this.exercise = exercise;
-        otherSources = Pattern.compile(
-                "/(exercises/kit|(kit|judge|failover-host|(?!" + exercise.id() + ")\\d\\d[a-z]-[^/]*)/src)/");
-        List<String> roots = names.stream().map(EXERCISES::matcher).filter(Matcher::matches)
-                .map(found -> found.group(1)).distinct().toList();
-        String own = "/" + exercise.folder().getFileName() + "/src/";
-        exists = !roots.isEmpty() || names.stream().anyMatch(name -> name.contains(own) || name.endsWith(Manifest.FILE));
-        roots.forEach(root -> findModules(root,
-                names.stream().filter(name -> name.startsWith(root)).map(name -> name.substring(root.length())).toList()));
-    }
-
-    /// A handout has a few of Readis's sources but no solution, so a folder with a class of the starter is the student's.
-    private void findModules(String root, List<String> names) {
-        Set<String> modules = new HashSet<>(Set.of("docs/"));
-        names.stream().filter(name -> name.contains("/src/main/") || name.contains("/src/test/"))
-                .forEach(name -> modules.add(topFolder(name)));
-        if (names.stream().anyMatch(name -> name.startsWith(Starter.PACKAGED))) {
-            names.stream().filter(name -> exercise.stub().stream().anyMatch(type -> name.endsWith(Sources.file(type))))
-                    .forEach(name -> modules.remove(topFolder(name)));
+        files = Set.copyOf(names);
+        names.forEach(name -> folders.addAll(foldersAbove(name)));
+        folders.forEach(this::recognize);
+        if (isOnlyNamedLikeAnotherExercise()) {
+            layout.clear();
+        } else {
+            folders.stream().filter(this::isTinyRedis).forEach(folder -> layout.putIfAbsent(folder, Kind.TINY_REDIS));
         }
-        modules.removeIf(folder -> folder.equals("exercises/") || folder.contains(exercise.id()));
-        modules.forEach(folder -> courseFolders.add(root + folder));
+        hasTiny = layout.keySet().stream().anyMatch(CourseCopy::isCalledTiny);
     }
 
-    private static String topFolder(String name) {
-        return name.substring(0, name.indexOf('/') + 1);
+    private void recognize(String folder) {
+        Matcher named = NAMED_EXERCISE.matcher(folder);
+        boolean isExercise = files.contains(folder + Manifest.FILE) || (folders.contains(folder + "src/")
+                && (named.matches() || folders.contains(folder + Sources.ANSWER + "/src/")));
+        boolean isKit = folder.endsWith("/kit/") && folders.contains(folder + Sources.MAIN + "/readis/kit/");
+        if (isExercise) {
+            boolean isOther = named.matches() && !named.group(1).equals(exercise.id());
+            layout.put(folder, isOther ? Kind.OTHER_EXERCISE : Kind.THIS_EXERCISE);
+        }
+        if ((isExercise || isKit) && parent(folder).endsWith("/exercises/")) {
+            layout.putIfAbsent(parent(parent(folder)), Kind.COURSE);
+        } else if (isKit) {
+            layout.putIfAbsent(parent(folder), Kind.COURSE);
+        }
     }
 
-    /// Whether the submission is or contains a copy of the exercise's folder.
+    /// A folder such as `12b-ada/src` alone is no sign of the course.
+    private boolean isOnlyNamedLikeAnotherExercise() {
+        return layout.entrySet().stream().allMatch(folder ->
+                folder.getValue() == Kind.OTHER_EXERCISE && !files.contains(folder.getKey() + Manifest.FILE));
+    }
+
+    private boolean isTinyRedis(String folder) {
+        return (isCalledTiny(folder) || files.contains(folder + TINY_MAIN))
+                && innermost(folder).map(outer -> outer.kind() == Kind.COURSE && !isInModule(folder, outer)).orElse(true);
+    }
+
+    private static boolean isCalledTiny(String folder) {
+        return folder.endsWith("/" + TINY + "/");
+    }
+
+    /// Whether any part of the submission has the course's layout.
     boolean exists() {
-        return exists;
+        return !layout.isEmpty();
     }
 
-    /// Whether a file belongs to Readis or to another exercise.
-    boolean isForeign(String name) {
-        return exists && (otherSources.matcher(name).find() || courseFolders.stream().anyMatch(name::startsWith));
+    /// Whether the submission has a clone or a handout.
+    boolean isWhole() {
+        return layout.containsValue(Kind.COURSE);
+    }
+
+    /// Whether a file is in a place where students write this exercise, other than TinyRedis.
+    boolean isRead(String name) {
+        return innermost(name).map(folder -> switch (folder.kind()) {
+            case COURSE -> folder.hasLoose(name);
+            case THIS_EXERCISE -> folder.hasLoose(name) || folder.relative(name).startsWith("src/");
+            case OTHER_EXERCISE, TINY_REDIS -> false;
+        }).orElse(true);
+    }
+
+    /// Whether a file is part of the student's TinyRedis. Beside `tiny`, a folder such as `tiny-03` is only a copy.
+    boolean isInTinyRedis(String name) {
+        return innermost(name).filter(folder -> folder.kind() == Kind.TINY_REDIS)
+                .filter(folder -> isCalledTiny(folder.path()) || !hasTiny).isPresent();
+    }
+
+    /// Whether a file that is not read seems to be the student's work on this exercise. This affects a note, and no points.
+    boolean isMisplaced(String name) {
+        return name.endsWith(".java") && innermost(name).filter(folder -> switch (folder.kind()) {
+            case COURSE -> !folder.relative(name).startsWith(Starter.LIBRARY) && !isInModule(name, folder);
+            case THIS_EXERCISE -> !folder.relative(name).startsWith(Sources.ANSWER + "/");
+            case OTHER_EXERCISE, TINY_REDIS -> false;
+        }).isPresent();
+    }
+
+    private boolean isInModule(String name, Folder course) {
+        return foldersAbove(name).stream().takeWhile(folder -> !folder.equals(course.path()))
+                .anyMatch(folder -> files.contains(folder + "pom.xml"));
+    }
+
+    private Optional<Folder> innermost(String name) {
+        return foldersAbove(name).stream().filter(layout::containsKey).findFirst()
+                .map(path -> new Folder(path, layout.get(path)));
+    }
+
+    /// From the inside out, each with a slash at its end.
+    private static List<String> foldersAbove(String name) {
+        return IntStream.range(0, name.length()).filter(i -> name.charAt(i) == '/')
+                .limit(MAX_DEPTH).mapToObj(slash -> name.substring(0, slash + 1)).toList().reversed();
+    }
+
+    private static String parent(String folder) {
+        return folder.substring(0, folder.lastIndexOf('/', folder.length() - 2) + 1);
     }
 }

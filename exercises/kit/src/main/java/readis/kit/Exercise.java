@@ -95,6 +95,16 @@ public record Exercise(Path folder, String id, String title, Kind kind, String m
         return Manifest.list(folder, "beside");
     }
 
+    /// Whether students may solve it beside their TinyRedis, instead of in its own folder.
+    boolean isOnTinyRedis() {
+        return !beside().isEmpty();
+    }
+
+    /// Where students write it, relative to a clone or a handout.
+    String workFolder() {
+        return "exercises/" + folder.getFileName() + "/src";
+    }
+
     /// The earlier tasks whose tests this one runs too.
     List<Integer> needs(ExerciseTask task) {
         return Manifest.list(folder, "task." + task.number() + ".needs").stream().map(Integer::valueOf).toList();

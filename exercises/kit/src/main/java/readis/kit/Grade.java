@@ -29,15 +29,16 @@ public final class Grade implements Callable<Integer> {
 
     private static final int MOST_LINES = 60;
     /// The options that choose what to do, each with the other options that it takes.
-    private static final Map<String, List<String>> MODES = Map.of(
-            "--all", List.of("--seed", "--min", "--overlay", "--submission", "--results", "--handout"),
-            "--class", List.of("--seed", "--task", "--overlay", "--results", "--jobs", "--roster", "--column", "--scale",
-                    "--regrade"),
-            "--watch", List.of("--seed", "--task", "--overlay"),
-            "--gradescope", List.of("--seed", "--task", "--overlay"),
-            "--handout", List.of("--all", "--update"),
-            "--pack", List.of(),
-            "--serve", List.of(), "--upgrade", List.of(), "--starter", List.of(), "--check", List.of());
+    private static final Map<String, List<String>> MODES = Map.ofEntries(
+            Map.entry("--all", List.of("--seed", "--min", "--overlay", "--submission", "--results", "--handout")),
+            Map.entry("--week", List.of("--submission", "--results")),
+            Map.entry("--class", List.of("--seed", "--task", "--overlay", "--results", "--jobs", "--roster", "--column",
+                    "--scale", "--regrade")),
+            Map.entry("--watch", List.of("--seed", "--task", "--overlay")),
+            Map.entry("--gradescope", List.of("--seed", "--task", "--overlay")),
+            Map.entry("--handout", List.of("--all", "--update")),
+            Map.entry("--pack", List.of()), Map.entry("--serve", List.of()), Map.entry("--upgrade", List.of()),
+            Map.entry("--starter", List.of()), Map.entry("--check", List.of()));
 
     @Spec
     private CommandSpec command;
@@ -45,6 +46,11 @@ public final class Grade implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "EXERCISE",
             description = "exercise ID, such as 02a; optional inside the exercise's folder")
     private String name = "";
+
+    @Option(names = "--week", arity = "0..1", paramLabel = "WEEK",
+            description = "grade a week of docs/weeks.md, such as 3 or distributed-6, and exit with 1 unless it has full "
+                    + "marks (default: the week in week.txt, or else show all that is begun)")
+    private String week;
 
     @Option(names = "--all", description = "grade all exercises and print one table")
     private boolean all;
@@ -175,6 +181,9 @@ public final class Grade implements Callable<Integer> {
         if (course.isHandout() && (check || handout != null || autograder != null)) {
             throw new KitException("this needs the reference sources. Run it in the Readis repository, not in a handout");
         }
+        if (week != null) {
+            return gradeWeek();
+        }
         if (handout != null) {
             Bundle.handout(course, name.isEmpty() ? course.exercises() : List.of(course.exercise(name)), !update, handout);
             out.println("written: " + handout);
@@ -250,6 +259,16 @@ public final class Grade implements Callable<Integer> {
             new OverlayCheck(new Grading(course, whole, hidden, seed), hidden.get()).run();
         }
         return new Grading(course, tasks == null ? whole : whole.only(TaskList.parse(tasks)), hidden, seed);
+    }
+
+    private int gradeWeek() throws IOException, InterruptedException {
+        if (!name.isEmpty()) {
+            throw new KitException("--week takes one word, such as 3 or distributed-6, and no exercise");
+        }
+        Path student = handedIn == null ? course.root() : handedIn;
+        WeekGrading grading = new WeekGrading(course, student,
+                results == null ? course.root().resolve("target/week") : results, command.commandLine().getErr());
+        return new WeekCommand(grading, out).run(week) ? 0 : 1;
     }
 
     private int gradeOne(Exercise exercise) throws IOException {

@@ -29,11 +29,14 @@ final class Intake {
     private final List<StudentFile> unused = new ArrayList<>();
     private final List<StudentFile> otherWork = new ArrayList<>();
     private final Map<String, String> accepted = new TreeMap<>();
+    /// The name in the submission of each accepted file.
+    private final Map<String, String> origins = new TreeMap<>();
     private final List<String> notes = new ArrayList<>();
     /// The classes of the starter that are missing or unchanged.
     private final List<String> lacking = new ArrayList<>();
     private final List<CompileError> wrongPackages = new ArrayList<>();
     private boolean hasWork;
+    private boolean isUntouched;
 
     /// The submission cannot be graded, for a reason that the student can fix.
     static final class Rejected extends Exception {
@@ -64,8 +67,9 @@ final class Intake {
         List<String> tests = Submission.testsOf(exercise, trusted.work()).tests().stream().map(Sources::read).toList();
         upload.sources().stream().filter(file -> !tests.contains(file.text())).forEach(unused::add);
         for (StudentFile starter : starters.values()) {
-            acceptStarterClass(starter);
+            acceptStarterClass(starter, upload.isUntouchedCourse());
         }
+        isUntouched = starters.values().stream().allMatch(starter -> starter.text().equals(accepted.get(starter.name())));
         notes.addAll(upload.notes(lacking));
         setAsideOtherWork(upload.sources());
         unused.stream().collect(Collectors.groupingBy(this::whyUnused, LinkedHashMap::new,
@@ -79,6 +83,16 @@ final class Intake {
     /// Whether the student has changed any class of the starter.
     boolean hasWork() {
         return hasWork;
+    }
+
+    /// Whether the graded files equal the starter to the letter. [#hasWork] overlooks imports and some syntax errors.
+    boolean isUntouched() {
+        return isUntouched;
+    }
+
+    /// The name in the submission of the file that is compiled as `path`, such as `src/test/java/Wire.java`.
+    Optional<String> origin(String path) {
+        return Optional.ofNullable(origins.get(path));
     }
 
     /// What the card says about files that were missing, unchanged or ignored.
@@ -105,9 +119,11 @@ final class Intake {
     }
 
     private Upload read(Student student, Collection<StudentFile> starters) throws Rejected {
+        List<StudentFile> listings = Starter.listings(course, exercise).stream()
+                .map(file -> StudentFile.parse("", Sources.read(file))).toList();
         try {
             return Upload.read(student, exercise, file -> starters.stream()
-                    .anyMatch(starter -> !versions(starter, List.of(file)).changed().isEmpty()));
+                    .anyMatch(starter -> !versions(starter, List.of(file)).changed().isEmpty()), listings);
         } catch (IOException failure) {
             throw new Rejected("it cannot be read (%s). Submit a folder or a zip".formatted(failure.getMessage()));
         }
@@ -134,7 +150,9 @@ final class Intake {
     }
 
     /// A missing file is replaced by a fresh starter, never by the working copy, which the instructor may have solved.
-    private void acceptStarterClass(StudentFile starter) throws Rejected {
+    ///
+    /// @param isStarterExpected whether an unchanged class needs no note
+    private void acceptStarterClass(StudentFile starter, boolean isStarterExpected) throws Rejected {
         Versions versions = versions(starter, unused);
         String type = versions.type();
         unused.removeAll(versions.all());
@@ -149,7 +167,9 @@ final class Intake {
             hasWork = true;
             notes.addAll(versions.notes());
         } else if (!exercise.optional().contains(type)) {
-            notes.addAll(versions.notes());
+            if (!isStarterExpected || file.isEmpty()) {
+                notes.addAll(versions.notes());
+            }
             lacking.add(type);
         }
         if (file.isPresent()) {
@@ -164,7 +184,9 @@ final class Intake {
             throw new Rejected("%s declares %s, which cannot be replaced. Remove or rename that class".formatted(
                     file.name(), reserved.get()));
         }
-        accepted.put(folder + "/" + Sources.file(type), file.text());
+        String path = folder + "/" + Sources.file(type);
+        accepted.put(path, file.text());
+        origins.put(path, file.name());
         for (StudentFile other : List.copyOf(unused)) {
             if (file.uses(other) && isNew(other)) {
                 if (isMisplaced(other, file)) {

@@ -25,6 +25,7 @@ final class MissingImports {
 
     private final List<Path> classPath;
     private final Map<Path, Collection<String>> importsByFile = new TreeMap<>();
+    private final Map<Path, Integer> firstLines = new TreeMap<>();
 
     /// @param classPath where the classes are looked for
     MissingImports(List<Path> classPath) {
@@ -38,15 +39,18 @@ final class MissingImports {
             return false;
         }
         Optional<String> found = only(unknown.group(1));
-        found.ifPresent(type -> importsByFile.computeIfAbsent(Path.of(error.getSource().toUri()), _ -> new TreeSet<>())
-                .add(type));
+        found.ifPresent(type -> {
+            Path file = Path.of(error.getSource().toUri());
+            importsByFile.computeIfAbsent(file, _ -> new TreeSet<>()).add(type);
+            firstLines.putIfAbsent(file, Math.toIntExact(error.getLineNumber()));
+        });
         return found.isPresent();
     }
 
     /// One error for each file that lacks imports: it names the lines to add.
     List<CompileError> errors() {
-        return importsByFile.entrySet().stream().map(missing -> new CompileError(missing.getKey().toString(), 0, 0,
-                "imports are missing. Add:\n"
+        return importsByFile.entrySet().stream().map(missing -> new CompileError(missing.getKey().toString(),
+                firstLines.get(missing.getKey()), 0, "imports are missing. Add:\n"
                         + String.join("\n", missing.getValue().stream().map("    import %s;"::formatted).toList()),
                 "")).toList();
     }

@@ -13,8 +13,11 @@ import readis.kit.Exercise.ExerciseTask;
 /// Makes what a student begins with from the right solution: methods are blanked, or a bug is planted.
 final class Starter {
 
+    static final String LIBRARY = "lib/";
     /// Where a handout keeps a copy of each starter, because it has no reference sources to generate them from.
-    static final String PACKAGED = "lib/starters/";
+    static final String PACKAGED = LIBRARY + "starters/";
+    /// Where a handout keeps the [#listings].
+    static final String PACKAGED_LISTINGS = LIBRARY + "listings/";
 
     private final Exercise exercise;
     private final Sources right;
@@ -43,6 +46,13 @@ final class Starter {
             files.put(starter.right.folderOf(type) + "/" + Sources.file(type), starter.source(type));
         }
         return files;
+    }
+
+    /// The starter's classes as the book prints them, if it does. Every reader's TinyRedis has these.
+    static List<Path> listings(Course course, Exercise exercise) {
+        Path folder = course.isHandout() ? course.root().resolve(PACKAGED_LISTINGS + exercise.id())
+                : exercise.folder().resolve(Sources.ANSWER).resolve(Sources.TEST);
+        return exercise.isOnTinyRedis() ? Sources.below(folder, ".java") : List.of();
     }
 
     /// Writes the starter into the exercise's folder: what stands there is lost.

@@ -122,7 +122,7 @@ class GraderTest {
     void aFileThatWasBegunBeforeAClassMovedIsToldWhichLinesItLacks() {
         toy.handIn("return 2;", "ClientState state = null; return new Oops() == state ? 1 : 2;");
         assertThat(toy.card()).contains("""
-                  src/main/java/toy/Counter.java: imports are missing. Add:
+                  src/main/java/toy/Counter.java:11: imports are missing. Add:
                       import readis.server.client.ClientState;
                 """).contains("symbol:   class Oops");
     }

@@ -142,6 +142,7 @@ class IntakeTest {
     @Test
     void inACopyOfTheRepositoryOnlyTheExercisesFolderCounts() throws Exception {
         submit("protocol/" + COUNTER, ANSWER);
+        submit("exercises/99z-counting/" + Manifest.FILE, "");
         submit("exercises/kit/Grade.java", "class Grade { }");
         submit("exercises/99z-counting/answer/" + COUNTER, ANSWER);
         assertThatThrownBy(this::accept).hasMessageStartingWith("it has no Java files for 99z");
@@ -170,7 +171,7 @@ class IntakeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"exercises/99z-counting - Copy/" + COUNTER, "Counter.java", "mine/" + COUNTER,
+    @ValueSource(strings = {"exercises/99z-counting - Copy/" + COUNTER, "Counter.java",
         "exercises/99z-counting/src/main/java/toy/Counter (1).java"})
     void theChangedVersionIsGradedWhereverTheStarterIs(String name) throws Exception {
         submitStarter("exercises/99z-counting/");
@@ -196,12 +197,23 @@ class IntakeTest {
     void anUntouchedCloneEarnsNothingFromTheCoursesOwnSolutions() throws Exception {
         submitStarter("exercises/99z-counting/");
         submit("protocol/" + COUNTER, ANSWER);
+        submit("protocol/pom.xml", "");
         submit("exercises/98z-earlier/" + COUNTER, ANSWER);
         submit("exercises/kit/src/test/resources/solutions.zip", "");
         Files.write(upload.resolve("exercises/kit/src/test/resources/solutions.zip"),
                 zip("Counter.java", ANSWER.getBytes(UTF_8)));
         assertThat(counter()).contains("99z task 1");
-        assertThat(String.join(" ", intake.notes())).contains("Counter.java is the unchanged starter.", "protocol/src");
+        assertThat(intake.notes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mine/" + COUNTER, "exercises/99z-counting/solution/Counter.java"})
+    void workElsewhereInTheCourseIsNamedAndNotGraded(String name) throws Exception {
+        submitStarter("exercises/99z-counting/");
+        submit(name, ANSWER);
+        assertThat(counter()).contains("99z task 1");
+        assertThat(intake.notes()).containsExactly(
+                "Ignored " + name + ": in a copy of the course, your work must be in exercises/99z-counting/src.");
     }
 
     @ParameterizedTest

@@ -31,7 +31,6 @@ public final class ReportFiles {
     private static final String GRADESCOPE = "results.json";
     private static final String JUNIT = "junit.xml";
     private static final List<String> ALL = List.of(TEXT, MARKDOWN, GRADESCOPE, JUNIT, TRANSCRIPT);
-    private static final Pattern BACKTICKS = Pattern.compile("`{3,}");
     private static final Pattern SUITE = Pattern.compile("<testcase classname=\"([^\"]*)\"");
     private static final Gson GSON = new GsonBuilder().setPrettyPrinting().disableHtmlEscaping()
             .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES).create();
@@ -89,20 +88,13 @@ public final class ReportFiles {
     /// A heading, a table, and the text of the card in a code block.
     public static String markdown(Report report) {
         StringBuilder page = new StringBuilder("### %s: %s / %s\n\n".formatted(
-                inline(report.heading()), report.score(), report.maxScore()));
+                Markdown.inline(report.heading()), report.score(), report.maxScore()));
         page.append("| | %s | points | |\n|---|---|---|---|\n".formatted(report.unit()));
         for (Item item : report.items()) {
             page.append("| %s | %s. %s | %s/%s | %s |\n".formatted(item.passed() ? "✓" : "✗", item.number(),
-                    inline(item.title()), item.score(), item.points(), String.join(", ", item.tags())));
+                    Markdown.inline(item.title()), item.score(), item.points(), String.join(", ", item.tags())));
         }
-        String text = report.text();
-        String fence = "`".repeat(BACKTICKS.matcher(text).results().mapToInt(run -> run.group().length()).max()
-                .orElse(2) + 1);
-        return page + "\n" + fence + "\n" + text.stripTrailing() + "\n" + fence + "\n";
-    }
-
-    private static String inline(String text) {
-        return Report.printable(text).replace('\n', ' ').replaceAll("[\\\\|<\\[*_`&]", "\\\\$0");
+        return page + "\n" + Markdown.codeBlock(report.text());
     }
 
     public static String gradescope(Report report) {

@@ -1,0 +1,114 @@
+package readis.kit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.Gson;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import readis.kit.RowResult.Status;
+import readis.report.Report.Item;
+import readis.report.ReportFiles;
+
+/// Checks stages on the TinyRedis in a student's repository, by running the instructor's command of `docs/grading.md`.
+///
+/// @param selection the checker's options that choose the stages
+/// @param maximum shown if the checker cannot run
+/// @param results the folder of the card
+record WeekStages(String title, List<String> selection, int maximum, Path repository, Path results) {
+
+    static final String BUILD = "javac -d classes TinyRedis.java *.java";
+    static final List<String> SERVER = List.of("java", "-cp", "classes", "TinyRedis");
+
+    /// The checker's default.
+    private static final int TIMEOUT_SECONDS = 5;
+    private static final String DOES_NOT_COMPILE = "\nThe program does not compile:\n";
+    private static final Pattern JAVAC_ERROR = Pattern.compile("(?m)^ *(?:\\./)?(.+?\\.java):(\\d{1,9}): error: (.*)");
+
+    /// The checker's `results.json`.
+    record Results(String output, List<Stage> tests) {
+    }
+
+    record Stage(String number, String name, String status, String output) {
+
+        /// The checker's command to repeat a stage is for the program's own folder, and the student is above that.
+        Item item() {
+            String explanation = output.replace(" readis check --stage ", " ./readis check --submission tiny --stage ");
+            return new Item(number, name, 1, status.equals("passed"), List.of(), explanation, false, 0);
+        }
+    }
+
+    /// @param beforeTests called if there is work to grade
+    RowResult check(Runnable beforeTests) throws IOException, InterruptedException {
+        ReportFiles.delete(results);
+        if (Sources.below(tiny(), ".java").isEmpty()) {
+            return RowResult.untested(name(), title, Status.MISSING, maximum, """
+                    There is no tiny/TinyRedis.java. Write your server in the folder tiny, beside the folder exercises,
+                    as docs/redis-in-one-file.md describes. If you have it already, add it to git.""");
+        }
+        beforeTests.run();
+        String complaint = runChecker();
+        Path file = results.resolve("results.json");
+        return Files.exists(file) ? result(new Gson().fromJson(Files.readString(file), Results.class), complaint)
+                : RowResult.untested(name(), title, Status.NOT_GRADED, maximum, complaint);
+    }
+
+    /// Returns the checker's error message, if any. This JDK comes first on the PATH, because the default may be older.
+    private String runChecker() throws IOException, InterruptedException {
+        Path programs = Path.of(System.getProperty("java.home"), "bin");
+        List<String> command = new ArrayList<>(List.of(programs.resolve("java").toString(), "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED",
+                "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"),
+                "-cp", ClassPath.joined(ClassPath.current().all()), "readis.server.Main", "check"));
+        command.addAll(selection);
+        command.addAll(List.of("--timeout", String.valueOf(TimeLimit.ofCpuSeconds(TIMEOUT_SECONDS).cpu().toSeconds()),
+                "--submission=" + tiny(), "--results=" + results, "--build", BUILD, "--"));
+        command.addAll(SERVER);
+        ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().merge("PATH", programs.toString(), (path, jdk) -> jdk + File.pathSeparator + path);
+        Process checker = builder.start();
+        Runtime.getRuntime().addShutdownHook(new Thread(checker::destroy));
+        String errors = new String(checker.getErrorStream().readAllBytes(), UTF_8).replaceFirst("(?ms)^Usage: .*", "");
+        int status = checker.waitFor();
+        return status == 0 ? "" : errors;
+    }
+
+    private RowResult result(Results card, String complaint) throws IOException {
+        List<Item> items = card.tests().stream().map(Stage::item).toList();
+        if (card.output().contains(DOES_NOT_COMPILE)) {
+            List<CompileError> errors = new ArrayList<>();
+            for (MatchResult error : JAVAC_ERROR.matcher(card.output()).results().toList()) {
+                errors.add(new CompileError(inRepository(error.group(1)), Integer.parseInt(error.group(2)), 0,
+                        error.group(3), ""));
+            }
+            return new RowResult(name(), title, Status.DOES_NOT_COMPILE, items, card.output(), errors);
+        }
+        Optional<String> failure = items.stream().filter(item -> !item.passed()).findFirst()
+                .map(item -> "%s%s\n%s %s\n\n%s".formatted(
+                        complaint, card.output(), item.number(), item.title(), item.output()));
+        return new RowResult(name(), title, Status.GRADED, items, failure.orElse(""), List.of());
+    }
+
+    /// The compiler runs in the outermost folder that has the program, which may be below `tiny`.
+    private String inRepository(String file) throws IOException {
+        Path tiny = tiny();
+        return CourseCopy.TINY + "/" + Sources.below(tiny, "/" + file).stream().map(tiny::relativize)
+                .min(Comparator.comparingInt(Path::getNameCount)).map(Path::toString).orElse(file);
+    }
+
+    private Path tiny() throws IOException {
+        Path folder = repository.resolve(CourseCopy.TINY);
+        return Files.exists(folder) ? folder.toRealPath() : folder;
+    }
+
+    private String name() {
+        return results.getFileName().toString();
+    }
+}

@@ -1,0 +1,117 @@
+package readis.kit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `grade --week` as a job of GitHub Actions runs it.
+@Tag("ci")
+class WeekCommandTest {
+
+    private static final String WEEKS = """
+            ## Toys
+            | 1 | `check --stage jm1,rg2` | 2 |
+            | 1 | `grade 99z --task 1-2` | 80 |
+            | 2 | `grade 99z --task 3` | 20 |
+            | 3 | `grade 98z` | 100 |
+            """;
+    private static final String SERVER = Sources.read(Course.here().root().resolve("docs/examples/TinyRedis.java"));
+
+    @TempDir
+    private Path root;
+    private ToyCourse toy;
+
+    private record Job(int status, String log, String summary) {
+
+        /// The lines that GitHub would execute.
+        List<String> commands() {
+            return log.replaceAll("(?ms)^::stop-commands::(\\S+)$.*?^::\\1::$", "").lines()
+                    .filter(line -> line.strip().startsWith("::") || line.contains("##[")).toList();
+        }
+    }
+
+    @BeforeEach
+    void createCourse() {
+        toy = ToyCourse.in(root);
+        Sources.write(root.resolve("exercises/README.md"), "");
+        Sources.write(root.resolve(Weeks.PAGE), WEEKS);
+    }
+
+    @Test
+    void aWeekPassesWithItsOwnTasks() throws Exception {
+        Sources.write(root.resolve("tiny/TinyRedis.java"), SERVER);
+        Sources.write(root.resolve(WeekName.FILE), "1\n");
+        toy.handIn("return 3;", "System.out.println(\"::error::mine\\n```\\n##[error]mine\"); return 0;");
+        Job first = run();
+        assertThat(first.status()).as(first.log()).isZero();
+        assertThat(first.summary()).startsWith("| | Week 1 · Toys | 82 / 82 |").doesNotContain("###");
+
+        Job second = run("2");
+        assertThat(second.status()).isOne();
+        assertThat(second.log()).containsSubsequence("0/20", "to do: 3", "expected: 3", "::error::mine");
+        assertThat(second.commands()).isEmpty();
+        assertThat(second.summary()).containsSubsequence("\n````\n", "::error::mine", "\n````\n")
+                .doesNotContain(root.toString());
+    }
+
+    @Test
+    void whatIsMissingFailsWithAdvice() throws Exception {
+        Job untouched = run("1");
+        assertThat(untouched.status()).isOne();
+        assertThat(untouched.summary()).contains("0 / 80 | not begun", "There is no tiny/").doesNotContain("### 99z");
+        Job absent = run("3");
+        assertThat(absent.status()).isOne();
+        assertThat(absent.summary()).contains("There is no exercise 98z");
+        Job unknown = run("4");
+        assertThat(unknown.status()).isEqualTo(2);
+        assertThat(unknown.summary()).contains("Choose one of [1, 2, 3]");
+        assertThat(root.resolve("target/week/junit.xml")).doesNotExist();
+    }
+
+    @Test
+    void withoutAWeekWrongWorkPasses() throws Exception {
+        Sources.write(root.resolve("tiny/TinyRedis.java"), SERVER.replace("PONG", "PANG"));
+        Job job = run();
+        assertThat(job.status()).as(job.log()).isZero();
+        assertThat(job.summary()).contains("1 / 2 | to do: rg2", "PANG", "./readis check --submission tiny --stage rg2")
+                .doesNotContain("99z");
+    }
+
+    /// The starter without a semicolon still has the starter's syntax tree.
+    @Test
+    void aCompileErrorFailsAndIsAnnotatedAtItsLine() throws Exception {
+        Sources.write(root.resolve("tiny/src/TinyRedis.java"), "void main() {\n    int port = 1 % true;\n}\n");
+        String counter = "src/main/java/toy/Counter.java";
+        toy.write(counter, Sources.read(toy.folder().resolve(counter)).replace("package toy;", "package toy"));
+        Job job = run();
+        assertThat(job.status()).isOne();
+        assertThat(job.commands()).containsExactly(
+                "::error file=tiny/src/TinyRedis.java,line=2::bad operand types for binary operator '%25'",
+                "::error file=exercises/99z-counting/" + counter + ",line=1::';' expected");
+        assertThat(root.resolve("target/week/junit.xml")).content().contains("bad operand types", "';' expected");
+    }
+
+    private Job run(String... week) throws IOException, InterruptedException {
+        Path summary = root.resolve("summary.md");
+        Sources.write(summary, "");
+        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + root, "-cp", ClassPath.joined(ClassPath.current().all()),
+                Grade.class.getName(), "--week"));
+        command.addAll(List.of(week));
+        ProcessBuilder builder = new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true);
+        builder.environment().put("GITHUB_ACTIONS", "true");
+        builder.environment().put("GITHUB_STEP_SUMMARY", summary.toString());
+        builder.environment().put("READIS_GRADE_PATIENCE", "4");
+        Process grader = builder.start();
+        String log = new String(grader.getInputStream().readAllBytes(), UTF_8);
+        return new Job(grader.waitFor(), log, Sources.read(summary));
+    }
+}

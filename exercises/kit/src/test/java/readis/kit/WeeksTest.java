@@ -1,0 +1,72 @@
+package readis.kit;
+
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import readis.course.Assignment;
+import readis.kit.Weeks.Row;
+
+/// Reading `docs/weeks.md` and `week.txt`, as instructors and students write them.
+class WeeksTest {
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void aWeekRunsTheInstructorsCommands() throws IOException {
+        List<Assignment> assignments = Assignment.in(Course.here().root());
+        assertThat(Weeks.read(Course.here()).rows()).containsExactlyElementsOf(assignments.stream()
+                .map(row -> new Row(row.syllabus(), row.week(), row.program() + " " + row.selection(), row.maximum()))
+                .toList());
+        assertThat(assignments.getFirst().script())
+                .contains("--build '%s' -- %s\n".formatted(WeekStages.BUILD, String.join(" ", WeekStages.SERVER)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"|3|grade 02a|100|", "| 3    | `grade  02a`   |  100 | by Friday |\r", "3 | `grade 02a` | 100"})
+    void aRowMayHaveAnyLayout(String line) {
+        assertThat(weeks("## Ours\n" + line).of(new WeekName("", 3))).containsExactly(new Row("Ours", 3, "grade 02a", 100));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"| 3 | `garde 02a` | 100 |", "| 3-4 | `grade 02a` | 100 |", "| | `grade 02a` | 100 |",
+        "| 3 | `grade 02a --starter` | 100 |", "| 3 | `check --stage yt03` |"})
+    void aMistypedRowIsNotSkipped(String line) {
+        assertThatThrownBy(() -> weeks("## Ours\n" + line)).hasMessageStartingWith("docs/weeks.md:2: write a row as");
+    }
+
+    @Test
+    void aWordOfItsHeadingChoosesASyllabus() {
+        Weeks weeks = weeks("## Spring\n| 1 | grade 01a | 100 |\n## The Autumn term\n| 2 | grade 02a | 100 |");
+        assertThat(weeks.of(WeekName.parse("autumn-2", ""))).extracting(Row::name).containsExactly("02a");
+        assertThatThrownBy(() -> weeks.of(WeekName.parse("2", ""))).hasMessageEndingWith("no week 2. Choose one of [1]");
+        assertThatThrownBy(() -> weeks.of(WeekName.parse("fall-2", ""))).hasMessageEndingWith("[Spring, The Autumn term]");
+    }
+
+    @Test
+    void theFileIsReadAsPowerShellSavesIt() throws IOException {
+        Files.writeString(root.resolve(WeekName.FILE), "\uFEFFWeek 03 \r\n", UTF_16LE);
+        assertThat(WeekName.read(root)).contains(new WeekName("", 3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-1", "3\n4", "three", "3.5"})
+    void aFileWithoutOneWeekIsAnError(String text) {
+        Sources.write(root.resolve(WeekName.FILE), text);
+        assertThatThrownBy(() -> WeekName.read(root)).hasMessageStartingWith("week.txt must name one week");
+    }
+
+    private Weeks weeks(String page) {
+        Sources.write(root.resolve(Weeks.PAGE), page);
+        return Weeks.read(new Course(root));
+    }
+}
