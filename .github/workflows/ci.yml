@@ -24,7 +24,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 25.0.3
+          java-version: 25
           cache: maven
       # The oracle. .ci/run fails without it.
       - name: Install redis-server 7.2
@@ -56,7 +56,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 25.0.3
+          java-version: 25
           cache: maven
       - run: sh packaging/smoke
       - run: sh .ci/course
@@ -71,7 +71,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 25.0.3
+          java-version: 25
           cache: maven
       - run: mvn --batch-mode install -DskipTests -pl testing/junit,testing/spring-boot,testing/bom -am
       - uses: actions/upload-artifact@v4

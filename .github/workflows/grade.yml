@@ -1,20 +1,21 @@
-# Grades what a student pushes, and writes the cards to the job's page. The grader and the tests come from a second checkout
-# of the course, so editing them in the student's repository changes nothing. See docs/grading.md.
+# Grades the week in week.txt at each push. The grader and the tests come from a second checkout of the course, so editing
+# them in the student's repository changes nothing. See docs/weeks.md.
 name: grade
 
 on:
   push:
-    paths: ['exercises/*/src/**']
+    paths: ['tiny/**', 'exercises/*/src/**', week.txt]
   workflow_dispatch:
 
 permissions:
   contents: read
 
+concurrency:
+  group: grade-${{ github.ref }}
+  cancel-in-progress: true
+
 jobs:
   grade:
-    if: >-
-      github.event.repository.fork || github.event.repository.private || vars.COURSE_REPOSITORY
-      || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -36,11 +37,12 @@ jobs:
           fi
           if [ -z "$REPOSITORY" ]; then
             REPOSITORY=$GITHUB_REPOSITORY
-            REF=${REF:-$(git -C student log -1 --format=%H -- exercises/kit)}
+            REF=${REF:-$(git -C student log -1 --format=%H -- exercises/kit docs/weeks.md)}
             echo "::warning::COURSE_REPOSITORY is not set, so the tests are those of commit $REF"
           fi
           printf 'repository=%s\nref=%s\n' "$REPOSITORY" "$REF" >>"$GITHUB_OUTPUT"
       - uses: actions/checkout@v5
+        id: checkout
         with:
           repository: ${{ steps.course.outputs.repository }}
           ref: ${{ steps.course.outputs.ref }}
@@ -50,14 +52,27 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 25.0.3
-          cache: maven
+          java-version: 25
+      - uses: actions/cache/restore@v4
+        id: cache
+        with:
+          path: course/exercises/kit/target
+          key: grader-${{ steps.checkout.outputs.commit }}
+      # The launcher would rebuild a cached jar, because it is older than the checkout.
+      - name: Build the grader
+        run: touch -c course/exercises/kit/target/readis-kit.jar && sh course/readis grade --version
+      # Saved before grading, because a job that fails saves no cache at its end.
+      - uses: actions/cache/save@v4
+        if: steps.cache.outputs.cache-hit != 'true'
+        with:
+          path: course/exercises/kit/target
+          key: ${{ steps.cache.outputs.cache-primary-key }}
       # A shared runner is slower than a laptop: twice the time for each task.
-      - run: course/readis grade --all --submission student --results cards
+      - run: sh course/readis grade --week --submission student --results cards
         env:
           READIS_GRADE_PATIENCE: 2
       - uses: actions/upload-artifact@v4
-        if: always()
+        if: ${{ !cancelled() }}
         with:
           name: cards
           path: cards

@@ -23,7 +23,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 25.0.3
+          java-version: 25
           cache: maven
       # The runner has Chrome.
       - run: ./readis book target/book --pdf target/book/readis.pdf

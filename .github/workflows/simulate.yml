@@ -23,7 +23,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 25.0.3
+          java-version: 25
           cache: maven
       # Each run of the workflow has its own seeds, and a re-run repeats them. Naming the shell turns on pipefail.
       # The budget leaves time to build and to shrink a failure. The step times out before the job, so its log is uploaded.
