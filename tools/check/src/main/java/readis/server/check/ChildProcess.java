@@ -31,6 +31,7 @@ final class ChildProcess implements Program {
     private final List<String> words;
     private final Process process;
     private final Thread copier;
+    private boolean isClosed;
 
     private ChildProcess(List<String> words, int port, Path folder, OutputStream output) throws IOException {
         this.words = words;
@@ -41,7 +42,7 @@ final class ChildProcess implements Program {
                 .directory(folder.toFile()).redirectErrorStream(true);
         // Python buffers what it prints to a pipe, and SIGKILL would discard it.
         builder.environment().putIfAbsent("PYTHONUNBUFFERED", "1");
-        process = builder.start();
+        process = Zombies.start(builder);
         copier = Thread.ofPlatform().daemon().start(() -> copy(output));
     }
 
@@ -64,7 +65,7 @@ final class ChildProcess implements Program {
     }
 
     private void copy(OutputStream output) {
-        try (InputStream printed = process.getInputStream()) {
+        try (output; InputStream printed = process.getInputStream()) {
             printed.transferTo(output);
         } catch (IOException closed) {
             // The process has ended.
@@ -95,6 +96,11 @@ final class ChildProcess implements Program {
 
     @Override
     public void close() throws IOException {
+        // By a second call, the ID of the process group may belong to another program.
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
         if (process.isAlive()) {
             prepareKill().run();
         }
@@ -104,6 +110,8 @@ final class ChildProcess implements Program {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
+        Zombies.reapGroup(process, Deadline.after(EXIT_TIMEOUT));
+        Zombies.reap();
     }
 
     /// Sends SIGKILL and waits for it to take effect. A zombie counts as alive in Java, but it has no command.

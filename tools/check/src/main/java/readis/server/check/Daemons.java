@@ -30,6 +30,7 @@ final class Daemons {
     }
 
     private static void becomeSubreaper(MethodHandle prctl) {
+        Zombies.enableReaping();
         try {
             prctl.invokeExact(PR_SET_CHILD_SUBREAPER, 1L);
         } catch (Throwable impossible) {
@@ -41,5 +42,6 @@ final class Daemons {
         ChildProcess.kill(ProcessHandle.current().children()
                 .filter(child -> !inherited.contains(child) && child.info().command().isPresent())
                 .flatMap(child -> Stream.concat(Stream.of(child), child.descendants())).toList());
+        Zombies.reap();
     }
 }

@@ -1,0 +1,70 @@
+package readis.server.check;
+
+import java.io.IOException;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Reaps the processes that [Daemons] has adopted, such as the watchdog of every [ChildProcess]. A process that has ended
+/// counts towards the process limit until its parent waits for it, and the JDK waits only for those that it has started.
+///
+/// The state is static because children belong to the whole process, whichever job has started them.
+final class Zombies {
+
+    private static final int WNOHANG = 1;
+    private static final int NO_SUCH_CHILD = -1;
+
+    /// Left to the JDK, which would report the exit status 0 for a process that was reaped here.
+    private static final List<Process> started = new ArrayList<>();
+    private static volatile Optional<MethodHandle> waitpid = Optional.empty();
+
+    private Zombies() {
+    }
+
+    /// Until this is called, orphans go to init and nothing is reaped here.
+    @SuppressWarnings("restricted")
+    static void enableReaping() {
+        Linker linker = Linker.nativeLinker();
+        FunctionDescriptor signature =
+                FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT);
+        waitpid = linker.defaultLookup().find("waitpid").map(address -> linker.downcallHandle(address, signature));
+    }
+
+    /// Starts a process whose exit status is safe from [#reap].
+    static synchronized Process start(ProcessBuilder builder) throws IOException {
+        started.removeIf(process -> !process.isAlive());
+        started.add(builder.start());
+        return started.getLast();
+    }
+
+    /// Reaps the adopted processes that have already ended.
+    static synchronized void reap() {
+        if (waitpid.isPresent()) {
+            List<Long> spared = started.stream().filter(Process::isAlive).map(Process::pid).toList();
+            ProcessHandle.current().children().map(ProcessHandle::pid).filter(pid -> !spared.contains(pid))
+                    .forEach(Zombies::tryWait);
+        }
+    }
+
+    /// Waits for the members of a process group that is being killed. The JDK reaps the leader first.
+    static void reapGroup(Process leader, Deadline deadline) {
+        while (!deadline.isOver() && (leader.isAlive() || tryWait(-leader.pid()) != NO_SUCH_CHILD)) {
+            Deadline.pause(1);
+        }
+    }
+
+    /// @param pid a process, or the negated ID of a group
+    private static int tryWait(long pid) {
+        try {
+            return waitpid.isEmpty() ? NO_SUCH_CHILD
+                    : (int) waitpid.get().invokeExact((int) pid, MemorySegment.NULL, WNOHANG);
+        } catch (Throwable impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+}
