@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Names the chapters, and the classes of Readis, behind a failure in a stage that covers them all.
+/// Names the chapters, and the classes of Readis, behind a failure.
 final class Chapters {
 
     /// @param task the stage of the page's task
@@ -28,7 +28,13 @@ final class Chapters {
     private Chapters() {
     }
 
-    /// The chapters that explain something in these steps or their expected replies.
+    /// The page that sets the stage's task, or else the numbered chapters that the stage links to.
+    static List<String> toRead(Stage stage) {
+        return ALL.stream().filter(chapter -> chapter.task().equals(stage.id())).findFirst()
+                .map(chapter -> List.of("docs/" + chapter.page() + "#your-turn")).orElseGet(stage::chapters);
+    }
+
+    /// For a stage that covers them all: the chapters that explain something in these steps or their expected replies.
     static String of(List<Step> steps) {
         List<Stage> stages = Catalog.stages();
         String transcript = steps.toString();

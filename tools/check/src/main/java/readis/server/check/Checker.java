@@ -56,9 +56,11 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
     private Optional<Failure> run(List<Step> steps, Transcript transcript, Random random, Consumer<Target> afterPassing)
             throws IOException {
         RecentOutput output = new RecentOutput();
+        OutputLog log = new OutputLog();
+        Checker recording = new Checker(log.recording(program), reference, seed, timeout);
         Optional<Failure> failure;
         try (TemporaryFolder folder = TemporaryFolder.create();
-                StageRun run = new StageRun(this, random, output, transcript);
+                StageRun run = new StageRun(recording, random, output, transcript);
                 MasterSteps master = new MasterSteps(run);
                 ReplicaSteps replicas = new ReplicaSteps(run);
                 ParallelSteps parallel = new ParallelSteps(run);
@@ -76,7 +78,7 @@ record Checker(Program.Launcher program, Program.Launcher reference, long seed, 
             // Otherwise a replica would see its master close first, and print an unrelated error.
             run.target().kill();
         }
-        return failure.map(found -> found.withOutput(output.text()));
+        return failure.map(found -> found.withOutput(log.excerpt(output.text()), log.text()));
     }
 
     private static Optional<Failure> runSteps(List<Step> steps, List<Step.Rule> rules, StageRun run, MasterSteps master)

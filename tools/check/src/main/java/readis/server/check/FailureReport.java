@@ -12,9 +12,10 @@ import readis.server.check.Parts.Part;
 /// @param progress a line for each part that has run; empty for a stage without parts
 /// @param transcript all steps
 /// @param noStart present if the program accepted no connection in the whole stage
-/// @param output what the program has printed
+/// @param output the excerpt of what the program has printed
+/// @param log all that was kept of the output
 record FailureReport(String rule, String excerpt, String outcome, String progress, String transcript,
-        Optional<NoStart> noStart, String output) {
+        Optional<NoStart> noStart, String output, String log) {
 
     /// About a screen, for the steps that no part selects.
     static final int MAX_RECENT_LINES = 40;
@@ -30,7 +31,7 @@ record FailureReport(String rule, String excerpt, String outcome, String progres
                 failure.transcript().excerpt(parts.setUpOf(failure.step())::contains, _ -> true, MAX_RECENT_LINES));
         return new FailureReport(rule(stage, parts, failed, failure), excerpt, failure.text(""),
                 failed.map(part -> progress(parts, part, failure.transcript())).orElse(""), failure.transcript().text(),
-                failure.noStart(), failure.output());
+                failure.noStart(), failure.output(), failure.log());
     }
 
     /// @param fixed the transcript of the steps before the random sequences, which have passed
@@ -45,7 +46,7 @@ record FailureReport(String rule, String excerpt, String outcome, String progres
                 failure.text(mismatch.advice()),
                 failed.map(part -> progress(parts, part, fixed)).orElse(""),
                 (fixed.text() + "\n" + heading + mismatch.summary() + failure.transcript().text()).strip(),
-                failure.noStart().filter(_ -> isFirstRun), failure.output());
+                failure.noStart().filter(_ -> isFirstRun), failure.output(), failure.log());
     }
 
     String text() {

@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 interface Program extends Closeable {
 
     interface Launcher {
-        /// Starts a server on a free port, with these redis-server flags.
+        /// Starts a server on a free port, with these redis-server flags. It may close `output` when it has ended.
         Program start(List<String> flags, OutputStream output) throws IOException;
     }
 

@@ -16,6 +16,8 @@ final class Scorecard {
     private static final String REFUSAL = "The program is Redis, Valkey or Readis, or passes requests on to one of them, "
             + "so no stage earns a point. Submit a server of your own.";
     private static final String NOT_COMPILED = "Not run: the program does not compile.\n\n";
+    /// For all stages together, because a class's transcripts are uploaded with its cards.
+    private static final int MAX_LOG_CHARACTERS = 1_000_000;
 
     private final List<Stage> stages;
     private final Map<String, Report.Item> items = new LinkedHashMap<>();
@@ -29,6 +31,7 @@ final class Scorecard {
     private final StringBuilder transcripts = new StringBuilder();
     private Optional<LastFailure> failure = Optional.empty();
     private int finished;
+    private int logCharacters;
     private boolean isRefused;
     private Optional<String> compileErrors = Optional.empty();
 
@@ -116,23 +119,35 @@ final class Scorecard {
         finished++;
         report.noStart().ifPresent(how -> startFailures.add("The program does not start: " + (report.output().isBlank()
                 ? "it printed nothing, and " + how.description() + "." : firstError(report.output()))));
-        String explanation = report.text() + "\n" + references(stage);
+        transcripts.append("## %s (seed %s)\n\n%s\n\n%s\n".formatted(
+                stage.name(), checker.seed(), report.transcript(), report.outcome()));
+        String logReference = report.log().isEmpty() ? "" : keepLog(stage, report.log());
+        String explanation = report.text() + "\n" + logReference + references(stage);
         String onCard = report.progress().isEmpty() ? explanation : explanation + "\n" + report.progress();
         put(stage, false, onCard, millis);
         // A week has few stages, all with parts. Another track can have a hundred failures, often with one cause.
         if (failure.isEmpty() || !report.progress().isEmpty()) {
             details.append("\n" + stage.name() + "\n\n" + onCard);
         }
-        transcripts.append("## %s (seed %s)\n\n%s\n\n%s\n".formatted(
-                stage.name(), checker.seed(), report.transcript(), report.outcome()));
         failure = failure.or(() -> Optional.of(new LastFailure(stage.id(), checker.seed())));
         return explanation;
+    }
+
+    /// Adds the program's output to the transcripts, and returns the line that says where it is.
+    private String keepLog(Stage stage, String log) {
+        if (logCharacters + log.length() > MAX_LOG_CHARACTERS) {
+            return "Output:  not kept, because earlier stages have printed too much. Repeat this stage alone\n";
+        }
+        logCharacters += log.length();
+        String heading = "Output of " + stage.id();
+        transcripts.append("### " + heading + "\n\n" + log.indent(2) + "\n");
+        return "Output:  in %s, under \"%s\"\n".formatted(ReportFiles.TRANSCRIPT, heading);
     }
 
     private String references(Stage stage) {
         StringBuilder text = new StringBuilder("Steps:   all are in " + ReportFiles.TRANSCRIPT + ", beside the card\n");
         text.append("Stage:   %s, or readis check --show %s\n".formatted(stage.track().page(), stage.id()));
-        text.append("Read:    " + String.join(", ", stage.chapters()) + "\n");
+        text.append("Read:    " + String.join(", ", Chapters.toRead(stage)) + "\n");
         stage.code().forEach(code -> text.append("Compare: " + code + "\n"));
         long seconds = checker.timeout().toSeconds();
         text.append("Repeat:  readis check --stage %s --seed %s%s%s -- %s\n".formatted(stage.id(), checker.seed(),
@@ -142,7 +157,7 @@ final class Scorecard {
         return text.toString();
     }
 
-    /// The whole transcripts of the stages that have failed.
+    /// The whole transcripts of the stages that have failed, each followed by the program's output.
     String transcripts() {
         return Report.printable(transcripts.toString());
     }

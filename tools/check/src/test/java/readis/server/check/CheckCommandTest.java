@@ -2,6 +2,7 @@ package readis.server.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -12,6 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
@@ -188,6 +191,49 @@ class CheckCommandTest {
         String error = "A.java:1: error: &lt;identifier&gt; expected";
         assertThat(folder.resolve("junit.xml")).content().containsSubsequence("jm1", error, "int int;", "rg2", error)
                 .containsOnlyOnce("int int;");
+    }
+
+    @Test
+    void aFailureShowsTheExceptionAndNamesTheFileWithTheOutput() throws IOException {
+        Path printed = Files.writeString(folder.resolve("printed"),
+                "early\njava.lang.StackOverflowError\n" + "\tat A.a(A.java:1)\n".repeat(100) + "unfinished");
+        assertThat(run(1, "--results=" + folder, "--stage=yt00", "--", "sh", "-c", "cat \"$0\"", printed.toString()))
+                .contains("StackOverflowError", "in card-transcript.txt, under \"Output of yt00\"",
+                        "Read:    docs/redis-in-one-file.md#your-turn\n");
+        assertThat(folder.resolve("card-transcript.txt")).content()
+                .containsSubsequence("### Output of yt00", "early", "unfinished");
+    }
+
+    @Test
+    void theOutputOfAllStagesTogetherIsLimited() {
+        assertThat(run(1, "--results=" + folder, "--all", "--stage=wy1,zu2,qq0,la7,yz1,net1", "--", "sh", "-c",
+                "yes " + "x".repeat(90) + " | head -n 3000")).containsSubsequence("Output of wy1", "Output:  not kept");
+        assertThat(folder.resolve("card-transcript.txt")).content().hasSizeLessThan(1_100_000);
+    }
+
+    /// Besides its watchdog, each start leaves a child in its process group.
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aClassLeavesNoZombiesAndLosesNoExitStatus() throws IOException {
+        List<String> students = List.of("ada", "bob", "eve");
+        for (String student : students) {
+            Files.writeString(Files.createDirectories(folder.resolve("class/" + student)).resolve("run.sh"),
+                    "sleep 600 & exit 3");
+        }
+        List<ProcessHandle> before = ProcessHandle.current().children().toList();
+        run(1, "--class=" + folder.resolve("class"), "--results=" + folder, "--jobs=3", "--stage=jm1", "--", "sh", "run.sh");
+        assertThat(ProcessHandle.current().children()).isSubsetOf(before);
+        assertThat(students).allSatisfy(student ->
+                assertThat(folder.resolve("cards/" + student + "/card.txt")).content().contains("exited with status 3"));
+
+        // Not only at the end of the class.
+        assertThat(new Build("sh run.sh", folder.resolve("class/ada"), Duration.ofMinutes(1)).run()).isPresent();
+        assertThat(ProcessHandle.current().children()).isSubsetOf(before);
+
+        // An orphan outside the group is reaped with the next program that ends after it.
+        assertThat(new Build("setsid -f true | cat", folder, Duration.ofMinutes(1)).run()).isEmpty();
+        await(() -> new Build("true", folder, Duration.ofMinutes(1)).run().isEmpty()
+                && ProcessHandle.current().children().allMatch(before::contains));
     }
 
     private String runClass(int status, String build, String... rest) throws IOException {

@@ -184,6 +184,14 @@ class FailureReportTest {
         assertThat(results.resolve("card-transcript.txt")).doesNotExist();
     }
 
+    @Test
+    void everyTaskNamesThePageThatSetsIt() {
+        assertThat(Catalog.stages()).filteredOn(stage -> stage.track().name().equals("your-turn"))
+                .filteredOn(stage -> !Selection.FINAL_STAGES.contains(stage.id())).isNotEmpty()
+                .allSatisfy(stage -> assertThat(Chapters.toRead(stage)).anySatisfy(page ->
+                        assertThat(Path.of("../..", page.replaceAll("#.*", ""))).content().contains("Task " + stage.id())));
+    }
+
     private void run(List<Stage> stages, String replies) throws IOException {
         Checker checker = checker(replies);
         new CheckRun(checker, true, false, results, _ -> { }, () -> { })
