@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The rows that the sheet of a class will have: one per submission, or with a roster one per member and one per
 /// submission that matches no student.
@@ -28,6 +29,10 @@ public final class ClassList {
             return FileNames.decode(encodedId);
         }
 
+        String idInSheet() {
+            return Report.printable(id());
+        }
+
         String label() {
             return Report.printable((id() + " " + name).strip());
         }
@@ -47,14 +52,16 @@ public final class ClassList {
     final Optional<Upload> upload;
     /// The run that this one continues.
     final Optional<EarlierRun> earlier;
+    final Round round;
 
     private ClassList(ClassFolder folder, List<Row> rows, Optional<Matching> matching, Optional<Upload> upload,
-            Optional<EarlierRun> earlier) {
+            Optional<EarlierRun> earlier, Round round) {
         this.folder = folder;
         this.rows = rows;
         this.matching = matching;
         this.upload = upload;
         this.earlier = earlier;
+        this.round = round;
     }
 
     /// As the other `read`, for a run that writes no file for the course platform.
@@ -80,7 +87,7 @@ public final class ClassList {
         if (roster.isEmpty()) {
             List<Row> rows = students.stream()
                     .map(student -> Row.of(student.encodedName(), Optional.of(student), Optional.empty())).toList();
-            return new ClassList(submitted, rows, Optional.empty(), Optional.empty(), Optional.empty());
+            return new ClassList(submitted, rows, Optional.empty(), Optional.empty(), Optional.empty(), Round.first(""));
         }
         Path file = roster.get().toAbsolutePath().normalize();
         Gradebook gradebook = Gradebook.read(roster.get());
@@ -88,7 +95,8 @@ public final class ClassList {
                 !student.parts().getFirst().path().toAbsolutePath().normalize().equals(file)).toList());
         Optional<Upload> upload = column.isEmpty() ? Optional.empty()
                 : Optional.of(Upload.prepare(roster.get(), gradebook, column.get(), matching::isUsed, output));
-        return new ClassList(submitted, matching.rows(), Optional.of(matching), upload, Optional.empty());
+        return new ClassList(submitted, matching.rows(), Optional.of(matching), upload, Optional.empty(),
+                Round.first(gradebook.file().sha256()));
     }
 
     /// States the grader's maximum, so that the run can warn at once if the roster has another.
@@ -97,14 +105,27 @@ public final class ClassList {
     /// @throws IOException with a message for the instructor
     public ClassList outOf(int fullMark, boolean scales) throws IOException {
         return upload.isEmpty() ? this
-                : new ClassList(folder, rows, matching, Optional.of(upload.get().outOf(fullMark, scales)), earlier);
+                : new ClassList(folder, rows, matching, Optional.of(upload.get().outOf(fullMark, scales)), earlier, round);
     }
 
     /// Makes the run continue the one in `results`, instead of replacing it.
     ///
     /// @throws IOException with a message for the instructor, unless that is a run of the same work and the same class
     ClassList continuing(Path results, Work work) throws IOException {
-        return new ClassList(folder, rows, matching, upload,
-                Optional.of(EarlierRun.read(new ResultsFolder(results), work, rows, matching.isPresent())));
+        ResultsFolder output = new ResultsFolder(results);
+        EarlierRun run = EarlierRun.read(output, work, rows, matching.isPresent());
+        return new ClassList(folder, rows, matching, upload, Optional.of(run), roundAfter(run, output));
+    }
+
+    /// The same roster amends the last round, and a changed one begins a new round.
+    private Round roundAfter(EarlierRun run, ResultsFolder results) throws IOException {
+        Round next = new Round(round.rosterHash(), run.scores(), Set.of());
+        Optional<Round> last = Round.read(results.round());
+        if (last.isPresent()) {
+            return last.get().rosterHash().equals(next.rosterHash()) ? last.get() : next;
+        }
+        // Older releases did not record the round, so only their upload tells which roster they had.
+        List<Row> scored = rows.stream().filter(row -> next.scoreBefore(row).isPresent()).toList();
+        return upload.isPresent() && upload.get().awaitsImport(scored) ? next.withGraded(scored) : next;
     }
 }

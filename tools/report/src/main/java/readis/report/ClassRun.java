@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import readis.report.GradeSheet.Line;
 
 /// Grades the students of a [ClassList], prints a line each, and writes `cards/STUDENT/`, `grades.csv` and the files for the
@@ -67,6 +69,11 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
             println("This run replaces the one in %s when it ends. To continue that one instead, stop now and add --regrade."
                     .formatted(results));
         }
+        if (list.earlier.isPresent() && list.matching.isPresent()) {
+            println(list.round.isNew()
+                    ? "This run begins a new round. If the last round's files in upload/ are not imported yet, stop now."
+                    : "The roster is the same as in the last run, so this run amends that round.");
+        }
         list.matching.ifPresent(matching -> println(matching.summary()));
         list.upload.flatMap(Upload::warning).ifPresent(this::println);
         List<Outcome> outcomes = new GradingJobs(list, folder.pending(), grader, out).run(jobs);
@@ -104,6 +111,10 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
         boolean staysPending = common.makesSetUpSuspect() && list.earlier.isPresent();
         ResultsFolder written = staysPending ? folder.pending() : folder;
         if (!staysPending) {
+            // The zeros of a suspect run must not reach a later upload of the round.
+            List<ClassList.Row> graded = common.makesSetUpSuspect() ? List.of()
+                    : outcomes.stream().filter(outcome -> outcome.marks().exist()).map(Outcome::row).toList();
+            list.round.withGraded(graded).write(folder.round());
             replaceCards(list, outcomes, folder);
         }
         sheet(list, outcomes).write(written.path());
@@ -127,19 +138,21 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
         return !common.makesSetUpSuspect();
     }
 
-    /// Once the set-up is fixed, these students will have another score, as if they had handed in again.
+    /// In a new round with a fixed set-up, these students will have another score, as if they had handed in again.
     private void warnOfLostScores(List<Outcome> outcomes, CommonCause common) {
         for (Outcome outcome : outcomes) {
-            int earlierScore = outcome.earlierScore().orElse(0);
+            int earlierScore = outcome.scoreBeforeRound().filter(score -> score > 0).or(outcome::earlierScore).orElse(0);
             if (earlierScore > 0 && common.explains(outcome.marks())) {
-                println("check %s: the score fell from %s to 0. If the set-up is at fault, fix it and regrade, and then "
-                        .formatted(outcome.row().label(), earlierScore) + "adjust the mark again if you had adjusted it.");
+                println("check %s: the score fell from %s to 0. If the set-up is at fault, fix it and regrade with the "
+                        .formatted(outcome.row().label(), earlierScore) + "same roster before you import.");
             }
         }
     }
 
     private static void replaceCards(ClassList list, List<Outcome> outcomes, ResultsFolder folder) throws IOException {
-        Files.deleteIfExists(folder.returnedCards());
+        if (list.round.isNew()) {
+            Files.deleteIfExists(folder.returnedCards());
+        }
         Files.createDirectories(folder.cards());
         for (Line line : list.earlier.map(EarlierRun::superseded).orElse(List.of())) {
             folder.deleteCard(line.encodedId());
@@ -154,10 +167,16 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
     private GradeSheet sheet(ClassList list, List<Outcome> outcomes) {
         GradeSheet sheet = new GradeSheet(columns, seed, list.matching.isPresent());
         for (Outcome outcome : outcomes) {
-            outcome.kept().ifPresentOrElse(sheet::add, () -> sheet.add(outcome.row(), outcome.marks()));
+            sheet.add(outcome.kept().orElseGet(() -> line(sheet, outcome.row(), outcome.marks())));
         }
         list.earlier.ifPresent(earlier -> earlier.others().forEach(sheet::add));
         return sheet;
+    }
+
+    private static Line line(GradeSheet sheet, ClassList.Row row, Marks marks) {
+        String notes = Stream.concat(row.problem().stream(), marks.notes().stream()).collect(Collectors.joining(" "));
+        return new Line(row.id(), sheet.numbers(marks.points(), marks.maxScore()), marks.status(), notes, row.name(),
+                row.work().map(Student::name).orElse(""));
     }
 
     /// The result of each submission. A team's counts once.

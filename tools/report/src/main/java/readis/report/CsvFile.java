@@ -8,9 +8,12 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +25,8 @@ import java.util.stream.IntStream;
 
 /// A CSV file in any of the encodings that spreadsheets save. It can be written again with some cells changed.
 final class CsvFile {
+
+    static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
 
     private static final long MAX_BYTES = 16 << 20;
     private static final Pattern LINE_END = Pattern.compile("\r\n?|\n");
@@ -56,6 +61,14 @@ final class CsvFile {
             default -> Arrays.equals(new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8), bytes)
                     ? StandardCharsets.UTF_8 : Charset.forName("windows-1252");
         };
+    }
+
+    String sha256() {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every JDK has SHA-256", impossible);
+        }
     }
 
     /// The records; none if the file cannot be parsed with this separator.

@@ -69,7 +69,7 @@ record EarlierRun(Map<Row, Line> lines, List<Line> others, List<Line> superseded
         all.forEach(line -> rest.put(line.id(), line));
         Map<Row, Line> lines = new HashMap<>();
         for (Row row : rows) {
-            Optional.ofNullable(rest.remove(Report.printable(row.id()))).ifPresent(line -> lines.put(row, line));
+            Optional.ofNullable(rest.remove(row.idInSheet())).ifPresent(line -> lines.put(row, line));
         }
         Set<String> submitted = rows.stream().flatMap(row -> row.work().stream()).map(work -> owner(work.name()))
                 .collect(Collectors.toSet());
@@ -94,6 +94,13 @@ record EarlierRun(Map<Row, Line> lines, List<Line> others, List<Line> superseded
     private static String owner(String submission) {
         String name = FileNames.encode(Report.printable(submission));
         return ExportName.parse(name).map(ExportName::owner).orElse(name);
+    }
+
+    /// By ID, for the rows of this run.
+    Map<String, Integer> scores() {
+        Map<String, Integer> scores = new HashMap<>();
+        lines.values().forEach(line -> line.score().ifPresent(score -> scores.put(line.id(), score)));
+        return scores;
     }
 
     Optional<Line> lineOf(Row row) {

@@ -45,6 +45,11 @@ final class Folders {
         }
     }
 
+    /// The error for a results folder in which a run would overwrite the instructor's `file`.
+    static IOException notOwn(Path file) {
+        return new IOException(file + " was not written by the grader. Choose another folder with --results");
+    }
+
     static void deleteIfEmpty(Path folder) throws IOException {
         if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS) && children(folder).isEmpty()) {
             Files.delete(folder);

@@ -9,10 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import readis.report.ClassList.Row;
-import readis.report.ClassRun.Marks;
 
 /// The scores of a class as CSV (RFC 4180), with a row per student and a column per task or stage.
 public final class GradeSheet {
@@ -81,8 +78,16 @@ public final class GradeSheet {
         return records(file).stream().findFirst().map(CsvRecord::getFields).orElse(List.of());
     }
 
+    /// A spreadsheet may have saved the sheet with another separator, and with empty rows. Any other file has no records.
     private static List<CsvRecord> records(Path file) throws IOException {
-        return new CsvFile(Files.readAllBytes(file)).records(',');
+        CsvFile csv = new CsvFile(Files.readAllBytes(file));
+        return CsvFile.SEPARATORS.stream().map(csv::records).filter(GradeSheet::startsWithHeadings).flatMap(List::stream)
+                .filter(record -> !record.getFields().stream().allMatch(String::isBlank)).toList();
+    }
+
+    private static boolean startsWithHeadings(List<CsvRecord> records) {
+        return !records.isEmpty()
+                && records.getFirst().getFields().stream().limit(FIRST_HEADINGS.size()).toList().equals(FIRST_HEADINGS);
     }
 
     /// Reads back a sheet that has this many items.
@@ -96,14 +101,18 @@ public final class GradeSheet {
         for (CsvRecord record : records.subList(1, records.size())) {
             List<String> cells = record.getFields();
             if (cells.size() != records.getFirst().getFieldCount()
-                    || !String.join(",", cells.subList(1, status + 1)).matches(form)) {
+                    || !String.join(",", withDecimalPoints(cells.subList(1, status + 1))).matches(form)) {
                 throw new IOException("line %s of %s is not as the grader wrote it. Correct or delete the line"
                         .formatted(record.getStartingLineNumber(), file));
             }
-            lines.add(new Line(text(cells, 0), cells.subList(1, status), cells.get(status), text(cells, status + 1),
-                    text(cells, status + 2), text(cells, status + 3)));
+            lines.add(new Line(text(cells, 0), withDecimalPoints(cells.subList(1, status)), cells.get(status),
+                    text(cells, status + 1), text(cells, status + 2), text(cells, status + 3)));
         }
         return lines;
+    }
+
+    private static List<String> withDecimalPoints(List<String> cells) {
+        return cells.stream().map(cell -> cell.replace(',', '.')).toList();
     }
 
     /// The inverse of [#cell].
@@ -113,8 +122,8 @@ public final class GradeSheet {
 
     /// @throws IOException if there is another file in the place of the sheet
     static void requireOwn(Path file) throws IOException {
-        if (Files.exists(file) && !headings(file).stream().limit(FIRST_HEADINGS.size()).toList().equals(FIRST_HEADINGS)) {
-            throw ResultsFolder.notOwn(file);
+        if (Files.exists(file) && records(file).isEmpty()) {
+            throw Folders.notOwn(file);
         }
     }
 
@@ -132,7 +141,7 @@ public final class GradeSheet {
     /// @deprecated [ClassRun] writes the sheet.
     @Deprecated
     public void add(String student, List<Integer> points, int maxScore, String status, List<String> notes) {
-        add(row(student), new Marks(points, maxScore, status, notes));
+        add(new Line(student, numbers(points, maxScore), status, String.join(" ", notes), "", ""));
     }
 
     /// The grader itself failed, so the scores are empty instead of zero.
@@ -140,19 +149,15 @@ public final class GradeSheet {
     /// @deprecated [ClassRun] writes the sheet.
     @Deprecated
     public void addUngraded(String student, String reason) {
-        add(row(student), Marks.none(NOT_GRADED, List.of(reason)));
+        add(student, List.of(), 0, NOT_GRADED, List.of(reason));
     }
 
-    private static Row row(String student) {
-        return Row.of(FileNames.encode(student), Optional.empty(), Optional.empty());
-    }
-
-    void add(Row row, Marks marks) {
-        Stream<String> scores = !marks.exist() ? Collections.nCopies(items + 2, "").stream()
-                : Stream.concat(Stream.of(marks.score(), marks.maxScore()), marks.points().stream()).map(String::valueOf);
-        String notes = Stream.concat(row.problem().stream(), marks.notes().stream()).collect(Collectors.joining(" "));
-        add(new Line(row.id(), Stream.concat(scores, Stream.of(String.valueOf(seed))).toList(), marks.status(), notes,
-                row.name(), row.work().map(Student::name).orElse("")));
+    /// The numbers of a [Line]. Without `points`, the scores are empty.
+    List<String> numbers(List<Integer> points, int maxScore) {
+        int score = points.stream().mapToInt(Integer::intValue).sum();
+        Stream<String> scores = points.isEmpty() ? Collections.nCopies(items + 2, "").stream()
+                : Stream.concat(Stream.of(score, maxScore), points.stream()).map(String::valueOf);
+        return Stream.concat(scores, Stream.of(String.valueOf(seed))).toList();
     }
 
     /// A roster's ID that survives as a number is written as one, so that a gradebook or a lookup formula finds it.

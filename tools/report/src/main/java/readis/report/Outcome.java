@@ -8,7 +8,7 @@ import readis.report.GradeSheet.Line;
 /// What a run has found for one row of the class.
 ///
 /// @param earlier the row's line in the run that this one continues
-record Outcome(Row row, Marks marks, Optional<Line> earlier) {
+record Outcome(Row row, Marks marks, Optional<Line> earlier, Round round) {
 
     Optional<Integer> score() {
         return marks.exist() ? Optional.of(marks.score()) : Optional.empty();
@@ -18,8 +18,13 @@ record Outcome(Row row, Marks marks, Optional<Line> earlier) {
         return earlier.flatMap(Line::score);
     }
 
-    boolean hasSameScoreAsBefore() {
-        return score().isPresent() && score().equals(earlierScore());
+    /// This run's score, or else that of an earlier run in the same round.
+    Optional<Integer> scoreInRound() {
+        return score().or(() -> earlierScore().filter(_ -> round.hasGraded(row)));
+    }
+
+    Optional<Integer> scoreBeforeRound() {
+        return round.scoreBefore(row);
     }
 
     /// The earlier line, if it stays with its card: the student is not in this export, or could not be graded this time.

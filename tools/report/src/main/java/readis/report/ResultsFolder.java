@@ -8,6 +8,7 @@ import java.nio.file.Path;
 /// Where the results of a class are:
 ///
 ///     grades.csv         a row per student, which `--regrade` reads back
+///     round.json         the last round, which `--regrade` with the same roster amends
 ///     cards/STUDENT/     the card, and the files that it names
 ///     upload/ROSTER      the marks, for the course platform
 ///     upload/cards.zip   the cards, for the course platform
@@ -22,6 +23,10 @@ record ResultsFolder(Path path) {
 
     Path sheet() {
         return path.resolve(GradeSheet.FILE);
+    }
+
+    Path round() {
+        return path.resolve("round.json");
     }
 
     Path cards() {
@@ -46,13 +51,10 @@ record ResultsFolder(Path path) {
     void requireOnlyOwnFiles() throws IOException {
         GradeSheet.requireOwn(sheet());
         GradeSheet.requireOwn(pending().sheet());
+        Round.read(round());
         if (Files.exists(returnedCards()) && !ReturnedCards.isOwn(returnedCards())) {
-            throw notOwn(returnedCards());
+            throw Folders.notOwn(returnedCards());
         }
-    }
-
-    static IOException notOwn(Path file) {
-        return new IOException(file + " was not written by the grader. Choose another folder with --results");
     }
 
     /// Deletes the files that a grader writes. Any others in the student's folder are the instructor's.

@@ -5,10 +5,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
@@ -16,7 +18,7 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
-/// The zip that returns this run's cards through Moodle or Canvas. The platform delivers each file by the numbers in its
+/// The zip that returns a [Round]'s cards through Moodle or Canvas. The platform delivers each file by the numbers in its
 /// name, and those come from the submission's own name, never from the roster.
 record ReturnedCards(ClassList list, ResultsFolder results, Consumer<String> out) {
 
@@ -37,36 +39,68 @@ record ReturnedCards(ClassList list, ResultsFolder results, Consumer<String> out
                 .groupingBy(outcome -> outcome.row().work().orElseThrow(), LinkedHashMap::new, Collectors.toList()));
         Optional<Platform> platform = graded.keySet().stream().flatMap(work -> list.folder.exportName(work).stream())
                 .map(ExportName::platform).filter(one -> one.feedbackPage().isPresent()).findFirst();
-        if (platform.isEmpty()) {
+        if (platform.isEmpty() && !Files.exists(results.returnedCards())) {
             return;
         }
         Path unfinished = results.pending().returnedCards();
         Files.createDirectories(unfinished.getParent());
-        int returned = 0;
+        Set<String> returned = new HashSet<>();
+        int kept;
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(unfinished))) {
             zip.setComment(COMMENT);
             for (Map.Entry<Student, List<Outcome>> team : graded.entrySet()) {
-                Map<String, byte[]> files = feedback(platform.get(), team.getKey(), team.getValue());
-                if (!files.isEmpty()) {
-                    add(zip, files);
-                    returned++;
-                }
+                Map<String, byte[]> files = feedback(platform, team.getKey(), team.getValue());
+                add(zip, files);
+                files.keySet().forEach(entry -> returned.add(numberOfEntry(entry)));
+            }
+            kept = copyEarlierCards(zip, outcomes.stream().flatMap(outcome -> outcome.kept().stream())
+                    .map(line -> numberOfSubmission(line.submission())).filter(number -> !returned.contains(number))
+                    .collect(Collectors.toSet()));
+        }
+        if (returned.isEmpty() && kept == 0) {
+            Files.deleteIfExists(results.returnedCards());
+            return;
+        }
+        Files.createDirectories(results.returnedCards().getParent());
+        Files.move(unfinished, results.returnedCards(), StandardCopyOption.REPLACE_EXISTING);
+        out.accept("written: %s, with the cards of %s of %s graded submissions%s%s".formatted(results.returnedCards(),
+                returned.size(), graded.size(), kept == 0 ? "" : " and %s from earlier in this round".formatted(kept),
+                platform.flatMap(Platform::feedbackPage).map(page -> ", for " + page).orElse("")));
+    }
+
+    /// Copies the cards with these numbers from the round's last zip, and returns how many it had.
+    private int copyEarlierCards(ZipOutputStream zip, Set<String> numbers) throws IOException {
+        if (!Files.exists(results.returnedCards())) {
+            return 0;
+        }
+        Set<String> copied = new HashSet<>();
+        try (ZipFile earlier = new ZipFile(results.returnedCards().toFile())) {
+            for (ZipEntry entry : earlier.stream().filter(one -> numbers.contains(numberOfEntry(one.getName()))).toList()) {
+                zip.putNextEntry(new ZipEntry(entry.getName()));
+                earlier.getInputStream(entry).transferTo(zip);
+                copied.add(numberOfEntry(entry.getName()));
             }
         }
-        if (returned > 0) {
-            Files.createDirectories(results.returnedCards().getParent());
-            Files.move(unfinished, results.returnedCards(), StandardCopyOption.REPLACE_EXISTING);
-            out.accept("written: %s, with the cards of %s of %s graded submissions, for %s".formatted(
-                    results.returnedCards(), returned, graded.size(), platform.get().feedbackPage().orElseThrow()));
-        }
+        return copied.size();
+    }
+
+    private static String numberOfEntry(String name) {
+        return name.replaceFirst("^card_(\\d+)_.*", "$1");
+    }
+
+    /// A submission has the name of an exported file, or `NAME_NUMBER` if it is loose files from Canvas.
+    private static String numberOfSubmission(String name) {
+        return ExportName.parse(FileNames.encode(name)).map(ExportName::number)
+                .orElse(name.substring(name.lastIndexOf('_') + 1));
     }
 
     /// The entries for one submission; none if its card is left out.
-    private Map<String, byte[]> feedback(Platform platform, Student work, List<Outcome> members) throws IOException {
+    private Map<String, byte[]> feedback(Optional<Platform> platform, Student work, List<Outcome> members)
+            throws IOException {
         if (list.matching.filter(matching -> !matching.isBeyondDoubt(work)).isPresent()) {
             return leaveOut(members, "it is not certain whose the submission is");
         }
-        Optional<ExportName> name = list.folder.exportName(work).filter(one -> one.platform().equals(platform));
+        Optional<ExportName> name = list.folder.exportName(work).filter(one -> platform.equals(Optional.of(one.platform())));
         if (name.isEmpty() || name.get().number().isEmpty()) {
             return leaveOut(members, "the submission's name lacks the platform's number");
         }
@@ -77,7 +111,7 @@ record ReturnedCards(ClassList list, ResultsFolder results, Consumer<String> out
         if (card.isEmpty()) {
             return card;
         }
-        Map<String, byte[]> files = platform.feedback(name.get(), work, card);
+        Map<String, byte[]> files = name.get().platform().feedback(name.get(), work, card);
         return !files.isEmpty() ? files
                 : leaveOut(members, "the student could not open the card under the name of any upload");
     }

@@ -41,7 +41,7 @@ record Table(char separator, List<String> headings, Row pointsPossible, List<Row
     /// Finds the separator and the headings, which a title may precede. They are the row with the most known headings,
     /// or in another language the first of the widest rows.
     static Optional<Table> find(CsvFile file) {
-        List<Table> tables = Stream.of(',', ';', '\t', '|').flatMap(separator -> {
+        List<Table> tables = CsvFile.SEPARATORS.stream().flatMap(separator -> {
             List<CsvRecord> records = file.records(separator);
             List<Row> rows = records.stream().filter(record -> !key(String.join("", record.getFields())).isEmpty())
                     .map(record -> new Row(record.getStartingLineNumber(), record.getFields())).toList();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,24 @@ record Upload(Gradebook gradebook, int column, Set<Integer> omitted, Path file, 
                 .map(plain -> new BigDecimal(plain).stripTrailingZeros());
     }
 
+    /// Whether the existing file differs from the roster only in the marks, and the roster has none for one of `scored`.
+    boolean awaitsImport(List<ClassList.Row> scored) throws IOException {
+        boolean lacksAMark = scored.stream().flatMap(row -> row.member().stream())
+                .anyMatch(member -> MarkCell.markIn(member.cell(column)).isEmpty());
+        if (!lacksAMark || !Files.exists(file)) {
+            return false;
+        }
+        return Arrays.equals(withoutMarks(Files.readAllBytes(file)), withoutMarks(rosterWith(Map.of())));
+    }
+
+    private byte[] withoutMarks(byte[] upload) {
+        return new CsvFile(upload).with(gradebook.table().separator(), column, Map.of(), Set.of(column));
+    }
+
+    private byte[] rosterWith(Map<Long, String> marks) {
+        return gradebook.file().with(gradebook.table().separator(), column, marks, omitted);
+    }
+
     /// Writes the file, and prints a line for each cell that held something other than its student's mark.
     void write(List<Outcome> outcomes, Consumer<String> out) throws IOException {
         Optional<Maximum> scale = Maximum.of(gradebook, column).filter(_ -> scales);
@@ -104,12 +123,12 @@ record Upload(Gradebook gradebook, int column, Set<Integer> omitted, Path file, 
             cell.replacement().ifPresent(mark -> changes.put(cell.outcome().row().member().orElseThrow().line(), mark));
             cell.explanation().ifPresent(out);
         }
-        if (cells.stream().anyMatch(cell -> cell.action() == Action.KEEP_ADJUSTED)) {
-            out.accept("If a kept number is not an adjustment, for example because the last upload was never imported, "
-                    + "empty its cell in the roster and run this again.");
+        if (cells.stream().anyMatch(cell -> cell.action() == Action.KEEP_ADJUSTED || cell.action() == Action.KEEP_EMPTY)) {
+            out.accept("If a kept cell should have the mark, for example because the last round's upload was never "
+                    + "imported, import this upload and then enter that mark on the platform.");
         }
         Files.createDirectories(file.getParent());
-        Files.write(file, gradebook.file().with(gradebook.table().separator(), column, changes, omitted));
+        Files.write(file, rosterWith(changes));
         List<MarkCell> marked = cells.stream().filter(MarkCell::hasTheMark).toList();
         Optional<Marks> example = marked.stream().map(cell -> cell.outcome().marks()).filter(Marks::exist).findFirst();
         out.accept("written: %s, with marks for %s of %s students in the column '%s'%s".formatted(file, marked.size(),

@@ -25,19 +25,21 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
 import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.BeforeTry;
-import net.jqwik.api.statistics.Statistics;
 import readis.report.ClassRun.Marks;
 import readis.report.Course.Person;
 import readis.report.Rounds.Result;
 
 /// The law of the upload, on random classes: every cell is the student's true mark or is unchanged, and every unchanged or
 /// replaced cell is explained in the output. Over several rounds, no adjusted mark and no absent student's card is lost.
+/// This is the short run; [ManyClassesProperties] is the long one.
+@PropertyDefaults(tries = 5)
 class ClassProperties {
 
-    private static final int ROUNDS = 4;
+    private static final int RUNS = 5;
 
     private Path root;
     private Instructor instructor;
@@ -69,7 +71,7 @@ class ClassProperties {
         });
     }
 
-    @Property(tries = 400)
+    @Property(tries = 30)
     void everyCellIsTheTrueMarkOrUnchangedAndExplained(@ForAll("exports") Export export, @ForAll boolean asksToScale)
             throws IOException {
         boolean scales = asksToScale && export.statesMaximum;
@@ -93,9 +95,6 @@ class ClassProperties {
         assertThat(instructor.lines().stream().filter(line -> line.startsWith("The roster's maximum is " + export.maximum)))
                 .hasSize(export.statesMaximum && export.maximum != Course.FULL_MARK ? 2 : 0);
         checkReturnedCards(export, person -> person.work().map(Course.Work::score));
-        Statistics.label("class").collect(export.obstacles.isEmpty() ? export.platform : "with obstacles");
-        Statistics.label("class").coverage(coverage -> Stream.of("Canvas", "Moodle", "Blackboard", "Brightspace", "folders",
-                "with obstacles").forEach(kind -> coverage.check(kind).count(count -> count > 3)));
     }
 
     private void checkCell(Export export, Person person, List<String> row, String cell, boolean scales) {
@@ -139,27 +138,33 @@ class ClassProperties {
         }
     }
 
-    @Property(tries = 150)
+    @Property(tries = 15)
     void laterRoundsLoseNoAdjustmentAndNoCard(@ForAll("seedsOfPlainExports") long seed) throws IOException {
-        Export export = new Export(seed);
+        playRuns(new Export(seed));
+    }
+
+    /// Returns the events that have occurred. The instructor often repeats a run, or skips the import.
+    Set<String> playRuns(Export export) throws IOException {
         Rounds model = new Rounds(export.course);
-        for (int round = 1; round <= ROUNDS; round++) {
-            model.collect(export.programmers());
+        for (int run = 1; run <= RUNS; run++) {
+            if (run > 1 && export.course.oneIn(4)) {
+                model.events.add("repeated");
+            } else {
+                model.collect(export.programmers());
+            }
             export.write(root, model.exported, model.cells);
-            if (round > 1 && export.course.oneIn(3)) {
+            if (run > 1 && export.course.oneIn(3)) {
                 runInVain(export, model);
             }
-            if (!playRound(export, model, round)) {
+            if (!playRun(export, model, run)) {
                 break;
             }
             instructor.regrades = true;
-            model.adjust();
+            if (export.course.oneIn(2)) {
+                model.adjust();
+            }
         }
-        Stream.of("adjusted and absent", "adjusted and present", "replaced", "kept", "filled", "not graded", "broken set-up",
-                "last round").forEach(event -> {
-                    Statistics.label(event).collect(model.events.contains(event));
-                    Statistics.label(event).coverage(coverage -> coverage.check(true).count(count -> count > 5));
-                });
+        return model.events;
     }
 
     /// The instructor first mistypes the column, and then has a broken set-up.
@@ -176,11 +181,11 @@ class ClassProperties {
     }
 
     /// Returns false if the export is too small to be matched.
-    private boolean playRound(Export export, Rounds model, int round) throws IOException {
+    private boolean playRun(Export export, Rounds model, int run) throws IOException {
         // The grader itself fails on the work that earns this score.
         int fatal = export.course.oneIn(5) ? Course.FULL_MARK : -1;
         instructor.grader = (student, card) -> {
-            Marks marks = Instructor.grade(student, card, "in round " + round);
+            Marks marks = Instructor.grade(student, card, "in run " + run);
             if (marks.score() == fatal) {
                 throw new IOException("the grader failed on " + student.name());
             }
@@ -192,15 +197,16 @@ class ClassProperties {
         }
         List<List<String>> upload = upload(export);
         Function<Person, Optional<Integer>> scores = person -> model.scoreInExport(person).filter(score -> score != fatal);
-        boolean isImported = !export.course.oneIn(4);
+        boolean isImported = export.course.oneIn(2);
+        model.beginRun();
         for (Person person : export.course.enrolled()) {
             String id = export.row(person).get(export.idColumn);
             String cell = upload.get(export.line(person)).get(export.markColumn);
-            String description = "%s in round %s%n%s%n%s".formatted(id, round, export, output());
+            String description = "%s in run %s%n%s%n%s".formatted(id, run, export, output());
             Optional<Integer> score = scores.apply(person);
-            model.checkCell(person, score, cell, description).ifPresent(word ->
+            score.ifPresent(points -> model.recordScore(person, points, run));
+            model.checkCell(person, score.isPresent(), cell, description).ifPresent(word ->
                     assertThat(instructor.says(word + " " + id, "")).as("%s: %s", word, description).isTrue());
-            score.ifPresent(points -> model.results.put(person, new Result(points, round)));
             if (model.results.containsKey(person)) {
                 checkCardAndRow(id, model.results.get(person), description);
                 model.events.add(score.equals(model.scoreInExport(person)) ? "graded" : "not graded");
@@ -209,21 +215,21 @@ class ClassProperties {
                 model.cells.put(person, cell.replace(',', '.'));
             }
         }
-        checkReturnedCards(export, scores);
-        model.events.add(round == ROUNDS ? "last round" : "round");
+        checkReturnedCards(export, model::scoreInRound);
+        model.events.add(run == RUNS ? "last run" : "run");
         return true;
     }
 
     private void checkCardAndRow(String id, Result result, String description) throws IOException {
         assertThat(instructor.card(id)).as(description).content(UTF_8)
-                .startsWith("score %s in round %s ".formatted(result.score(), result.round()));
+                .startsWith("score %s in run %s ".formatted(result.score(), result.run()));
         assertThat(records(instructor.sheet(), UTF_8, ',')).as(description)
                 .filteredOn(row -> row.getFirst().replaceFirst("^'", "").equals(id)).map(row -> row.get(1))
                 .containsExactly("" + result.score());
         assertThat(instructor.says("missing " + id, "")).as(description).isFalse();
     }
 
-    @Property(tries = 30)
+    @Property
     void aSecondRunOnTheUploadChangesNothing(@ForAll("exports") Export export) throws IOException {
         export.write(root);
         instructor.scales = export.statesMaximum;
@@ -234,7 +240,7 @@ class ClassProperties {
         assertThat(says("replaced ")).isFalse();
     }
 
-    @Property(tries = 30)
+    @Property
     void aBrokenSetUpLeavesNoUpload(@ForAll("exports") Export export) throws IOException {
         export.write(root);
         Assume.that(ClassFolder.students(root.resolve("class"), _ -> Map.of()).size() > 1);

@@ -130,7 +130,32 @@ class RegradeTest {
         instructor.grade(ROSTER.formatted(60, 40, ""), Map.of("ada/A.java", "", "bob/A.java", "", "cy/A.java", ""));
         assertThat(instructor.upload()).hasContent(ROSTER.formatted(0, 0, 0));
         assertThat(instructor.lines()).filteredOn(line -> line.startsWith("check")).singleElement().asString()
-                .startsWith("check ada: the score fell from 70 to 0.").contains("adjust the mark again");
+                .startsWith("check ada: the score fell from 70 to 0.").contains("same roster");
+
+        instructor.grader = (student, card) -> Instructor.grade(student, card, "");
+        instructor.grade(ROSTER.formatted(60, 40, ""), Map.of("ada/A.java", "70", "bob/A.java", "40", "cy/A.java", "5"));
+        assertThat(instructor.upload()).hasContent(ROSTER.formatted(60, 40, 5));
+    }
+
+    @Test
+    void aSheetThatASpreadsheetHasSavedIsRead() throws IOException {
+        String sheet = Files.readString(instructor.sheet()) + ",,,,,,,,\r\n";
+        for (char separator : List.of(';', '\t')) {
+            Files.writeString(instructor.sheet(), sheet.replace(',', separator).replaceFirst("40", "37,5"));
+            instructor.grade(ROSTER.formatted(60, 35, ""), Map.of("ada/A.java", "70"));
+            assertThat(instructor.upload()).hasContent(ROSTER.formatted(60, 35, ""));
+            assertThat(instructor.sheet()).content().contains("\"bob\",37.5,90,40,");
+        }
+    }
+
+    @Test
+    void anotherFileInThePlaceOfTheRoundStays() throws IOException {
+        for (String text : List.of("", "{}", "my notes")) {
+            Path file = Files.writeString(root.resolve("marks/round.json"), text);
+            instructor.regrades = !instructor.regrades;
+            assertRefused(ROSTER.formatted(70, 40, ""), "round.json is not as the grader wrote it");
+            assertThat(file).hasContent(text);
+        }
     }
 
     @Test
