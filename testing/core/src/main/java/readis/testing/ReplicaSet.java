@@ -1,6 +1,7 @@
 package readis.testing;
 
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -62,7 +63,7 @@ final class ReplicaSet {
 
     void failOver() {
         if (openSentinels().isEmpty() || openReplicas().isEmpty()) {
-            master.group().awaitReplicas();
+            awaitLeastPausedReplica();
             master.control().require("FAILOVER");
             hasFailedOver = true;
             await("no replica has taken over", () -> {
@@ -76,6 +77,13 @@ final class ReplicaSet {
             hasFailedOver = true;
             promote(port -> port != master.port());
         }
+    }
+
+    /// FAILOVER pauses writes until any one replica has caught up. If CLIENT PAUSE stalls them all, this throws with that
+    /// cause while the master still accepts writes.
+    private void awaitLeastPausedReplica() {
+        openReplicas().stream().min(Comparator.comparing(replica -> replica.server().remainingPause()))
+                .ifPresent(TestRedis::awaitMaster);
     }
 
     /// Undoes [#failOver], if there was one.

@@ -90,7 +90,7 @@ final class ServerGroup {
         nested.run();
     }
 
-    /// Waits until every connected replica has caught up with its master.
+    /// Waits until every connected replica has the writes that its master had before this call.
     void awaitReplicas() {
         if (servers.size() > 1) {
             servers.forEach(this::awaitMaster);
@@ -99,12 +99,15 @@ final class ServerGroup {
 
     /// A replica deletes expired keys only on its master's DEL. A disconnected replica has nothing to wait for.
     void awaitMaster(EmbeddedServer server) {
-        await(() -> whyBehind(server), () -> hasCaughtUp(server), Boolean::booleanValue);
+        // A fixed target, because a replica may never catch up with a master whose clients keep writing.
+        long target = offsetOfMaster(new ServerControl(server).replication());
+        await(() -> whyBehind(server), () -> hasCaughtUp(server, target), Boolean::booleanValue);
     }
 
-    private boolean hasCaughtUp(EmbeddedServer server) {
+    private boolean hasCaughtUp(EmbeddedServer server, long target) {
         Map<String, String> state = new ServerControl(server).replication();
-        if (!"up".equals(state.get("master_link_status")) || offset(state) >= offsetOfMaster(state)) {
+        // After a failover or a lost link, the target may be out of reach.
+        if (offset(state) >= target || offset(state) >= offsetOfMaster(state)) {
             return true;
         }
         if (server.remainingPause().compareTo(TIMEOUT) > 0 && postponesMaster(server)) {
@@ -145,7 +148,11 @@ final class ServerGroup {
         return result;
     }
 
+    /// Returns 0 unless `replica` is connected to a master in this group.
     private long offsetOfMaster(Map<String, String> replica) {
+        if (!"up".equals(replica.get("master_link_status"))) {
+            return 0;
+        }
         return Optional.ofNullable(byPort.get(Integer.valueOf(replica.get("master_port"))))
                 .map(master -> offset(new ServerControl(master).replication())).orElse(0L);
     }

@@ -51,6 +51,9 @@ public final class TestCluster implements AutoCloseable {
                 }
                 node.reset();
             }
+            if (replicas > 0) {
+                cluster.awaitReplicasListed(settings);
+            }
             return cluster;
         } catch (IOException | InterruptedException | RuntimeException failed) {
             Cleanup.after(failed, cluster::close);
@@ -78,6 +81,26 @@ public final class TestCluster implements AutoCloseable {
             shards.add(new ClusterFormation.Shard(nodes.get(master).server().port(), replicas));
         }
         return new ClusterFormation(shards, password, _ -> requireRunning());
+    }
+
+    /// Nodes learn of a replica only from its own heartbeats, so these are more frequent during the wait. CLUSTER SLOTS
+    /// omits a replica whose offset is 0; the FLUSHALL of a [#reset] must have raised it.
+    private void awaitReplicasListed(TestSettings settings) {
+        setPingInterval("1");
+        for (TestRedis node : nodes) {
+            ServerGroup.await("a node does not list all replicas", () -> countListedNodes(node) == nodes.size());
+        }
+        setPingInterval(settings.value("cluster-ping-interval").orElse("0"));
+    }
+
+    private void setPingInterval(String millis) {
+        nodes.forEach(node -> node.control().require("CONFIG", "SET", "cluster-ping-interval", millis));
+    }
+
+    /// A range in CLUSTER SLOTS is its first and last slot, followed by one entry per node.
+    private static long countListedNodes(TestRedis node) {
+        List<?> ranges = (List<?>) DirectClient.value(node.control().require("CLUSTER", "SLOTS"));
+        return ranges.stream().flatMap(range -> ((List<?>) range).stream().skip(2)).distinct().count();
     }
 
     /// Throws the error that ended a node. Over the network, that shows only as a lost connection.

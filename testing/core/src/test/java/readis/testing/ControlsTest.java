@@ -126,8 +126,23 @@ class ControlsTest {
             replica.call("CLIENT", "PAUSE", 60_000, "WRITE");
             assertThatThrownBy(() -> redis.call("SET", "k", "v"))
                     .hasMessageContainingAll("CLIENT PAUSE", String.valueOf(replica.port()));
+            assertThatThrownBy(redis.faults()::failOver).hasMessageContaining("CLIENT PAUSE");
+            assertServes(redis);
             redis.reset();
             assertThat(replica.call("DBSIZE")).isEqualTo(0L);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void theReplicaThatIsNotPausedTakesOver(int paused) {
+        try (TestRedis redis = TestRedis.builder().replicas(2).start()) {
+            redis.replicas().get(paused).call("CLIENT", "PAUSE", 60_000, "WRITE");
+            assertServes(redis);
+            redis.faults().failOver();
+            assertThat(redis.replicas().get(1 - paused).isMaster()).isTrue();
+            redis.reset();
+            assertServes(redis);
         }
     }
 

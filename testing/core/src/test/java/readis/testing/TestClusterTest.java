@@ -2,6 +2,7 @@ package readis.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static readis.build.Await.await;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,37 @@ class TestClusterTest {
         assertThatThrownBy(node::start).isInstanceOf(IllegalStateException.class);
         Files.delete(folder.resolve("dump.rdb"));
         node.start().close();
+    }
+
+    @Test
+    void everyNodeListsEveryReplicaFromTheStart() {
+        try (TestCluster cluster = TestRedis.builder().replicas(1).startCluster(3)) {
+            List<String> addresses = cluster.nodes().stream().map(node -> node.host() + ", " + node.port()).toList();
+            for (TestRedis node : cluster.nodes()) {
+                assertThat(node.call("CLUSTER", "NODES").toString().lines()).filteredOn(line -> line.contains("slave"))
+                        .hasSize(3);
+                assertThat(node.call("CLUSTER", "SLOTS").toString()).contains(addresses);
+                assertThat(node.call("CONFIG", "GET", "cluster-ping-interval"))
+                        .isEqualTo(Map.of("cluster-ping-interval", "0"));
+            }
+        }
+    }
+
+    @Test
+    void resetOutlastsAManualFailoverOnAFrozenClock() {
+        try (TestCluster cluster = TestRedis.builder().replicas(1).startCluster(1);
+                RawClient ofMaster = new RawClient(cluster.nodes().getFirst());
+                RawClient ofReplica = new RawClient(cluster.nodes().getLast())) {
+            cluster.freezeTime();
+            // The reset then jumps past the failover's deadline, which saves five seconds.
+            cluster.setTime(Instant.now().minusSeconds(10));
+            ofReplica.ask("CLIENT PAUSE 60000 WRITE");
+            ofMaster.ask("SET k v");
+            assertThat(ofReplica.ask("CLUSTER FAILOVER")).isEqualTo("+OK");
+            await(cluster.nodes().getFirst().server()::isPaused);
+            cluster.reset();
+            assertThat(cluster.call("SETNX", "k", "w")).isEqualTo(1L);
+        }
     }
 
     @Test

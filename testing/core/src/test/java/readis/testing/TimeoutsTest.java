@@ -117,6 +117,15 @@ class TimeoutsTest {
         }
     }
 
+    @Test
+    void waitAofNeedsNoTimeWithAppendfsyncAlways() {
+        startFrozen(TestRedis.builder().config("appendonly yes").config("appendfsync always"));
+        try (RawClient client = new RawClient(redis)) {
+            client.ask("SET k v");
+            assertThat(client.ask("WAITAOF 1 0 0")).isEqualTo("*2");
+        }
+    }
+
     /// The replica lacks a write and cannot get it.
     private void startWithStalledReplica() {
         startFrozen(TestRedis.builder().replicas(1));

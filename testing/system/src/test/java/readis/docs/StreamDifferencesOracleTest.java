@@ -1,10 +1,12 @@
 package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
+import readis.server.WireClient;
 
 /// The differences in streams, shown on both servers: a row that is no longer true fails.
 class StreamDifferencesOracleTest extends OnBothServers {
@@ -41,6 +43,24 @@ class StreamDifferencesOracleTest extends OnBothServers {
         differences.named("xread-plus");
         both("XADD a 1-1 f v", "XADD a 1-2 f v");
         answers("XREAD STREAMS a +", "ERR Invalid stream ID specified as stream command argument", "[[a, [[1-2, [f, v]]]]]");
+    }
+
+    @Test
+    void theSlowLogShowsTheIdOfAWokenRead() {
+        differences.named("xread-slowlog");
+        both("CONFIG SET slowlog-log-slower-than 0");
+        try (WireClient redisReader = oracle.connect(); WireClient readisReader = readis.connect()) {
+            assertThat(slowLogAfterWaking(redisReader, toRedis)).contains("[XREAD, BLOCK, 0, STREAMS, a, $]");
+            assertThat(slowLogAfterWaking(readisReader, toReadis)).contains("[XREAD, BLOCK, 0, STREAMS, a, 0-0]");
+        }
+    }
+
+    private static String slowLogAfterWaking(WireClient reader, WireClient writer) {
+        reader.send("XREAD BLOCK 0 STREAMS a $\r\n");
+        await(() -> shown(writer.call("INFO clients")).contains("blocked_clients:1"));
+        writer.call("XADD a 1-1 f v");
+        reader.reply();
+        return shown(writer.call("SLOWLOG GET"));
     }
 
     @Test
