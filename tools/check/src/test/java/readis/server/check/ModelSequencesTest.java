@@ -110,6 +110,36 @@ class ModelSequencesTest {
     }
 
     @Test
+    void waitersAreServedInOrderAfterTheWholeTransaction() {
+        Model model = new Model("a server", START);
+        assertThat(model.apply("6> BLPOP a 0")).containsExactly("-- client 6 waits in BLPOP a 0 --");
+        assertThat(model.apply("6> PING")).isEmpty();
+        List.of("5> BLPOP a 0", "MULTI", "RPUSH a x y z", "LPOP a").forEach(model::apply);
+        assertThat(model.apply("EXEC")).endsWith(
+                "-- client 6 receives --", "1) \"a\"", "2) \"y\"", "-- client 5 receives --", "1) \"a\"", "2) \"z\"");
+        assertThat(model.apply("TYPE a")).endsWith("none");
+    }
+
+    @Test
+    void aWriteThatLeavesACollectionAsItIsMayTriggerAWatch() {
+        Model model = new Model("a server", START);
+        List.of("RPUSH a x", "ZADD b 1 x", "WATCH a b").forEach(model::apply);
+        assertThat(model.apply("2> LPOP a 0")).isEmpty();
+        assertThat(model.apply("2> ZADD b 1 x")).isEmpty();
+        assertThat(model.apply("2> ZADD b 2 x")).endsWith("(integer) 0");
+    }
+
+    @Test
+    void onlyAMissingPrerequisiteSkipsASequence() throws IOException {
+        List<Step> steps = Step.parse(List.of("-- define --", START, ConditionalSteps.PREREQUISITES, "FLUSHDB",
+                "-- compare a random sequence with the model of a server --", "1 time PING"));
+        for (int failed : List.of(0, 1, 2)) {
+            ModelSequences sequences = new ModelSequences(_ -> Optional.of(failure(failed, "")), Duration.ZERO, _ -> "");
+            assertThat(sequences.check(steps, new Random(seed)).isEmpty()).isEqualTo(failed == 1);
+        }
+    }
+
+    @Test
     void aTemplateCanRepeatWhatItHasDrawn() {
         assertThat(new Templates(List.of("<key> a|b"), new Random(seed)).draw(List.of("50 times <key>-<that key>|c")))
                 .hasSize(50).containsOnly("a-a", "b-b", "c");
