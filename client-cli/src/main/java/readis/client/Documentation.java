@@ -1,6 +1,7 @@
 package readis.client;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -11,18 +12,30 @@ import readis.protocol.Request;
 final class Documentation implements Supplier<CommandDocs> {
 
     private final Dialogue dialogue;
+    private final BooleanSupplier mayAsk;
     private Optional<CommandDocs> docs = Optional.empty();
 
     Documentation(Dialogue dialogue) {
+        this(dialogue, () -> dialogue.isConnected() && !dialogue.isInTransaction());
+    }
+
+    /// @param mayAsk whether a request may be sent now
+    Documentation(Dialogue dialogue, BooleanSupplier mayAsk) {
         this.dialogue = dialogue;
+        this.mayAsk = mayAsk;
     }
 
     /// The documentation, or none as long as it cannot be had.
     @Override
     public CommandDocs get() {
-        if (docs.isEmpty() && dialogue.isConnected() && !dialogue.isInTransaction()) {
+        if (docs.isEmpty() && mayAsk.getAsBoolean()) {
             docs = dialogue.ask(Request.of("COMMAND", "DOCS")).map(CommandDocs::of);
         }
+        return known();
+    }
+
+    /// The documentation that has been fetched so far.
+    CommandDocs known() {
         return docs.orElse(CommandDocs.NONE);
     }
 

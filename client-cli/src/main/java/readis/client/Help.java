@@ -16,6 +16,10 @@ record Help(CommandDocs docs, boolean coloured) {
                   "help <tab>" to get a list of possible help topics
                   "quit" to exit
             """;
+    private static final String XRAY = """
+            To see each step that the server takes for a command, put XRAY before it:
+                  "XRAY SET greeting hello"
+            """;
     private static final String BOLD = "1";
     private static final String GREY = "90";
     private static final String YELLOW = "33";
@@ -24,7 +28,7 @@ record Help(CommandDocs docs, boolean coloured) {
     /// topics give an empty line.
     String about(List<String> topic) {
         if (topic.isEmpty()) {
-            return OVERVIEW;
+            return docs.commands().containsKey("XRAY") ? OVERVIEW + XRAY : OVERVIEW;
         }
         StringBuilder text = new StringBuilder();
         if (topic.getFirst().startsWith("@")) {

@@ -20,6 +20,9 @@ record Hints(CommandDocs docs) {
     }
 
     private String hint(TypedLine typed) {
+        if (isTraced(typed) && typed.allWords().size() > 1) {
+            return hint(traced(typed));
+        }
         Optional<CommandDoc> doc = docs.find(typed.allWords());
         if (doc.isEmpty()) {
             return "";
@@ -47,6 +50,9 @@ record Hints(CommandDocs docs) {
         if (words.isEmpty()) {
             return Stream.concat(docs.commands().keySet().stream(), Stream.of("HELP")).toList();
         }
+        if (isTraced(typed)) {
+            return words.size() == 1 ? List.copyOf(docs.commands().keySet()) : offers(traced(typed));
+        }
         if (words.getFirst().equalsIgnoreCase("help")) {
             return words.size() == 1 ? helpTopics() : words.size() == 2 ? subcommands(words.subList(1, 2)) : List.of();
         }
@@ -54,6 +60,15 @@ record Hints(CommandDocs docs) {
             return subcommands(words);
         }
         return docs.find(words).flatMap(doc -> expectation(doc, words)).map(Expectation::tokens).orElse(List.of());
+    }
+
+    /// XRAY's arguments are a command with a syntax of its own.
+    private boolean isTraced(TypedLine typed) {
+        return docs.find(typed.words()).filter(doc -> doc.name().equals("XRAY")).isPresent();
+    }
+
+    private static TypedLine traced(TypedLine typed) {
+        return new TypedLine(typed.words().subList(1, typed.words().size()), typed.unfinished());
     }
 
     private List<String> helpTopics() {

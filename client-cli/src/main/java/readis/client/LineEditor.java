@@ -58,7 +58,9 @@ final class LineEditor {
 
     /// The next line, or empty when the person leaves: by Ctrl-D, or by Ctrl-C on an empty line. What was pasted is one line
     /// with line ends in it.
-    Optional<String> read(String prompt) {
+    ///
+    /// @throws UserInterruptException for Ctrl-C on an empty line, if `isCancellable`
+    Optional<String> read(String prompt, boolean isCancellable) {
         promptLength = prompt.length();
         boolean isWarned = !asksBeforeLeaving;
         while (true) {
@@ -68,6 +70,9 @@ final class LineEditor {
                 return Optional.empty();
             } catch (UserInterruptException interrupt) {
                 boolean isEmpty = interrupt.getPartialLine().isBlank();
+                if (isEmpty && isCancellable) {
+                    throw interrupt;
+                }
                 if (isEmpty && isWarned) {
                     return Optional.empty();
                 }
@@ -77,6 +82,11 @@ final class LineEditor {
                 isWarned = isEmpty || !asksBeforeLeaving;
             }
         }
+    }
+
+    /// Prints `lines` above the line that is being typed. May be called from any thread.
+    void printAbove(String lines) {
+        reader.printAbove(lines);
     }
 
     private static void offer(Hints hints, ParsedLine line, List<Candidate> candidates) {
@@ -132,7 +142,7 @@ final class LineEditor {
             AttributedString shown = new AttributedString(line);
             int room = reader.getTerminal().getColumns() - promptLength.getAsInt() - shown.columnLength() - 1;
             String hint = hints.get().hint(line.substring(line.lastIndexOf('\n') + 1));
-            reader.setTailTip(room <= 0 ? "" : hint.substring(0, Math.min(hint.length(), room)));
+            reader.setTailTip(HintWidth.fit(hint, room));
             return shown;
         }
     }

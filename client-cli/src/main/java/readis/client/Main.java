@@ -99,15 +99,14 @@ public final class Main {
         Optional<String> script = arguments.value("--eval");
         boolean hasCommand = script.isPresent() || !arguments.command().isEmpty();
         boolean isRepl = !hasCommand && StandardStream.INPUT.isTerminal() && StandardStream.OUTPUT.isTerminal();
-        News news = new News(form, showsTerminalOutput(), isRepl, screen);
+        if (isRepl) {
+            return runRepl(arguments, connector);
+        }
+        News news = new News(form, showsTerminalOutput(), false, screen);
         try (Dialogue dialogue = new Dialogue(arguments.target(), connector::open, news, arguments.has("-c"))) {
             Documentation documentation = new Documentation(dialogue);
             Shell shell = new Shell(dialogue, form, screen, documentation, System::nanoTime);
             boolean connected = dialogue.connect();
-            if (isRepl) {
-                Repl.run(dialogue, shell, documentation, arguments.has("--stops-server"));
-                return 0;
-            }
             if (!hasCommand) {
                 return runLines(shell, repetition.interval());
             }
@@ -118,6 +117,15 @@ public final class Main {
             Request request = script.isPresent() ? EvalMode.request(script.get(), arguments.command())
                     : arguments.request(input);
             return shell.runOnce(request, repetition, arguments.has("-e"));
+        }
+    }
+
+    private int runRepl(Arguments arguments, Session.Connector connector) throws IOException {
+        try (ReplSession session = new ReplSession(arguments.target(), connector::open, arguments.has("-c"), form(arguments),
+                screen, System::nanoTime)) {
+            session.connect();
+            Repl.run(session, arguments.has("--stops-server"));
+            return 0;
         }
     }
 

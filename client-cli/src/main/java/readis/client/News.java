@@ -25,8 +25,12 @@ final class News implements Dialogue.Listener {
     @Override
     public void pushed(Reply push) {
         if (atTerminal) {
-            screen.show(invalidation(push).map(Bytes::of).orElseGet(() -> form.format(push)));
+            screen.show(format(push));
         }
+    }
+
+    Bytes format(Reply push) {
+        return invalidation(push).map(Bytes::of).orElseGet(() -> form.format(push));
     }
 
     /// Client tracking reports which keys changed; redis-cli gives that a line of its own.

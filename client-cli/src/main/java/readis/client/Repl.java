@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.InfoCmp;
-import readis.protocol.Bytes;
 
 /// The loop of a person at a terminal: read a line, carry it out, show the answer, again.
 ///
@@ -28,8 +28,7 @@ final class Repl {
     /// Talks with the person at the terminal of this process until they leave.
     ///
     /// @param stopsServer whether the server ends when they leave
-    static void run(Dialogue dialogue, Shell shell, Documentation documentation, boolean stopsServer)
-            throws IOException {
+    static void run(ReplSession session, boolean stopsServer) throws IOException {
         // In JLine 4.5.0 one Ctrl-C is otherwise told twice, as a key and as a signal, and ends two lines.
         System.setProperty(TerminalBuilder.PROP_SOFTWARE_SIGNALS, "false");
         try (Terminal terminal = TerminalBuilder.builder().system(true).type(terminalType()).encoding(StandardCharsets.UTF_8)
@@ -38,8 +37,8 @@ final class Repl {
             if (terminal.getColumns() == 0) {
                 terminal.setSize(Size.of(80, 24));
             }
-            LineEditor editor = editor(terminal, historyFile(System.getenv()), documentation, stopsServer);
-            run(terminal, editor, dialogue, shell);
+            LineEditor editor = editor(terminal, historyFile(System.getenv()), session, stopsServer);
+            run(terminal, editor, session);
         }
     }
 
@@ -58,34 +57,46 @@ final class Repl {
     }
 
     /// Talks with the person at `terminal` until they leave.
-    static void run(Terminal terminal, LineEditor editor, Dialogue dialogue, Shell shell) {
-        terminal.handle(Signal.INT, _ -> dialogue.interrupt());
+    static void run(Terminal terminal, LineEditor editor, ReplSession session) {
+        terminal.handle(Signal.INT, _ -> session.interrupt());
         boolean staying = true;
         while (staying) {
-            Optional<String> line = editor.read(dialogue.prompt());
-            staying = line.isPresent() && runLines(line.get(), terminal, dialogue, shell);
+            Optional<String> line = read(editor, session);
+            staying = line.isPresent() && runLines(line.get(), terminal, session);
+        }
+    }
+
+    /// Reads a line while messages are printed above it. A subscriber's Ctrl-C ends the subscriptions, not the REPL.
+    private static Optional<String> read(LineEditor editor, ReplSession session) {
+        String prompt = session.nextPrompt();
+        boolean isSubscribed = session.isSubscribed();
+        try {
+            return session.printingMessages(editor::printAbove, () -> editor.read(prompt, isSubscribed));
+        } catch (UserInterruptException unsubscribe) {
+            session.connect();
+            return Optional.of("");
         }
     }
 
     /// Carries out the lines of `typed` one after the other; false when one of them asked to leave.
-    private static boolean runLines(String typed, Terminal terminal, Dialogue dialogue, Shell shell) {
+    private static boolean runLines(String typed, Terminal terminal, ReplSession session) {
         List<String> lines = typed.lines().filter(line -> !line.isBlank()).toList();
         boolean staying = true;
         boolean isInterrupted = false;
         for (int i = 0; i < lines.size() && staying && !isInterrupted; i++) {
             if (lines.size() > 1) {
-                terminal.writer().println(dialogue.prompt() + lines.get(i));
+                terminal.writer().println(session.nextPrompt() + lines.get(i));
                 terminal.flush();
             }
-            staying = shell.run(Bytes.of(lines.get(i)));
-            isInterrupted = dialogue.wasInterrupted();
+            staying = session.run(lines.get(i));
+            isInterrupted = session.wasInterrupted();
         }
         return staying;
     }
 
-    static LineEditor editor(Terminal terminal, Optional<Path> history, Documentation documentation, boolean stopsServer) {
+    static LineEditor editor(Terminal terminal, Optional<Path> history, ReplSession session, boolean stopsServer) {
         boolean isShared = history.filter(file -> isShared(file, System.getenv())).isPresent();
-        return new LineEditor(terminal, () -> new Hints(documentation.get()), history, isShared, stopsServer);
+        return new LineEditor(terminal, session::hints, history, isShared, stopsServer);
     }
 
     /// Whether `file` is the history of redis-cli.

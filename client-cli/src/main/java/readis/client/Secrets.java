@@ -42,6 +42,7 @@ final class Secrets {
             case "hello" -> rest.contains("auth");
             case "migrate" -> rest.contains("auth") || rest.contains("auth2");
             case "sentinel" -> rest.contains("auth-pass") || rest.contains("sentinel-pass");
+            case "xray" -> mayBeIn(rest);
             default -> isRepetition(words.getFirst()) && mayBeIn(rest);
         };
     }

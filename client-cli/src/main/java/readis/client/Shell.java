@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import readis.protocol.Bytes;
 import readis.protocol.InlineWords;
 import readis.protocol.Integers;
@@ -24,16 +25,24 @@ final class Shell {
     private final Screen screen;
     private final Documentation documentation;
     private final LongSupplier nanoTime;
+    private final Predicate<Request> startsStream;
     private boolean hasLostStream;
 
     /// @param form how replies look; times are told only in the form for people
     /// @param nanoTime a clock in nanoseconds from any origin
     Shell(Dialogue dialogue, ReplyFormatter form, Screen screen, Documentation documentation, LongSupplier nanoTime) {
+        this(dialogue, form, screen, documentation, nanoTime, Shell::isStream);
+    }
+
+    /// @param startsStream the requests after which replies are printed until the connection ends
+    Shell(Dialogue dialogue, ReplyFormatter form, Screen screen, Documentation documentation, LongSupplier nanoTime,
+            Predicate<Request> startsStream) {
         this.dialogue = dialogue;
         this.form = form;
         this.screen = screen;
         this.documentation = documentation;
         this.nanoTime = nanoTime;
+        this.startsStream = startsStream;
     }
 
     /// Whether the connection ended during a SUBSCRIBE or MONITOR, so that messages were missed.
@@ -110,7 +119,7 @@ final class Shell {
     }
 
     private boolean perform(Request request) {
-        if (isStream(request)) {
+        if (startsStream.test(request)) {
             stream(request);
             return !hasLostStream;
         }
@@ -150,7 +159,7 @@ final class Shell {
 
     /// Passes every reply to `output`; false if the connection was lost.
     private boolean exchange(Request request, Consumer<Reply> output) {
-        if (isStream(request)) {
+        if (startsStream.test(request)) {
             dialogue.listen(request, output);
             return dialogue.isConnected();
         }

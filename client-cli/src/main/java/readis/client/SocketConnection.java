@@ -27,6 +27,7 @@ final class SocketConnection implements Connection {
     private final RespClient.Input input;
     private final GatheringByteChannel output;
     private final RespClient client;
+    private int lastReadSize;
 
     private SocketConnection(SocketChannel channel) {
         this(channel, channel::read, channel);
@@ -37,7 +38,7 @@ final class SocketConnection implements Connection {
         this.channel = channel;
         this.input = input;
         this.output = output;
-        this.client = new RespClient(input, pending -> pending.writeTo(output));
+        this.client = new RespClient(this::read, pending -> pending.writeTo(output));
     }
 
     /// Connects to `address`.
@@ -100,7 +101,8 @@ final class SocketConnection implements Connection {
 
     /// Waits for bytes that are not RESP, after all replies were received. Returns their number, or -1 at the end.
     int read(ByteBuffer buffer) throws IOException {
-        return input.read(buffer);
+        lastReadSize = input.read(buffer);
+        return lastReadSize;
     }
 
     @Override
@@ -112,7 +114,12 @@ final class SocketConnection implements Connection {
     public Optional<Reply> poll() throws IOException {
         channel.configureBlocking(false);
         try {
-            return client.poll();
+            // A long message takes several reads.
+            Optional<Reply> reply = client.poll();
+            while (reply.isEmpty() && lastReadSize > 0) {
+                reply = client.poll();
+            }
+            return reply;
         } finally {
             channel.configureBlocking(true);
         }

@@ -13,6 +13,7 @@
 /// 6. `CommandDocs` is what the server says of its commands, `Expectation` what a syntax still expects after some
 ///    words, `Hints` what to offer to a person who types, `Help` what HELP answers.
 /// 7. `LineEditor` and `Repl` are the keyboard and the loop; JLine does the work. `Secrets` says what to forget.
+///    `ReplSession` is the rest of the REPL, and its `ReplConnection` separates messages from replies.
 /// 8. A `Mode` runs instead of a command: `ScanMode`, `BigKeysMode`, `PipeMode`, `RdbMode`.
 /// 9. [Main] puts them together.
 ///
@@ -25,11 +26,14 @@
 /// - **CLI-4** The prompt names the database and the transaction that the server has for this connection.
 /// - **CLI-5** No line that can hold a password reaches the history.
 /// - **CLI-6** A request is sent at most once, whenever the connection breaks.
+/// - **CLI-7** The REPL sends no request of its own in a transaction, while subscribed, or after a command that
+///   applies to the next one.
 ///
 /// ## Threads and time
 ///
 /// One thread does everything. Only a Ctrl-C while a command runs comes on another, and does no more than close the
-/// connection. The clock, which tells how long a slow reply took, is handed to `Shell`. `PipeMode` alone starts threads.
+/// connection. The clock, which tells how long a slow reply took, is handed to `Shell`. `PipeMode` starts threads, and
+/// `MessageWatcher` borrows the connection on one while a line is typed.
 ///
 /// ## What is not here
 ///

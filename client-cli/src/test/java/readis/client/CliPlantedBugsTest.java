@@ -86,4 +86,11 @@ class CliPlantedBugsTest {
                 .replace("reply = askHere(request);", "reply = askHere(request).or(() -> askHere(request));")
                 .assertCaughtBy(DialogueProperties.class, "aRequestIsSentAtMostOnce");
     }
+
+    @Test
+    @Rejects("CLI-7")
+    void aQueryUsesUpAsking() {
+        PlantedBug.in(ReplSession.class).replace("!open.mayHaveOneShotFlag()", "true")
+                .assertCaughtBy(ReplSessionProperties.class, "noOwnRequestFollowsACommandThatAffectsTheNext");
+    }
 }

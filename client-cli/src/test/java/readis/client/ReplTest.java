@@ -204,7 +204,7 @@ class ReplTest {
         return heard().stream().filter(request -> !request.equals("COMMAND DOCS")).toList();
     }
 
-    /// But for what the prompt asks each time.
+    /// But for what the prompt asks on a new connection.
     private List<String> heard() {
         return server.heard().stream().filter(request -> !request.equals("INFO replication")).toList();
     }
@@ -230,14 +230,12 @@ class ReplTest {
         }
 
         private void converse(boolean stopsServer) {
-            try (Dialogue dialogue = new Dialogue(Target.DEFAULT, server, new ScriptedServer.Silence())) {
-                dialogue.connect();
-                Documentation documentation = new Documentation(dialogue);
-                Shell shell = new Shell(dialogue, ReplyFormatter.TERMINAL,
-                        new Screen(new PrintStream(terminal.output()), System.err), documentation, () -> 0);
+            try (ReplSession session = new ReplSession(Target.DEFAULT, server, false, ReplyFormatter.TERMINAL,
+                    new Screen(new PrintStream(terminal.output()), System.err), () -> 0)) {
+                session.connect();
                 Optional<Path> history = Optional.of(folder.resolve(historyName));
-                LineEditor editor = Repl.editor(terminal, history, documentation, stopsServer);
-                Repl.run(terminal, editor, dialogue, shell);
+                LineEditor editor = Repl.editor(terminal, history, session, stopsServer);
+                Repl.run(terminal, editor, session);
             }
         }
 

@@ -41,7 +41,7 @@ class SecretsProperties {
                 "CONFIG SET port 1 masterauth hunter2",
                 "MIGRATE h 1 k 0 9 AUTH hunter2", "MIGRATE h 1 k 0 9 AUTH2 alice hunter2", "\"AUTH\" hunter2",
                 "'auth' hunter2", "AUTH \"hunter2", "AUTH");
-        return Combinators.combine(Arbitraries.of("", " ", "2 ", "2  "), commands, Arbitraries.of(true, false))
+        return Combinators.combine(Arbitraries.of("", " ", "2 ", "2  ", "XRAY "), commands, Arbitraries.of(true, false))
                 .as((before, command, small) -> before + (small ? command.toLowerCase(Locale.ROOT) : command));
     }
 }

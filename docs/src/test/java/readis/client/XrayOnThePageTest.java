@@ -6,10 +6,13 @@ import static readis.build.Await.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import readis.protocol.Reply;
 import readis.server.TestServer;
 import readis.server.WireClient;
@@ -33,6 +36,19 @@ class XrayOnThePageTest {
             });
         }
         assertThat(withoutChance(screen.toString())).isEqualTo(withoutChance(page.group(1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"../README.md", "00-first-hour.md"})
+    void anExcerptIsPartOfWhatTheReplShows(String file) throws IOException {
+        Matcher page = SHOWN.matcher(Files.readString(Path.of(file)));
+        assertThat(page.find()).isTrue();
+        List<String> lines = withoutChance(page.group(1)).lines().toList();
+        try (TestServer server = TestServer.start("--enable-xray-command", "local");
+                ReplUser user = ReplUser.at(server.port())) {
+            String shown = withoutChance(user.call(lines.getFirst().substring("> ".length())));
+            assertThat(shown.lines()).containsSubsequence(lines.subList(1, lines.size()));
+        }
     }
 
     private static String withoutChance(String text) {

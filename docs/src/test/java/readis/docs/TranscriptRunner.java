@@ -32,6 +32,11 @@ final class TranscriptRunner {
     /// Talks to Readis, whose clock is turned by hand. Where it is turned the housekeeping rests, unless a client waits for
     /// its messages: otherwise it would be chance whether it finds an expired key before the next line does.
     static void runOnReadis(Transcript transcript) {
+        withReadis(transcript, server -> run(transcript, "Readis", server::connect, server.clock()::advance));
+    }
+
+    /// Runs `test` on a new server that is set up for `transcript`.
+    static void withReadis(Transcript transcript, Consumer<TestServer> test) {
         boolean rests = transcript.turnsTheClock()
                 && transcript.steps().stream().noneMatch(Transcript.Step.Hear.class::isInstance);
         try (TestServer server = TestServer.start("--enable-debug-command", rests ? "yes" : "no")) {
@@ -40,7 +45,7 @@ final class TranscriptRunner {
                     client.call("DEBUG PAUSE-CRON 1");
                 }
             }
-            run(transcript, "Readis", server::connect, server.clock()::advance);
+            test.accept(server);
         }
     }
 
@@ -91,7 +96,7 @@ final class TranscriptRunner {
     }
 
     /// Until the server knows of so many clients who wait: what another client says next comes after their requests.
-    private static void awaitBlocked(int count, Supplier<WireClient> door) {
+    static void awaitBlocked(int count, Supplier<WireClient> door) {
         try (WireClient onlooker = door.get()) {
             Pattern blocked = Pattern.compile("blocked_clients:" + count + "\\b");
             await(() -> count + " clients are blocked", () -> blocked.matcher(shown(onlooker.call("INFO clients"))).find());

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /// Every conversation that the book, the READMEs and the golden files show: held with Readis and, where no clock is
 /// turned in it, with a real redis-server. Those of the stages are held by `StagesTest`.
+/// Each is also typed into the REPL.
 @Tag("oracle")
 class TranscriptsTest {
 
@@ -30,6 +31,7 @@ class TranscriptsTest {
     private static DynamicTest test(Transcript transcript) {
         return DynamicTest.dynamicTest(transcript.place(), () -> {
             TranscriptRunner.runOnReadis(transcript);
+            ReplTranscriptRunner.run(transcript);
             TranscriptRunner.runOnOracle(transcript);
         });
     }

@@ -82,6 +82,8 @@ final class Dialogue implements Closeable {
 
     /// What to show before the next command. The server is asked whether it is a replica, whose answers may be old; but not
     /// inside a transaction, where the question would be queued.
+    ///
+    /// Kept for exercise 14a. The REPL does not call it, because the question can change the next reply (law CLI-7).
     String prompt() {
         if (!isConnected()) {
             return Prompt.NOT_CONNECTED;

@@ -1,0 +1,30 @@
+package readis.client;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import readis.laws.PlantedBug;
+
+/// Bugs in the real source that the comparison with a bare connection must catch.
+@Tag("ci")
+class ReplPlantedBugsTest {
+
+    private static final String PROPERTY = "theReplShowsWhatABareConnectionReceives";
+
+    @Test
+    void theRoleIsQueriedBeforeEveryPrompt() {
+        PlantedBug.in(ReplSession.class).replace("maySendOwnRequest() && connection().orElseThrow().isRoleQueryDue()",
+                "!dialogue.isInTransaction()").assertCaughtBy(ReplProperties.class, PROPERTY);
+    }
+
+    @Test
+    void onlyOneConfirmationIsRead() {
+        PlantedBug.in(Subscriptions.class).replace("? request.size() - 1", "? 1")
+                .assertCaughtBy(ReplProperties.class, PROPERTY);
+    }
+
+    @Test
+    void aSubscriptionInsideATransactionIsMissed() {
+        PlantedBug.in(ReplConnection.class).replace("subscriptions.update(result);", "")
+                .assertCaughtBy(ReplProperties.class, PROPERTY);
+    }
+}
