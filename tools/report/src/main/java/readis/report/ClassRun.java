@@ -72,7 +72,8 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
         if (list.earlier.isPresent() && list.matching.isPresent()) {
             println(list.round.isNew()
                     ? "This run begins a new round. If the last round's files in upload/ are not imported yet, stop now."
-                    : "The roster is the same as in the last run, so this run amends that round.");
+                    : "The roster is the same as in the last run, so this run amends that round. "
+                            + "If you have imported its upload, use a fresh roster instead.");
         }
         list.matching.ifPresent(matching -> println(matching.summary()));
         list.upload.flatMap(Upload::warning).ifPresent(this::println);
@@ -104,7 +105,7 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
     /// Writes the results, and returns false if the set-up is suspect.
     private boolean conclude(ClassList list, List<Outcome> outcomes, ResultsFolder folder) throws IOException {
         CommonCause common = CommonCause.of(submissions(outcomes));
-        if (list.upload.isPresent()) {
+        if (list.upload.isPresent() && list.round.isNew()) {
             Files.deleteIfExists(list.upload.get().file());
         }
         // If such zeros became the earlier scores, the next run would replace every adjusted mark.

@@ -123,9 +123,13 @@ record Upload(Gradebook gradebook, int column, Set<Integer> omitted, Path file, 
             cell.replacement().ifPresent(mark -> changes.put(cell.outcome().row().member().orElseThrow().line(), mark));
             cell.explanation().ifPresent(out);
         }
-        if (cells.stream().anyMatch(cell -> cell.action() == Action.KEEP_ADJUSTED || cell.action() == Action.KEEP_EMPTY)) {
-            out.accept("If a kept cell should have the mark, for example because the last round's upload was never "
-                    + "imported, import this upload and then enter that mark on the platform.");
+        if (cells.stream().anyMatch(cell -> cell.action() == Action.KEEP_ADJUSTED)) {
+            out.accept("If a kept number is not an adjustment, for example because the last round's upload was never "
+                    + "imported, import this upload and then enter the mark on the platform.");
+        }
+        if (cells.stream().anyMatch(cell -> cell.action() == Action.KEEP_EMPTY)) {
+            out.accept("If a kept cell is empty because the last round's upload was never imported, regrade the whole "
+                    + "class's export with the same roster.");
         }
         Files.createDirectories(file.getParent());
         Files.write(file, rosterWith(changes));

@@ -175,8 +175,13 @@ class ClassProperties {
         if (model.exported.size() > 1) {
             model.events.add("broken set-up");
             instructor.grader = ClassProperties::failToCompile;
+            byte[] upload = Files.readAllBytes(instructor.upload());
             assertThat(run(export)).isFalse();
-            assertThat(instructor.upload()).doesNotExist();
+            if (model.hasScoresToAmend()) {
+                assertThat(instructor.upload()).hasBinaryContent(upload);
+            } else {
+                assertThat(instructor.upload()).doesNotExist();
+            }
         }
     }
 

@@ -64,6 +64,23 @@ class RoundTest {
     }
 
     @Test
+    void aSuspectRunKeepsTheUploadOfItsRound() throws IOException {
+        instructor.grader = (_, _) -> new ClassRun.Marks(List.of(0), 90, "compile error", List.of("no _ in Java 17"));
+        assertThat(instructor.grade(FIRST, Map.of(BENS_FILE, "", "Participant 3/A.java", ""))).isFalse();
+        assertThat(instructor.upload()).hasContent(WORKSHEET.formatted("Submitted", 50, 10, ""));
+        assertThat(instructor.returnedCards()).containsOnlyKeys(ADAS_CARD, BENS_CARD);
+    }
+
+    @Test
+    void theWholeExportMakesUpForASkippedImport() throws IOException {
+        String fresh = WORKSHEET.formatted("Late", "", "", "");
+        instructor.grade(fresh, Map.of(ADAS_FILE, "60"));
+        assertThat(instructor.says("If a kept cell is empty", "whole class's export")).isTrue();
+        instructor.grade(fresh, Map.of(ADAS_FILE, "60", BENS_FILE, "10"));
+        assertThat(instructor.upload()).hasContent(WORKSHEET.formatted("Late", 60, 10, ""));
+    }
+
+    @Test
     void anOutdatedCardLeavesTheZip() throws IOException {
         instructor.grade(FIRST, Map.of("Participant 2/A.java", "90"));
         assertThat(instructor.returnedCards()).containsOnlyKeys(ADAS_CARD);
