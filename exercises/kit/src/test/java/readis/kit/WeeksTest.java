@@ -45,6 +45,11 @@ class WeeksTest {
     }
 
     @Test
+    void anotherTableMayBeginWithNumbers() {
+        assertThat(weeks("| 1 | 5 October | room 12 |\n\n## Ours\n| 1 | grade 01a | 100 |").rows()).hasSize(1);
+    }
+
+    @Test
     void aWordOfItsHeadingChoosesASyllabus() {
         Weeks weeks = weeks("## Spring\n| 1 | grade 01a | 100 |\n## The Autumn term\n| 2 | grade 02a | 100 |");
         assertThat(weeks.of(WeekName.parse("autumn-2", ""))).extracting(Row::name).containsExactly("02a");
