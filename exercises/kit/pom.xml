@@ -13,7 +13,7 @@
   <description>Makes the exercises' starters from the reference, and grades what students make of them.</description>
 
   <!-- All that an exercise needs to compile, to run its tests and to start the whole server: an exercise depends on the kit,
-       and on nothing else. -->
+       and on nothing else. The test jars have the scope "runtime", because "mvn compile" does not build them. -->
   <dependencies>
     <dependency>
       <groupId>readis</groupId>
@@ -39,81 +39,97 @@
       <groupId>readis</groupId>
       <artifactId>scripting</artifactId>
       <type>test-jar</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>protocol</artifactId>
       <type>test-jar</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>storage-fixtures</artifactId>
       <type>pom</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>expiration</artifactId>
       <type>test-jar</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>transactions</artifactId>
       <type>test-jar</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>pubsub</artifactId>
       <type>test-jar</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>observability</artifactId>
       <type>test-jar</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>security</artifactId>
       <type>test-jar</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>persistence-disk</artifactId>
       <type>test-jar</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>persistence-rdb</artifactId>
       <type>test-jar</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>persistence-snapshot</artifactId>
       <type>test-jar</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>persistence-aof</artifactId>
       <type>test-jar</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>replication</artifactId>
       <type>test-jar</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>sentinel</artifactId>
       <type>test-jar</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>cluster</artifactId>
       <type>test-jar</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
       <artifactId>server</artifactId>
       <type>test-jar</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>readis</groupId>
