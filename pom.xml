@@ -122,9 +122,8 @@
     <test.profile>quick</test.profile>
     <excluded.tags>long | ci</excluded.tags>
     <excluded.classes>**/*OracleProperties.java</excluded.classes>
-    <!-- A module that runs no tests fails the build, unless tests are selected by name (below). -->
+    <!-- A module that runs no tests fails the build, unless tests are selected by name: see testing/summary. -->
     <failIfNoTests>true</failIfNoTests>
-    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- Seeds all randomness in tests, so builds are reproducible. -Dseed=N overrides it; -Plong picks a fresh one. -->
     <seed>1</seed>
     <!-- Warnings are errors, except in exercises, which hold unfinished code. -->
@@ -487,11 +486,12 @@
           <systemPropertyVariables>
             <readis.seed>${seed}</readis.seed>
             <!-- For the report of a failure: see testing/summary. -->
-            <readis.failures>${root.target}/failures</readis.failures>
             <readis.module>${project.artifactId}</readis.module>
             <readis.profile>${test.profile}</readis.profile>
             <oracle.required>${oracle.required}</oracle.required>
             <org.slf4j.simpleLogger.defaultLogLevel>off</org.slf4j.simpleLogger.defaultLogLevel>
+            <!-- Some modules have no logger on their class path, and SLF4J would warn about that. -->
+            <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -543,7 +543,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Compiles testing/summary and runs it inside Maven, so that the output ends with the first failed test. -->
+    <!-- Runs testing/summary inside Maven: it counts the tests, checks -Dtest, and prints the first failure. -->
     <profile>
       <id>failure-summary</id>
       <activation>
@@ -585,7 +585,6 @@
                 </goals>
                 <configuration>
                   <mainClass>FailureSummary</mainClass>
-                  <arguments>${root.target}/failures</arguments>
                   <cleanupDaemonThreads>false</cleanupDaemonThreads>
                 </configuration>
               </execution>
@@ -601,7 +600,7 @@
         <module>packaging</module>
       </modules>
     </profile>
-    <!-- A test named with -Dtest= need not be in every module, and runs even if it is tagged "ci". -->
+    <!-- A test named with -Dtest= runs even if it is tagged "ci". -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -611,7 +610,6 @@
       </activation>
       <properties>
         <excluded.tags>long</excluded.tags>
-        <failIfNoTests>false</failIfNoTests>
       </properties>
     </profile>
     <!-- mvn verify -pl MODULE -am -Plast: compiles what has changed, but runs only the tests of the build's last module. -->

@@ -1,57 +1,86 @@
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/// Ends Maven's output with the failed tests, which would otherwise be hundreds of lines above the end.
+/// Ends Maven's output with the number of tests and the first failure, which would otherwise be far above the end.
 ///
-/// The root `pom.xml` runs this class inside Maven's JVM before any test, so it must compile for old JDKs. The reports
-/// come from `readis.failures.FailureRecorder`, in the JVMs of the tests. The build's verdict does not depend on them.
-public final class FailureSummary extends Thread {
+/// The root `pom.xml` runs this class inside Maven's JVM before any test, so this folder must compile for old JDKs. The
+/// reports come from `readis.failures.FailureRecorder`, in the JVMs of the tests. The verdict does not depend on them.
+///
+/// The exec plugin closes the class loader when [#run] returns, so every class of this folder must be loaded by then.
+public final class FailureSummary implements Runnable {
 
-    private static final int MAX_NAMES = 10;
+    private static final int MAX_NAMES = 5;
 
+    private final MavenBuild build;
     private final File folder;
 
-    private FailureSummary(File folder) {
-        this.folder = folder;
+    /// The exec plugin passes Maven's session to a parameter with this name.
+    public FailureSummary(Object session) {
+        build = new MavenBuild(session);
+        folder = build.modules().get(0).resolve("target/failures").toFile();
     }
 
-    /// Deletes the reports of the previous build from the folder `arguments[0]`, and has the new ones printed at exit.
-    public static void main(String[] arguments) throws IOException {
-        FailureSummary summary = new FailureSummary(new File(arguments[0]));
-        for (File earlier : summary.reports()) {
-            Files.delete(earlier.toPath());
+    @Override
+    public void run() {
+        if (Boolean.parseBoolean(build.options().getProperty("skipTests"))) {
+            return;
         }
-        Runtime.getRuntime().addShutdownHook(summary);
+        List.of(".txt", ".log", ".note").forEach(suffix -> files(suffix).forEach(File::delete));
+        TestCounts counts = new TestCounts(build.modules());
+        NamedTests.require(build, counts);
+        silenceOtherReports();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> print(counts)));
+    }
+
+    /// These are not set in the pom, because a build without the root module, such as an exercise's, has no summary.
+    private void silenceOtherReports() {
+        build.options().setProperty("readis.failures", folder.getPath());
+        build.options().putIfAbsent("jqwik.reporting.usejunitplatform", "true");
+        if (build.isQuiet()) {
+            // Surefire logs each failure twice, at any length. The logger's prefix differs between Maven 3 and 4.
+            for (String prefix : List.of("org.slf4j.simpleLogger.log.", "maven.logger.log.")) {
+                System.setProperty(prefix + "org.apache.maven.plugin.surefire", "off");
+            }
+        }
     }
 
     /// Prints the first failure in full, and last.
-    @Override
-    public void run() {
-        List<File> reports = reports();
-        try {
-            if (reports.size() > 1) {
-                System.out.printf("%n%s more failed; their reports are in %s:%n", reports.size() - 1, folder);
-                for (File report : reports.subList(1, Math.min(reports.size(), 1 + MAX_NAMES))) {
-                    System.out.println("    " + Files.readAllLines(report.toPath()).get(0));
-                }
-            }
-            if (!reports.isEmpty()) {
-                System.out.printf("%n%s", Files.readString(reports.get(0).toPath()));
-            }
-        } catch (IOException unreadable) {
-            System.out.println("Cannot read the failure reports: " + unreadable);
+    private void print(TestCounts counts) {
+        List<File> reports = files(".txt");
+        files(".note").forEach(note -> System.out.println(read(note)));
+        // After a compiler error or a crashed JVM, "Failures: 0" would read as a success.
+        boolean hasFailedOutsideTests = build.hasFailed() && reports.isEmpty();
+        if (!counts.isEmpty() && !hasFailedOutsideTests) {
+            System.out.println(counts.totals());
+        }
+        if (reports.size() > 1) {
+            System.out.printf("%n%s more failed; their reports are in %s:%n", reports.size() - 1, folder);
+            reports.stream().skip(1).limit(MAX_NAMES).flatMap(report -> read(report).lines().limit(1))
+                    .forEach(title -> System.out.println("    " + title));
+        }
+        if (!reports.isEmpty()) {
+            System.out.printf("%n%s", read(reports.get(0)));
         }
         System.out.flush();
     }
 
     /// Oldest first.
-    private List<File> reports() {
-        File[] files = folder.isDirectory() ? folder.listFiles((parent, name) -> name.endsWith(".txt")) : new File[0];
+    private List<File> files(String suffix) {
+        File[] files = folder.isDirectory() ? folder.listFiles((parent, name) -> name.endsWith(suffix)) : new File[0];
         Arrays.sort(files, Comparator.comparingLong(File::lastModified));
         return Arrays.asList(files);
+    }
+
+    private static String read(File file) {
+        try {
+            return Files.readString(file.toPath());
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 }

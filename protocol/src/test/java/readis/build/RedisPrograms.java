@@ -50,7 +50,7 @@ public final class RedisPrograms {
             throw new IllegalStateException(missing + ", and this build requires it.");
         }
         if (server.isEmpty()) {
-            System.out.println(missing + ": a comparison is skipped.");
+            BuildSummary.note(missing + ": a comparison is skipped.");
         }
         return server.map(Path::toString).orElseGet(() -> Assumptions.abort(missing));
     }
@@ -62,7 +62,7 @@ public final class RedisPrograms {
     private static Optional<Path> findOrReport() {
         Optional<Path> server = find(System.getProperty("oracle", "redis-server"), System.getenv().getOrDefault("PATH", ""));
         if (server.isEmpty() && !REQUIRED) {
-            System.out.println(MISSING + ": comparisons with Redis are skipped.");
+            BuildSummary.note(MISSING + ": comparisons with Redis are skipped.");
         }
         return server;
     }

@@ -1,32 +1,84 @@
 package readis.failures;
 
+import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.state.ActionChain;
+import org.junit.platform.commons.support.ModifierSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
 
-/// The shrunk input of a failed property, one line per command or value. It is attached to the property's error as a
-/// suppressed exception, so that IDEs and test reports show it too.
+/// The shrunk input of a failed property: a transcript, or each parameter with its name. It is attached to the property's
+/// error as a suppressed exception, so that IDEs and test reports show it too.
 final class Counterexample extends Exception {
 
-    Counterexample(List<Object> parameters) {
-        super(String.join("\n", parameters.stream().flatMap(parameter -> lines(parameter, parameters.size() == 1)).toList()),
-                null, false, false);
+    /// A list or record that is wider than this takes one line per element.
+    private static final int MAX_INLINE_COLUMNS = 60;
+
+    Counterexample(Method property, List<Object> values) {
+        super(describe(property, values), null, false, false);
     }
 
-    /// A list takes one line per element only if it is the whole input: otherwise parameters could not be told apart.
-    private static Stream<String> lines(Object parameter, boolean isAlone) {
-        return switch (parameter) {
-            case ActionChain<?> chain -> chain.transformations().stream();
-            case Collection<?> elements when isAlone && !elements.isEmpty() -> elements.stream().map(Counterexample::text);
-            case null, default -> Stream.of(text(parameter));
+    private static String describe(Method property, List<Object> values) {
+        if (values.size() == 1 && !steps(values.getFirst()).isEmpty()) {
+            return String.join("\n", steps(values.getFirst()));
+        }
+        return IntStream.range(0, values.size())
+                .mapToObj(index -> parameter(property.getParameters()[index].getName(), values.get(index)))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String parameter(String name, Object value) {
+        String text = text(value);
+        boolean isPlainRecord = value instanceof Record && text.startsWith(value.getClass().getSimpleName() + "[");
+        if (!isPlainRecord || text.length() <= MAX_INLINE_COLUMNS) {
+            return named(name, value);
+        }
+        String components = Stream.of(value.getClass().getDeclaredFields()).filter(ModifierSupport::isNotStatic)
+                .map(field -> named(field.getName(),
+                        ReflectionSupport.tryToReadFieldValue(field, value).toOptional().orElse(null)))
+                .collect(Collectors.joining("\n"));
+        return name + " = " + value.getClass().getSimpleName() + "\n" + components.indent(4).stripTrailing();
+    }
+
+    private static String named(String name, Object value) {
+        String text = value instanceof String string ? quoted(string) : text(value);
+        boolean isLongList = text.length() > MAX_INLINE_COLUMNS && !steps(value).isEmpty();
+        if (isLongList || value instanceof ActionChain) {
+            return block(name, String.join("\n", steps(value)));
+        }
+        return text.contains("\n") ? block(name, text) : name + " = " + text;
+    }
+
+    private static String block(String name, String lines) {
+        return name + " =\n" + lines.indent(4).stripTrailing();
+    }
+
+    /// The actions of a chain or the elements of a collection; none for any other value.
+    private static List<String> steps(Object value) {
+        return switch (value) {
+            case ActionChain<?> chain -> chain.transformations();
+            case Collection<?> elements -> elements.stream().map(Counterexample::text)
+                    .map(text -> text.isBlank() ? quoted(text) : text).toList();
+            case null, default -> List.of();
         };
     }
 
-    /// Unlike `toString`, shows the elements of an array.
+    private static String quoted(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\r", "\\r").replace("\n", "\\n") + '"';
+    }
+
+    /// Unlike `toString`, shows the elements of an array, and no identity hash code.
     private static String text(Object value) {
         String inBrackets = Arrays.deepToString(new Object[] {value});
-        return inBrackets.substring(1, inBrackets.length() - 1);
+        String text = inBrackets.substring(1, inBrackets.length() - 1);
+        if (value != null && text.equals(Objects.toIdentityString(value))) {
+            return "(a " + value.getClass().getSimpleName() + " generated from the seed)";
+        }
+        return text;
     }
 }

@@ -13,7 +13,7 @@ public final class CounterexampleHook implements AroundPropertyHook {
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
         PropertyExecutionResult result = property.execute();
         result.throwable().ifPresent(error -> result.falsifiedParameters().filter(parameters -> !parameters.isEmpty())
-                .ifPresent(parameters -> error.addSuppressed(new Counterexample(parameters))));
+                .ifPresent(parameters -> error.addSuppressed(new Counterexample(context.targetMethod(), parameters))));
         return result;
     }
 

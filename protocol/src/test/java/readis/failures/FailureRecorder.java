@@ -1,35 +1,47 @@
 package readis.failures;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestSource;
+import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
+import readis.build.BuildSummary;
 import readis.build.Profile;
 
-/// Writes a [FailureReport] for each failed test into the folder that `testing/summary/FailureSummary.java` prints when
-/// Maven exits. JUnit finds this listener as a service. Outside Maven it does nothing.
+/// Writes two files for each failed test: a [FailureReport] for the [BuildSummary], and a log with the stack trace and
+/// jqwik's own report. JUnit finds this listener as a service. Without a summary it does nothing.
 public final class FailureRecorder implements TestExecutionListener {
 
     /// More than one while a test runs other tests, whose failures it expects.
     private static final AtomicInteger RUNNING_PLANS = new AtomicInteger();
+    /// At level INFO, jqwik logs each property that has more edge cases than tries. A logger keeps its level only while
+    /// it is referenced.
+    private static final Logger JQWIK = Logger.getLogger("net.jqwik");
 
-    private final String folder = System.getProperty("readis.failures", "");
+    /// What each running test has published: samples and statistics.
+    private final Map<TestIdentifier, String> published = new ConcurrentHashMap<>();
     private TestPlan plan;
 
     @Override
     public void testPlanExecutionStarted(TestPlan started) {
         plan = started;
         RUNNING_PLANS.incrementAndGet();
+        if (BuildSummary.isPrinted()) {
+            JQWIK.setLevel(Level.WARNING);
+        }
     }
 
     @Override
@@ -38,11 +50,24 @@ public final class FailureRecorder implements TestExecutionListener {
     }
 
     @Override
-    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        if (result.getStatus() == TestExecutionResult.Status.FAILED && !folder.isEmpty() && RUNNING_PLANS.get() == 1) {
-            Throwable error = result.getThrowable().orElseThrow();
-            sourcesOf(test).flatMap(source -> report(source, error).stream()).findFirst().ifPresent(this::write);
+    public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
+        if (isRecording()) {
+            entry.getKeyValuePairs().forEach((key, text) -> published.merge(test, key + "\n" + text + "\n", String::concat));
         }
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        String entries = Objects.requireNonNullElse(published.remove(test), "");
+        if (result.getStatus() == TestExecutionResult.Status.FAILED && isRecording()) {
+            Throwable error = result.getThrowable().orElseThrow();
+            sourcesOf(test).flatMap(source -> report(source, error).stream()).findFirst()
+                    .ifPresent(report -> write(report, entries));
+        }
+    }
+
+    private static boolean isRecording() {
+        return BuildSummary.isPrinted() && RUNNING_PLANS.get() == 1;
     }
 
     /// A dynamic test may have no method of its own; then its factory counts.
@@ -66,16 +91,15 @@ public final class FailureRecorder implements TestExecutionListener {
             case CI -> " -Pci";
             case LONG -> " -Plong";
         };
-        return "mvn verify%s -pl :%s -am -Dseed=%s -Dtest=".formatted(
+        return "mvn -q verify%s -pl :%s -am -Dseed=%s -Dtest=".formatted(
                 profile, System.getProperty("readis.module"), System.getProperty("readis.seed"));
     }
 
-    private void write(FailureReport report) {
-        try {
-            Path reports = Files.createDirectories(Path.of(folder));
-            Files.writeString(reports.resolve(report.type().getName() + "-" + report.name() + ".txt"), report.text());
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+    private static void write(FailureReport report, String entries) {
+        String name = report.type().getName() + report.method().map(test -> "." + test.getName()).orElse("");
+        StringWriter trace = new StringWriter();
+        report.error().printStackTrace(new PrintWriter(trace));
+        BuildSummary.write(name + ".log", trace + "\n" + entries);
+        BuildSummary.write(name + ".txt", report.text() + "The full report:\n    target/failures/" + name + ".log\n");
     }
 }

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import readis.laws.Law;
 import readis.laws.LawStatements;
@@ -13,10 +14,11 @@ import readis.laws.Rejects;
 ///
 /// @param method empty if the class failed as a whole, for example in its setup
 /// @param command the Maven command that runs a test, up to `-Dtest=`
-record FailureReport(Class<?> type, Optional<Method> method, Throwable error, String command) {
+public record FailureReport(Class<?> type, Optional<Method> method, Throwable error, String command) {
 
     private static final int MAX_LINES = 20;
-    private static final int MAX_COLUMNS = 200;
+    /// Up to 116 characters, which end at a space if they have one.
+    private static final Pattern SCREEN_LINE = Pattern.compile("(?s).{1,116}( |$)|.{116}");
     /// jqwik starts the error of a stateful property with the actions, which the counterexample already shows.
     private static final String ACTIONS = "(?s)^.*? failed after the following actions: \\[.*?\\]\\s*final state:[^\\n]*";
 
@@ -25,9 +27,10 @@ record FailureReport(Class<?> type, Optional<Method> method, Throwable error, St
                 .map(test -> "#" + test.getName()).orElse("");
     }
 
-    String text() {
+    public String text() {
         List<String> lines = new ArrayList<>(List.of("FAILED: " + name()));
-        law().ifPresent(id -> lines.add("Law " + id + LawStatements.of(id).map(text -> ": " + text).orElse("")));
+        law().map(id -> "Law " + id + LawStatements.of(id).map(text -> ": " + text).orElse(""))
+                .ifPresent(law -> wrapped(law).forEach(lines::add));
         Stream.of(error.getSuppressed()).filter(Counterexample.class::isInstance).findFirst()
                 .ifPresent(input -> lines.addAll(section("The smallest failing input:", input.getMessage())));
         lines.addAll(section("What went wrong:", message()));
@@ -42,24 +45,32 @@ record FailureReport(Class<?> type, Optional<Method> method, Throwable error, St
 
     private String message() {
         if (error instanceof AssertionError && error.getMessage() != null) {
-            return error.getMessage().replaceFirst(ACTIONS, "");
+            return Mismatch.focused(error.getMessage().replaceFirst(ACTIONS, "")) + place(error);
         }
-        return error + Stream.of(error.getStackTrace()).filter(frame -> frame.getClassName().startsWith("readis."))
-                .findFirst().map(frame -> "\nat " + frame).orElse("");
+        Throwable cause = error.getCause();
+        return error + place(error) + (cause == null ? "" : "\ncaused by " + cause + place(cause));
+    }
+
+    private static String place(Throwable thrown) {
+        return Stream.of(thrown.getStackTrace()).filter(frame -> frame.getClassName().startsWith("readis."))
+                .findFirst().map(frame -> "\nat " + frame.getFileName() + ":" + frame.getLineNumber()).orElse("");
     }
 
     /// A long text keeps its beginning and its end.
     private static List<String> section(String title, String text) {
-        List<String> all = text.lines().filter(line -> !line.isBlank()).toList();
+        List<String> all = text.lines().filter(line -> !line.isBlank()).flatMap(FailureReport::wrapped).toList();
         List<String> lines = new ArrayList<>(List.of("", title));
         for (int index = 0; index < all.size(); index++) {
-            String line = all.get(index);
             if (index < MAX_LINES / 2 || index >= all.size() - MAX_LINES / 2) {
-                lines.add("    " + (line.length() > MAX_COLUMNS ? line.substring(0, MAX_COLUMNS) + " ..." : line));
+                lines.add("    " + all.get(index));
             } else if (index == MAX_LINES / 2) {
-                lines.add("    ... (" + (all.size() - MAX_LINES) + " more lines, shown above)");
+                lines.add("    ... (" + (all.size() - MAX_LINES) + " more lines in the full report)");
             }
         }
         return lines;
+    }
+
+    private static Stream<String> wrapped(String line) {
+        return SCREEN_LINE.matcher(line).results().map(part -> part.group().stripTrailing());
     }
 }

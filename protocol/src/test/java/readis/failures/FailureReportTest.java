@@ -1,11 +1,14 @@
 package readis.failures;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
@@ -56,6 +59,19 @@ class FailureReportTest {
         void bytes(@ForAll byte[] bytes, @ForAll int number) {
             assertThat(bytes).isEmpty();
         }
+
+        record Scenario(String separator, List<String> steps) {
+        }
+
+        @Property
+        void scenario(@ForAll("scenarios") Scenario scenario, @ForAll Random random) {
+            assertThat(scenario.steps()).isEmpty();
+        }
+
+        @Provide
+        Arbitrary<Scenario> scenarios() {
+            return Arbitraries.just(new Scenario("\r\n", Collections.nCopies(5, "SET key value")));
+        }
     }
 
     @Test
@@ -72,7 +88,26 @@ class FailureReportTest {
 
     @Test
     void anArrayShowsItsElements() {
-        assertThat(reportOf("bytes")).contains("The smallest failing input:\n    [0]\n    0\n");
+        assertThat(reportOf("bytes")).contains("The smallest failing input:\n    bytes = [0]\n    number = 0\n");
+    }
+
+    @Test
+    void aLongRecordShowsItsComponentsAndNoValueShowsAHashCode() {
+        assertThat(reportOf("scenario")).contains("""
+                    scenario = Scenario
+                        separator = "\\r\\n"
+                        steps =
+                            SET key value
+                            SET key value
+                """, "random = (a Random generated from the seed)");
+    }
+
+    @Test
+    void longValuesAreShownWhereTheyDiffer() {
+        String same = "same ".repeat(1000);
+        Throwable error = catchThrowable(() -> assertThat(same + "wrong" + same).isEqualTo(same + "right" + same));
+        assertThat(new FailureReport(Failing.class, Optional.empty(), error, "").text()).hasSizeLessThan(500)
+                .containsPattern("expected: .*right.*\n +but was: .*wrong");
     }
 
     @Test
@@ -81,7 +116,7 @@ class FailureReportTest {
                 HierarchyTraversalMode.TOP_DOWN).getFirst();
         String id = property.getAnnotation(Law.class).value();
         assertThat(new FailureReport(lawful(), Optional.of(property), new IllegalStateException("bug"), "-Dtest=").text())
-                .containsPattern("\nLaw " + id + ": \\w+ ").contains("IllegalStateException: bug\n    at readis.failures.")
+                .containsPattern("\nLaw " + id + ": \\w+ ").contains("IllegalStateException: bug\n    at FailureReportTest")
                 .endsWith("-Dtest='ChunkingProperties#" + property.getName() + "'\n");
     }
 
@@ -89,7 +124,7 @@ class FailureReportTest {
     void aLongMessageKeepsItsBeginningAndEnd() {
         String message = IntStream.range(0, 500).mapToObj(line -> "line " + line).collect(Collectors.joining("\n"));
         assertThat(new FailureReport(Failing.class, Optional.empty(), new AssertionError(message), "").text().lines())
-                .hasSizeLessThan(30).contains("    line 0", "    ... (480 more lines, shown above)", "    line 499");
+                .hasSizeLessThan(30).contains("    line 0", "    ... (481 more lines in the full report)", "    line 499");
     }
 
     private static Class<?> lawful() {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import net.jqwik.api.ShrinkingMode;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
@@ -20,19 +21,20 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import readis.failures.FailureReport;
 import readis.seed.SeedListener;
 
 /// Runs a test in a [PatchedClassLoader], with the seed and the number of tries that it has in a normal run.
 ///
 /// @param test `Class` or `Class#method`
-record IsolatedRun(String test) {
+record IsolatedRun(String test, ShrinkingMode shrinking) {
 
-    /// The failure is expected, so it is not shrunk, printed or replayed.
-    private static final Map<String, String> QUIET = Map.of("jqwik.shrinking.default", "OFF",
+    /// The failure is expected, so it is not printed or replayed.
+    private static final Map<String, String> QUIET = Map.of(
             "jqwik.reporting.usejunitplatform", "true", "jqwik.database", "target/jqwik-planted-bugs",
             "jqwik.failures.after.default", "RANDOM_SEED");
 
-    Optional<Throwable> firstFailure(Map<String, byte[]> replacements) {
+    Optional<FailureReport> firstFailure(Map<String, byte[]> replacements) {
         String[] names = test.split("#", 2);
         ClassLoader previous = Thread.currentThread().getContextClassLoader();
         try (PatchedClassLoader loader = new PatchedClassLoader(replacements)) {
@@ -43,8 +45,9 @@ record IsolatedRun(String test) {
                     .filter(method -> !method.isAnnotationPresent(Rejects.class))
                     .filter(method -> names.length == 1 || method.getName().equals(names[1])).toList();
             assertThat(methods).as("tests named %s", test).isNotEmpty();
-            return methods.stream().flatMap(method -> run(type, method).stream())
-                    .filter(failure -> !isMissedCoverage(failure)).findFirst();
+            return methods.stream().flatMap(method -> run(type, method).stream()
+                    .filter(failure -> !isMissedCoverage(failure))
+                    .map(failure -> new FailureReport(type, Optional.of(method), failure, "-Dtest="))).findFirst();
         } catch (IOException | ClassNotFoundException missing) {
             throw new IllegalStateException("cannot load " + test + ": compile the tests of its module first", missing);
         } finally {
@@ -52,11 +55,12 @@ record IsolatedRun(String test) {
         }
     }
 
-    private static List<Throwable> run(Class<?> type, Method method) {
+    private List<Throwable> run(Class<?> type, Method method) {
         FailureCollector collector = new FailureCollector(new SeedListener(), new ArrayList<>());
         LauncherFactory.create(LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build())
                 .execute(LauncherDiscoveryRequestBuilder.request().selectors(DiscoverySelectors.selectMethod(type, method))
-                        .filters(TagFilter.excludeTags("long")).configurationParameters(QUIET).build(), collector);
+                        .filters(TagFilter.excludeTags("long")).configurationParameters(QUIET)
+                        .configurationParameter("jqwik.shrinking.default", shrinking.name()).build(), collector);
         return collector.failures();
     }
 

@@ -15,8 +15,8 @@ import java.util.Map;
 /// the parent. It also finds the tests of modules that are not on the class path, since the book names tests of all modules.
 final class PatchedClassLoader extends URLClassLoader {
 
-    private static final List<String> SHARED =
-            List.of("readis.seed.", "readis.build.", "readis.scripting.LuaSymbols", Rejects.class.getName());
+    private static final List<String> SHARED = List.of("readis.seed.", "readis.build.", "readis.failures.",
+            "readis.scripting.LuaSymbols", Law.class.getName(), Rejects.class.getName());
 
     private final Map<String, byte[]> replacements;
 

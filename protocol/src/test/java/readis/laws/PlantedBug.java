@@ -11,7 +11,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.jqwik.api.ShrinkingMode;
 import readis.build.Await;
+import readis.failures.FailureReport;
 
 /// An edit to the real source that a named test must catch within its normal number of tries.
 ///
@@ -84,14 +86,24 @@ public final class PlantedBug {
 
     /// Like [#assertCaughtBy(String)], and returns how the test failed.
     public Throwable failureOf(String test) {
-        IsolatedRun run = new IsolatedRun(test);
-        Throwable failure = run.firstFailure(replacements())
+        return caughtBy(test, ShrinkingMode.OFF).error();
+    }
+
+    /// Like [#assertCaughtBy(String)], but shrinks the input, and returns the report that ends Maven's output.
+    public String reportOf(String test) {
+        return caughtBy(test, ShrinkingMode.FULL).text();
+    }
+
+    private FailureReport caughtBy(String test, ShrinkingMode shrinking) {
+        IsolatedRun run = new IsolatedRun(test, shrinking);
+        FailureReport report = run.firstFailure(replacements())
                 .orElseThrow(() -> new AssertionError("the bug in " + current.getFileName() + " survived " + test));
+        Throwable failure = report.error();
         if (!(failure instanceof AssertionError) || isFailedWait(failure)) {
             assertThat(failure).as("the edit must keep the class's signatures").isNotInstanceOf(LinkageError.class);
             assertThat(run.firstFailure(Map.of())).as("failure of %s without the bug", test).isEmpty();
         }
-        return failure;
+        return report;
     }
 
     private Map<String, byte[]> replacements() {

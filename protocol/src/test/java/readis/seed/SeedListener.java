@@ -1,18 +1,21 @@
 package readis.seed;
 
+import java.io.OutputStream;
 import java.io.PrintStream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
+import readis.build.BuildSummary;
 
 /// Seeds each test's random sequence, and prints the [Seed] at the end of the run. JUnit finds this listener as a service.
 public final class SeedListener implements TestExecutionListener {
 
     private final PrintStream out;
 
+    /// Prints nothing if the build has a summary, which gives the seed with each failure.
     public SeedListener() {
-        this(System.out);
+        this(BuildSummary.isPrinted() ? new PrintStream(OutputStream.nullOutputStream()) : System.out);
     }
 
     SeedListener(PrintStream out) {

@@ -1,0 +1,39 @@
+package readis.build;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// The folder from which `testing/summary/FailureSummary.java` prints the end of Maven's output.
+public final class BuildSummary {
+
+    private static final String FOLDER = System.getProperty("readis.failures", "");
+
+    private BuildSummary() {
+    }
+
+    /// False in an IDE, in the grader, and in a build without the root module. There, tests print for themselves.
+    public static boolean isPrinted() {
+        return !FOLDER.isEmpty();
+    }
+
+    /// Has `line` printed once, however many modules report it.
+    static void note(String line) {
+        if (isPrinted()) {
+            write(Integer.toHexString(line.hashCode()) + ".note", line);
+        } else {
+            System.out.println(line);
+        }
+    }
+
+    /// Writes a file into the folder. `text` may hold a generated string that is not valid Unicode.
+    public static void write(String name, String text) {
+        try {
+            Files.write(Files.createDirectories(Path.of(FOLDER)).resolve(name), text.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Counts the tests of this build in Surefire's XML reports, which every module writes.
+final class TestCounts {
+
+    private static final Pattern ELEMENT = Pattern.compile(" +<(testcase|failure|error|skipped)\\b");
+
+    private final List<Path> modules;
+    /// When each report of an earlier build was written.
+    private final Map<File, Long> earlier;
+
+    /// Call it before the first test.
+    TestCounts(List<Path> modules) {
+        this.modules = modules;
+        earlier = reports().collect(Collectors.toMap(report -> report, File::lastModified));
+    }
+
+    boolean isEmpty() {
+        return elements().findAny().isEmpty();
+    }
+
+    /// The totals of all modules, in Surefire's words.
+    String totals() {
+        Map<String, Long> counts = elements().collect(Collectors.groupingBy(name -> name, Collectors.counting()));
+        return String.format("Tests run: %s, Failures: %s, Errors: %s, Skipped: %s", counts.getOrDefault("testcase", 0L),
+                counts.getOrDefault("failure", 0L), counts.getOrDefault("error", 0L), counts.getOrDefault("skipped", 0L));
+    }
+
+    private Stream<String> elements() {
+        return reports().filter(report -> report.lastModified() != earlier.getOrDefault(report, 0L))
+                .flatMap(TestCounts::lines).map(ELEMENT::matcher).filter(Matcher::lookingAt).map(found -> found.group(1));
+    }
+
+    private Stream<File> reports() {
+        return modules.stream().map(module -> module.resolve("target/surefire-reports").toFile()).filter(File::isDirectory)
+                .flatMap(folder -> Stream.of(folder.listFiles((parent, name) -> name.endsWith(".xml"))));
+    }
+
+    private static Stream<String> lines(File report) {
+        try {
+            return Files.readAllLines(report.toPath(), StandardCharsets.ISO_8859_1).stream();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+}
