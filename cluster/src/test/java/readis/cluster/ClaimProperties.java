@@ -22,11 +22,11 @@ class ClaimProperties {
 
     @Property(generation = GenerationMode.EXHAUSTIVE)
     @Law("CLU-15")
-    void theHigherConfigEpochWins(@ForAll @IntRange(min = 1, max = 15) int bitmap,
+    void theHigherConfigEpochWins(@ForAll @IntRange(min = 1, max = 15) int slotBitmap,
             @ForAll @IntRange(min = 5, max = 8) int epoch, @ForAll boolean isMaster, @ForAll boolean byUpdate,
             @ForAll boolean mayMigrate) {
         ScriptedNode node = new ScriptedNode(isMaster ? "a" : "d", OWNERS).set("allow-replica-migration", mayMigrate);
-        BitSet claimed = BitSet.valueOf(new long[] {bitmap});
+        BitSet claimed = BitSet.valueOf(new long[] {slotBitmap});
         if (byUpdate) {
             node.from("b").send(MessageType.UPDATE, new Claim(Topology.id("c"), epoch, claimed));
         } else {
@@ -34,11 +34,14 @@ class ClaimProperties {
         }
         List<Integer> epochs = List.of(5, 5, 7, 0);
         for (int slot = 0; slot < 4; slot++) {
-            assertThat(node.map.owner(slot).map(ClusterNode::ip).orElse("-")).as("owner of %d", slot)
-                    .isEqualTo(claimed.get(slot) && epoch > epochs.get(slot) ? "c" : "aab-".substring(slot, slot + 1));
+            String owner = "aab-".substring(slot, slot + 1);
+            assertThat(node.map.owner(slot).map(ClusterNode::ip).orElse("-"))
+                    .as("the owner of slot %s, which %s held in epoch %s, after c claims the slots %s in epoch %s",
+                            slot, owner, epochs.get(slot), claimed, epoch)
+                    .isEqualTo(claimed.get(slot) && epoch > epochs.get(slot) ? "c" : owner);
         }
         assertThat(node.node("c").configEpoch()).isEqualTo(epoch);
-        assertThat(node.calls.contains("follow c")).isEqualTo(epoch > 5 && (mayMigrate ? bitmap & 3 : bitmap) == 3);
+        assertThat(node.calls.contains("follow c")).isEqualTo(epoch > 5 && (mayMigrate ? slotBitmap & 3 : slotBitmap) == 3);
         assertThat(node.sent(MessageType.UPDATE)).extracting(sent -> sent.message().content())
                 .hasSize(!byUpdate && claimed.get(2) && epoch < 7 ? 1 : 0)
                 .allMatch(new Claim(Topology.id("b"), 7, PeerMessage.slots(2))::equals);

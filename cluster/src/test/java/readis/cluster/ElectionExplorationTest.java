@@ -20,8 +20,7 @@ class ElectionExplorationTest {
     @Test
     @Law("CLU-6")
     void noInterleavingElectsTwoReplicasInOneEpoch() {
-        int states = new ElectionExplorer().explore(1, this::check);
-        System.out.println("Cluster election: " + states + " states explored");
+        new ElectionExplorer().explore(1, this::check);
         assertThat(outcomes).contains("{}", "{4=[d]}", "{5=[e]}", "{4=[d], 5=[e]}", "{4=[e], 5=[d]}");
     }
 

@@ -21,7 +21,8 @@ final class ReadmeRules {
     private static final Pattern STOP = Pattern.compile("(?m)^\\| \\[[^]]+]\\(([^)]+)\\) \\|([^|]*)\\|");
     private static final Pattern NAME = Pattern.compile("`(\\w+)`");
     private static final Pattern BLANKED = Pattern.compile("(\\w+)#(\\w+)");
-    private static final Pattern SELECTION = Pattern.compile("(?m)^ +mvn .*-pl (\\S+) .*-Dtest='?([^' \\n]+)");
+    private static final Pattern SELECTION = Pattern.compile("(?m)^ +mvn .*-pl (\\S+) .*-Dtest='?([^'# \\n]+)");
+    private static final Pattern EDIT = Pattern.compile("(?m)^```diff \\S+ (?:\\w+\\.)*(\\w+#\\w+)$");
 
     private final Repository repository;
     /// The methods that students write in an exercise of the kind `rebuild`, as `Class.method`.
@@ -88,7 +89,7 @@ final class ReadmeRules {
     }
 
     /// The README has the command that runs only this module's tests, or a nested module's if it has none. Every test
-    /// that one of its commands selects exists in that command's module: Maven would silently run nothing.
+    /// that one of its commands selects exists in that command's module.
     List<String> testCommands(Path module) {
         String text = Repository.read(module.resolve("README.md"));
         List<Path> tested = hasTests(module) ? List.of(module) : Repository.filesUnder(module, "pom.xml").stream()
@@ -96,13 +97,26 @@ final class ReadmeRules {
         List<String> commands = tested.stream().map(folder -> repository.name(folder).replace('\\', '/'))
                 .map("mvn verify -pl %s -am -Plast"::formatted).toList();
         List<String> complaints = new ArrayList<>();
-        if (text.lines().map(String::strip).noneMatch(commands::contains)) {
+        if (text.lines().map(line -> line.strip().replace("mvn -q ", "mvn ")).noneMatch(commands::contains)) {
             complaints.add("the test command is missing: " + String.join(", or ", commands));
         }
         SELECTION.matcher(text).results().forEach(command -> Stream.of(command.group(2).split(",", -1))
                 .filter(pattern -> !selectsATest(command.group(1), pattern))
                 .forEach(pattern -> complaints.add("%s has no test %s".formatted(command.group(1), pattern))));
         return complaints;
+    }
+
+    /// Each Break-it edit comes with the command that runs only the property which catches it.
+    List<String> experiments(Path module) {
+        String text = Repository.read(module.resolve("README.md"));
+        List<String> tests = EDIT.matcher(text).results().map(edit -> edit.group(1)).toList();
+        if (tests.isEmpty()) {
+            return List.of("there is no Break-it edit that names a test and its method");
+        }
+        List<String> commands = text.lines().filter(line -> line.startsWith("    mvn -q verify -pl ")).toList();
+        return tests.stream().map("-am -Dtest='%s'"::formatted)
+                .filter(options -> commands.stream().noneMatch(command -> command.endsWith(options)))
+                .map("the edit's command is missing: mvn -q verify -pl MODULE %s"::formatted).toList();
     }
 
     private static boolean hasTests(Path module) {

@@ -25,7 +25,7 @@ class NamespaceIsolationProperties {
     private record UserStep(int user, Step step) {
         @Override
         public String toString() {
-            return user + "> " + step;
+            return "user " + user + "> " + step;
         }
     }
 

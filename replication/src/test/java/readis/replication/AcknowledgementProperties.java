@@ -91,7 +91,8 @@ class AcknowledgementProperties {
         int commands = IntStream.of(0, 1, 5, 6).filter(end -> resp(STREAM.subList(0, end)).length() <= arrived)
                 .max().orElseThrow();
         long offset = MASTER_OFFSET + getAck.length() + resp(STREAM.subList(0, commands)).length();
-        assertThat(replica.applied).isEqualTo(STREAM.subList(0, commands));
+        assertThat(replica.applied).as("the commands applied after the first %s bytes of %s", arrived, STREAM)
+                .isEqualTo(STREAM.subList(0, commands));
         assertThat(replica.takeSentToMaster()).containsExactly(ack(MASTER_OFFSET, hasAof), ack(offset, hasAof));
         assertThat(replica.info("slave_read_repl_offset")).isEqualTo("" + (MASTER_OFFSET + getAck.length() + arrived));
     }

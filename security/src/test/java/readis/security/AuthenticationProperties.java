@@ -67,7 +67,8 @@ class AuthenticationProperties {
             Session client = harness.connect();
             boolean accepted = model.accepts(password);
             assertThat(harness.ask(client, "AUTH bob " + password)).isEqualTo(Errors.WRONG_PASSWORD);
-            assertThat(harness.ask(client, "AUTH alice " + password)).as("AUTH alice %s", password)
+            assertThat(harness.ask(client, "AUTH alice " + password))
+                    .as("AUTH alice %s, after ACL SETUSER alice %s", password, String.join(" ", rules))
                     .isEqualTo(accepted ? Reply.OK : Errors.WRONG_PASSWORD);
             harness.ask(client, "AUTH default wrong");
             assertThat(harness.ask(client, "ACL WHOAMI")).isEqualTo(accepted ? Reply.bulk("alice") : Errors.NO_AUTH);

@@ -26,7 +26,7 @@ class ElectionProperties {
     @Law("SEN-1")
     void noInterleavingElectsTwoLeaders() {
         ElectionExplorer explorer = new ElectionExplorer();
-        System.out.println("Sentinel election: " + explorer.explore() + " states, all safe");
+        explorer.explore();
         assertThat(explorer.victories()).as("each candidate can win each epoch").isEqualTo(4);
     }
 
@@ -72,7 +72,7 @@ class ElectionProperties {
         sentinel.kill("a");
         sentinel.pass(3600);
         int votes = 1 + Math.min(supporters, peers);
-        assertThat(sentinel.events("+elected-leader")).as("%d of %d votes", votes, peers + 1)
+        assertThat(sentinel.events("+elected-leader")).as("elections won with %s of %s votes", votes, peers + 1)
                 .hasSize(2 * votes > peers + 1 && votes >= quorum ? 1 : 0);
     }
 

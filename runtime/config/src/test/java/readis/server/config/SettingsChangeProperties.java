@@ -64,7 +64,8 @@ class SettingsChangeProperties {
         settings.forEach(setting -> words.addAll(List.of(setting.name(), setting.value())));
 
         if (send(words.toArray(String[]::new)) instanceof Reply.Error) {
-            assertThat(send("CONFIG", "GET", "*")).isEqualTo(before);
+            assertThat(send("CONFIG", "GET", "*")).as("the settings after the rejected %s", String.join(" ", words))
+                    .isEqualTo(before);
         } else {
             settings.forEach(setting -> assertThat(send("CONFIG", "GET", setting.name()))
                     .isEqualTo(new Reply.Map(List.of(Reply.entry(setting.name(), Reply.bulk(setting.value()))))));
