@@ -5,10 +5,12 @@ import java.io.StringWriter;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestSource;
@@ -30,9 +32,12 @@ public final class FailureRecorder implements TestExecutionListener {
     /// At level INFO, jqwik logs each property that has more edge cases than tries. A logger keeps its level only while
     /// it is referenced.
     private static final Logger JQWIK = Logger.getLogger("net.jqwik");
+    /// JUnit's names for one case of a test factory, and of a parameterized test.
+    private static final Set<String> CASE_TYPES = Set.of("dynamic-test", "test-template-invocation");
 
     /// What each running test has published: samples and statistics.
     private final Map<TestIdentifier, String> published = new ConcurrentHashMap<>();
+    private final Map<String, Integer> failuresByMethod = new ConcurrentHashMap<>();
     private TestPlan plan;
 
     @Override
@@ -62,7 +67,7 @@ public final class FailureRecorder implements TestExecutionListener {
         if (result.getStatus() == TestExecutionResult.Status.FAILED && isRecording()) {
             Throwable error = result.getThrowable().orElseThrow();
             sourcesOf(test).flatMap(source -> report(source, error).stream()).findFirst()
-                    .ifPresent(report -> write(report, entries));
+                    .ifPresent(report -> write(test, report, entries));
         }
     }
 
@@ -95,11 +100,21 @@ public final class FailureRecorder implements TestExecutionListener {
                 profile, System.getProperty("readis.module"), System.getProperty("readis.seed"));
     }
 
-    private static void write(FailureReport report, String entries) {
-        String name = report.type().getName() + report.method().map(test -> "." + test.getName()).orElse("");
+    private void write(TestIdentifier test, FailureReport report, String entries) {
+        String name = fileName(report);
         StringWriter trace = new StringWriter();
         report.error().printStackTrace(new PrintWriter(trace));
         BuildSummary.write(name + ".log", trace + "\n" + entries);
-        BuildSummary.write(name + ".txt", report.text() + "The full report:\n    target/failures/" + name + ".log\n");
+        boolean isCase = CASE_TYPES.contains(test.getUniqueIdObject().getLastSegment().getType());
+        String endOfTitle = isCase ? ", case " + test.getDisplayName() + "\n" : "\n";
+        BuildSummary.write(name + ".txt", report.text().replaceFirst("\n", Matcher.quoteReplacement(endOfTitle))
+                + "The full report:\n    target/failures/" + name + ".log\n");
+    }
+
+    /// Further failures of one method are numbered.
+    private String fileName(FailureReport report) {
+        String name = report.type().getName() + report.method().map(test -> "." + test.getName()).orElse("");
+        int number = failuresByMethod.merge(name, 1, Integer::sum);
+        return number == 1 ? name : name + "-" + number;
     }
 }
