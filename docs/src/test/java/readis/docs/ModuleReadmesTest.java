@@ -33,6 +33,12 @@ class ModuleReadmesTest {
                 .filter(module -> Files.exists(module.resolve("README.md"))), new ReadmeRules(repository)::testCommands);
     }
 
+    @Test
+    void everyTopLevelModuleHasAnExperimentWithItsCommand() {
+        ReadmeRules rules = new ReadmeRules(repository);
+        assertThat(repository.rooms()).allSatisfy(module -> assertThat(rules.experiments(module.folder())).isEmpty());
+    }
+
     private Stream<DynamicTest> each(Stream<Path> modules, Function<Path, List<String>> complaints) {
         return Stream.concat(modules, Stream.of(runtime)).map(module -> dynamicTest(repository.name(module),
                 () -> assertThat(complaints.apply(module)).as("%s/README.md", repository.name(module)).isEmpty()));
@@ -55,6 +61,17 @@ class ModuleReadmesTest {
         assertThat(new ReadmeRules(small.repository()).readingPath(folder.resolve("wire"))).containsExactly(
                 "the path has 1 files, not three to five", "Wire.send is the solution of an exercise",
                 "there is no Wire.receive", "the path has 202 lines, more than " + ReadmeRules.MOST_LINES);
+    }
+
+    @Test
+    void anExperimentThatRunsAWholeClassIsReported(@TempDir Path folder) {
+        SmallRepository small = SmallRepository.in(folder).write(README, """
+                ```diff Wire wire.WireProperties#arrives
+                ```
+                    mvn -q verify -pl wire -am -Dtest='WireProperties'
+                """);
+        assertThat(new ReadmeRules(small.repository()).experiments(folder.resolve("wire"))).containsExactly(
+                "the edit's command is missing: mvn -q verify -pl MODULE -am -Dtest='WireProperties#arrives'");
     }
 
     @Test
