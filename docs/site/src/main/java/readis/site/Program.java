@@ -30,7 +30,7 @@ public final class Program {
     private Program() {
     }
 
-    /// The program at the end of a chapter such as `07` or of a page such as `02.1`, or at the start of a task such as `yt23`.
+    /// The program at the end of a chapter such as `07` or of a page such as `02.1`, or before a task such as `yt23`.
     ///
     /// @throws IllegalArgumentException if there is no such chapter, or a listing does not apply
     public static Program asOf(Project project, String chapter) {
