@@ -63,7 +63,9 @@ final class ReplicaSet {
 
     void failOver() {
         if (openSentinels().isEmpty() || openReplicas().isEmpty()) {
-            awaitLeastPausedReplica();
+            // FAILOVER pauses writes until any one replica has caught up. If CLIENT PAUSE stalls them all, this throws
+            // with that cause while the master still accepts writes.
+            leastPausedReplica(master, openReplicas().stream()).ifPresent(TestRedis::awaitMaster);
             master.control().require("FAILOVER");
             hasFailedOver = true;
             await("no replica has taken over", () -> {
@@ -79,11 +81,10 @@ final class ReplicaSet {
         }
     }
 
-    /// FAILOVER pauses writes until any one replica has caught up. If CLIENT PAUSE stalls them all, this throws with that
-    /// cause while the master still accepts writes.
-    private void awaitLeastPausedReplica() {
-        openReplicas().stream().min(Comparator.comparing(replica -> replica.server().remainingPause()))
-                .ifPresent(TestRedis::awaitMaster);
+    /// The connected replica of `master` among `servers` that CLIENT PAUSE delays the least.
+    static Optional<TestRedis> leastPausedReplica(TestRedis master, Stream<TestRedis> servers) {
+        return servers.filter(redis -> redis.server().isRunning() && redis.follows(master.port()))
+                .min(Comparator.comparing(replica -> replica.server().remainingPause()));
     }
 
     /// Undoes [#failOver], if there was one.

@@ -19,13 +19,12 @@ final class ServerReset {
     }
 
     void run() {
-        // On a frozen clock, the pause of a CLUSTER FAILOVER would never time out.
-        redis.group().resetClock();
         // Undoing a failover needs servers that are not paused, and a delayed command may pause them again.
         all.forEach(ServerReset::endPause);
         all.forEach(server -> server.faults().end());
         all.forEach(ServerReset::endPause);
         all.forEach(server -> server.client().reset());
+        redis.group().resetClock();
         // A replica that a client has promoted gets nothing from its former master.
         all.stream().filter(server -> server.equals(redis) || server.isMaster()).forEach(ServerReset::empty);
         all.forEach(TestRedis::awaitMaster);
@@ -40,6 +39,8 @@ final class ServerReset {
             }
             redis.control().require("CLIENT", "UNPAUSE");
             redis.server().drain();
+            // On a frozen clock, the pause of a CLUSTER FAILOVER would never time out.
+            redis.unfreezeTime();
             return false;
         });
     }

@@ -175,7 +175,7 @@ public final class TestCluster implements AutoCloseable {
     ///
     /// @throws IllegalStateException when it has none
     public void failOver(TestRedis master) {
-        TestRedis replica = openNodes().filter(node -> node.follows(master.port())).findFirst()
+        TestRedis replica = ReplicaSet.leastPausedReplica(master, openNodes())
                 .orElseThrow(() -> new IllegalStateException("the node %s has no replica".formatted(master.uri())));
         replica.awaitMaster();
         replica.control().require("CLUSTER", "FAILOVER", "TAKEOVER");

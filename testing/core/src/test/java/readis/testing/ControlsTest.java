@@ -147,6 +147,41 @@ class ControlsTest {
     }
 
     @Test
+    void aDetachedReplicaDoesNotHideThatTheOtherIsPaused() {
+        try (TestRedis redis = TestRedis.builder().replicas(2).start()) {
+            redis.replicas().getFirst().call("REPLICAOF", "NO", "ONE");
+            redis.replicas().getLast().control().require("CLIENT", "PAUSE", "60000", "WRITE");
+            assertServes(redis);
+            assertThatThrownBy(redis.faults()::failOver).hasMessageContaining("CLIENT PAUSE");
+            assertServes(redis);
+        }
+    }
+
+    @Test
+    void theReplicaThatHasNotShutDownTakesOver() {
+        try (TestRedis redis = TestRedis.builder().replicas(2).start();
+                RawClient client = new RawClient(redis.replicas().getFirst())) {
+            assertThat(client.ask("SHUTDOWN NOSAVE")).isEqualTo("closed");
+            await(() -> "1".equals(redis.replication().get("connected_slaves")));
+            redis.faults().failOver();
+            assertThat(redis.replicas().getLast().isMaster()).isTrue();
+        }
+    }
+
+    @Test
+    void resetRunsDelayedCommandsAtTheTimeOfTheTest() {
+        try (TestRedis redis = TestRedis.start(); RawClient client = new RawClient(redis)) {
+            redis.freezeTime();
+            redis.advance(Duration.ofHours(1));
+            client.ask("SET k v EX 60");
+            redis.faults().delayReplies(Duration.ofHours(1));
+            client.send("TTL k");
+            redis.reset();
+            assertThat(client.read()).isEqualTo(":60");
+        }
+    }
+
+    @Test
     void aShortPauseOfAReplicaIsAwaited() {
         try (TestRedis redis = TestRedis.builder().replicas(1).start()) {
             redis.replicas().getFirst().call("CLIENT", "PAUSE", 100, "WRITE");

@@ -75,14 +75,25 @@ class TestClusterTest {
                 RawClient ofMaster = new RawClient(cluster.nodes().getFirst());
                 RawClient ofReplica = new RawClient(cluster.nodes().getLast())) {
             cluster.freezeTime();
-            // The reset then jumps past the failover's deadline, which saves five seconds.
-            cluster.setTime(Instant.now().minusSeconds(10));
             ofReplica.ask("CLIENT PAUSE 60000 WRITE");
             ofMaster.ask("SET k v");
             assertThat(ofReplica.ask("CLUSTER FAILOVER")).isEqualTo("+OK");
             await(cluster.nodes().getFirst().server()::isPaused);
+            // Skips most of the failover's five seconds, without waiting for the paused replica.
+            cluster.nodes().getFirst().group().clock().advance(Duration.ofMillis(4900));
             cluster.reset();
             assertThat(cluster.call("SETNX", "k", "w")).isEqualTo(1L);
+        }
+    }
+
+    @Test
+    void theReplicaThatIsNotPausedTakesOver() {
+        try (TestCluster cluster = TestRedis.builder().replicas(2).startCluster(1);
+                RawClient ofMaster = new RawClient(cluster.nodes().getFirst())) {
+            cluster.nodes().get(1).control().require("CLIENT", "PAUSE", "60000", "WRITE");
+            ofMaster.ask("SET k v");
+            cluster.failOver(cluster.nodes().getFirst());
+            assertThat(cluster.nodes().getLast().isMaster()).isTrue();
         }
     }
 
