@@ -45,7 +45,7 @@ final class Zombies {
     /// Reaps the adopted processes that have already ended.
     static synchronized void reap() {
         if (waitpid.isPresent()) {
-            List<Long> spared = started.stream().filter(Process::isAlive).map(Process::pid).toList();
+            List<Long> spared = spared();
             ProcessHandle.current().children().map(ProcessHandle::pid).filter(pid -> !spared.contains(pid))
                     .forEach(Zombies::tryWait);
         }
@@ -53,9 +53,18 @@ final class Zombies {
 
     /// Waits for the members of a process group that is being killed. The JDK reaps the leader first.
     static void reapGroup(Process leader, Deadline deadline) {
-        while (!deadline.isOver() && (leader.isAlive() || tryWait(-leader.pid()) != NO_SUCH_CHILD)) {
+        while (!deadline.isOver() && !tryReapGroup(leader.pid())) {
             Deadline.pause(1);
         }
+    }
+
+    /// Returns whether the group is gone. It goes by the ID, which another job's process may have been given since.
+    private static synchronized boolean tryReapGroup(long id) {
+        return !spared().contains(id) && tryWait(-id) == NO_SUCH_CHILD;
+    }
+
+    private static List<Long> spared() {
+        return started.stream().filter(Process::isAlive).map(Process::pid).toList();
     }
 
     /// @param pid a process, or the negated ID of a group
