@@ -22,7 +22,7 @@ record Failure(int step, Transcript transcript, String explanation, String outpu
 
     /// @param advice comes before the program's output
     String text(String advice) {
-        return explanation + advice + (output.isBlank() ? "The program printed nothing.\n"
+        return explanation + advice + (log.isBlank() ? "The program printed nothing.\n"
                 : "From the program's output:\n" + output.indent(2));
     }
 }

@@ -80,10 +80,14 @@ final class OutputLog {
         return lines.map(line -> RecentOutput.plain(line) + "\n").collect(Collectors.joining());
     }
 
-    /// One per process, so that two instances of the program do not mix their lines.
+    /// One per process, so that two instances of the program do not mix their lines. A long line keeps both of its
+    /// ends, because an exception may follow output that had no line break.
     private final class LineSplitter extends OutputStream {
 
+        private static final int HALF = MAX_LINE_BYTES / 2;
+
         private final OutputStream copy;
+        /// Its second half is a ring buffer.
         private final byte[] line = new byte[MAX_LINE_BYTES];
         private long lineLength;
 
@@ -109,15 +113,27 @@ final class OutputLog {
         }
 
         private void append(byte value) {
-            if (lineLength < line.length) {
-                line[(int) lineLength] = value;
-            }
+            line[index(lineLength)] = value;
             lineLength++;
         }
 
+        private static int index(long position) {
+            return (int) (position < HALF ? position : HALF + position % HALF);
+        }
+
+        private String text(long from, long to) {
+            byte[] bytes = new byte[(int) (to - from)];
+            for (int i = 0; i < bytes.length; i++) {
+                bytes[i] = line[index(from + i)];
+            }
+            return new String(bytes, StandardCharsets.UTF_8);
+        }
+
         private void endLine() {
-            String text = new String(line, 0, (int) Math.min(lineLength, line.length), StandardCharsets.UTF_8);
-            add(lineLength > line.length ? text + "... <" + lineLength + " bytes>" : text.stripTrailing());
+            long omitted = lineLength - line.length;
+            String kept = omitted <= 0 ? text(0, lineLength)
+                    : text(0, HALF) + " <" + omitted + " bytes> " + text(HALF + omitted, lineLength);
+            add(kept.stripTrailing());
             lineLength = 0;
         }
 

@@ -17,6 +17,8 @@ final class StackTraces {
     private static final Pattern EXCEPTION = Pattern.compile("[\\w.$]*(Exception|Error)(:|$)");
     /// How an exception of any name is printed. Ordinary output can look the same, so a frame must follow at once.
     private static final Pattern CLASS_NAME = Pattern.compile("([\\w.]+\\.)?[A-Z][a-z][\\w$]*(:|$)");
+    /// An exception after other output on its line.
+    private static final Pattern EXCEPTION_IN_LINE = Pattern.compile("\\w(Exception|Error)(:|$)");
     /// The frames of a suppressed exception are indented further, and so ignored.
     private static final String FRAME = "\tat ";
     /// As in `... 7 more`, which may be all that a cause has.
@@ -45,11 +47,15 @@ final class StackTraces {
     private void addFrame(String frame) {
         if (!exception.isEmpty() && !exception.equals(previous)) {
             begin(List.of(exception, GAP, previous));
-        } else if (!exception.isEmpty() || last.isEmpty() || CLASS_NAME.matcher(previous).lookingAt()) {
+        } else if (!exception.isEmpty() || last.isEmpty() || mayNameException(previous)) {
             begin(List.of(previous));
         }
         exception = "";
         last.getLast().add(frame);
+    }
+
+    private static boolean mayNameException(String line) {
+        return !line.startsWith("\t") && (CLASS_NAME.matcher(line).lookingAt() || EXCEPTION_IN_LINE.matcher(line).find());
     }
 
     private void begin(List<String> heading) {

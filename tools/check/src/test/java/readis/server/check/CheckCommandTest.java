@@ -205,6 +205,12 @@ class CheckCommandTest {
     }
 
     @Test
+    void outputThatEndsInBlankLinesIsNotCalledNothing() {
+        assertThat(run(1, "--results=" + folder, "--stage=jm1", "--", "sh", "-c", "echo early; yes '' 2>&- | head -n 20"))
+                .contains("Output of jm1").doesNotContain("printed nothing");
+    }
+
+    @Test
     void theOutputOfAllStagesTogetherIsLimited() {
         assertThat(run(1, "--results=" + folder, "--all", "--stage=wy1,zu2,qq0,la7,yz1,net1", "--", "sh", "-c",
                 "yes " + "x".repeat(90) + " | head -n 3000")).containsSubsequence("Output of wy1", "Output:  not kept");

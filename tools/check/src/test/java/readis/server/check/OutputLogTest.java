@@ -66,6 +66,13 @@ class OutputLogTest {
     }
 
     @Test
+    void anExceptionMayFollowOutputWithoutALineBreak() throws IOException {
+        String dots = ".".repeat(random.nextInt(2000, 3000));
+        assertThat(runAndPrint(dots + trace(new IOException("first")) + "failed: " + trace(new IOException("last")) + NOISE))
+                .contains("...java.io.IOException: first\n\tat", "failed: java.io.IOException: last\n\tat");
+    }
+
+    @Test
     void ofManyTracesTheFirstAndTheLastAreShown() throws IOException {
         assertThat(runAndPrint(trace(new IOException("first")) + trace(new IOException("between")).repeat(50)
                 + "Resp$Malformed: last\n" + "\tat Resp.read(Resp.java:7)\n".repeat(1024)))
