@@ -85,9 +85,10 @@ final class CourseCopy {
                 folder.getValue() == Kind.OTHER_EXERCISE && !files.contains(folder.getKey() + Manifest.FILE));
     }
 
+    /// The book's own program is inside a module. A student's is not, though it may have a `pom.xml` of its own.
     private boolean isTinyRedis(String folder) {
-        return (isCalledTiny(folder) || files.contains(folder + TINY_MAIN))
-                && innermost(folder).map(outer -> outer.kind() == Kind.COURSE && !isInModule(folder, outer)).orElse(true);
+        return (isCalledTiny(folder) || files.contains(folder + TINY_MAIN)) && innermost(folder)
+                .map(outer -> outer.kind() == Kind.COURSE && !isInModule(parent(folder), outer)).orElse(true);
     }
 
     private static boolean isCalledTiny(String folder) {

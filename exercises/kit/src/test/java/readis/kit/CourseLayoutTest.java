@@ -88,6 +88,7 @@ class CourseLayoutTest {
                 .forEach(file -> Sources.write(tiny.resolve(file.getFileName()), Sources.read(file)));
         Starter.listings(COURSE, COURSE.exercise("15a"))
                 .forEach(file -> Sources.write(tiny.resolve("test").resolve(file.getFileName()), Sources.read(file)));
+        Sources.write(tiny.resolve("pom.xml"), "<project/>");
         Sources.write(tiny.resolve("Glob.java"), "class Glob { }");
         Sources.write(tiny.resolve(CourseCopy.TINY_MAIN), "class TinyRedis { Server server; Glob glob; }");
     }
