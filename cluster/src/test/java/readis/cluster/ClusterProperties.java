@@ -130,7 +130,7 @@ class ClusterProperties {
             expected.forEach((key, value) -> {
                 assertThat(cluster.follow(step.node(), "GET", key)).isEqualTo(Reply.bulk(value));
                 assertThat(cluster.nodes().stream().filter(node -> node.keyspace().databases().getFirst()
-                        .contents().value(Bytes.of(key)).isPresent())).hasSize(1);
+                        .contents().value(Bytes.of(key)).isPresent()).count()).as("nodes that hold %s", key).isOne();
             });
         }
     }

@@ -42,7 +42,7 @@ class NamespaceIsolationProperties {
             if (userStep.step() instanceof Step.Ask(Request request)) {
                 Reply reply = together.ask(users.get(userStep.user()), request);
                 if (!reply.equals(NamespaceHarness.DENIED)) {
-                    assertThat(reply).as("%s of %s", userStep, scenario)
+                    assertThat(reply).as("%s must be denied, or reply as a private server with one database would", userStep)
                             .isEqualTo(alone.get(userStep.user()).take(userStep.step()).orElseThrow());
                 }
             } else {
