@@ -120,9 +120,9 @@ final class CourseCopy {
                 .filter(folder -> isCalledTiny(folder.path()) || !hasTiny).isPresent();
     }
 
-    /// Whether a file that is not read seems to be the student's work on this exercise. This affects a note, and no points.
+    /// Whether a file that is not read is where the course has no sources of its own. This affects a note, and no points.
     boolean isMisplaced(String name) {
-        return name.endsWith(".java") && innermost(name).filter(folder -> switch (folder.kind()) {
+        return innermost(name).filter(folder -> switch (folder.kind()) {
             case COURSE -> !folder.relative(name).startsWith(Starter.LIBRARY) && !isInModule(name, folder);
             case THIS_EXERCISE -> !folder.relative(name).startsWith(Sources.ANSWER + "/");
             case OTHER_EXERCISE, TINY_REDIS -> false;

@@ -122,7 +122,7 @@ final class Upload {
     }
 
     /// Names the skipped files, except those that came with the course. Hidden files, build output and misplaced files are
-    /// listed only if they are named after a class for which no work was found.
+    /// listed only if they may hold a class for which no work was found.
     ///
     /// @param lacking the full names of those classes
     List<String> notes(List<String> lacking) {
@@ -130,7 +130,7 @@ final class Upload {
         byReason.put("the changed files in %s were graded instead".formatted(exercise.workFolder()), superseded);
         for (Entry entry : entries) {
             String name = entry.name();
-            boolean isSuspect = mayBeWork(name) && lacking.stream().anyMatch(type -> isNamedAfter(name, type));
+            boolean isSuspect = lacking.stream().anyMatch(type -> mayBeWork(name, type));
             if (!parsed.containsKey(name) && (isSuspect || (isSearched(name) && isStudents(entry)))) {
                 byReason.computeIfAbsent(reason(entry), _ -> new ArrayList<>()).add(name);
             }
@@ -139,11 +139,12 @@ final class Upload {
                 .flatMap(group -> SubmittedFiles.ignored(group.getValue(), group.getKey()).stream()).toList();
     }
 
-    private boolean mayBeWork(String name) {
+    private boolean mayBeWork(String name, String type) {
         if (copy.isRead("/" + name)) {
-            return sources.isEmpty() || !name.endsWith(".class");
+            return isNamedAfter(name, type) && (sources.isEmpty() || !name.endsWith(".class"));
         }
-        return !isIgnored(name) && copy.isMisplaced("/" + name);
+        return !isIgnored(name) && copy.isMisplaced("/" + name)
+                && (FileNames.isZip(name) || (name.endsWith(".java") && isNamedAfter(name, type)));
     }
 
     private static boolean isNamedAfter(String name, String type) {

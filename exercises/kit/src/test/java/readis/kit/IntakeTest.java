@@ -207,7 +207,7 @@ class IntakeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"mine/" + COUNTER, "exercises/99z-counting/solution/Counter.java"})
+    @ValueSource(strings = {"mine/" + COUNTER, "exercises/99z-counting/solution/Counter.java", "exercises/work.zip"})
     void workElsewhereInTheCourseIsNamedAndNotGraded(String name) throws Exception {
         submitStarter("exercises/99z-counting/");
         submit(name, ANSWER);
