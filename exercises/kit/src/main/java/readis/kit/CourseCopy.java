@@ -130,7 +130,8 @@ final class CourseCopy {
     }
 
     private boolean isInModule(String name, Folder course) {
-        return foldersAbove(name).stream().takeWhile(folder -> !folder.equals(course.path()))
+        boolean isClone = !folders.contains(course.path() + Starter.PACKAGED) || files.contains(course.path() + "pom.xml");
+        return isClone && foldersAbove(name).stream().takeWhile(folder -> !folder.equals(course.path()))
                 .anyMatch(folder -> files.contains(folder + "pom.xml"));
     }
 

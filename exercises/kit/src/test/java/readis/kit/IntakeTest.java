@@ -198,6 +198,7 @@ class IntakeTest {
         submitStarter("exercises/99z-counting/");
         submit("protocol/" + COUNTER, ANSWER);
         submit("protocol/pom.xml", "");
+        submit("exercises/kit/pom.xml", "");
         submit("exercises/98z-earlier/" + COUNTER, ANSWER);
         submit("exercises/kit/src/test/resources/solutions.zip", "");
         Files.write(upload.resolve("exercises/kit/src/test/resources/solutions.zip"),
@@ -210,6 +211,8 @@ class IntakeTest {
     @ValueSource(strings = {"mine/" + COUNTER, "exercises/99z-counting/solution/Counter.java", "exercises/work.zip"})
     void workElsewhereInTheCourseIsNamedAndNotGraded(String name) throws Exception {
         submitStarter("exercises/99z-counting/");
+        submitStarter("lib/starters/99z/");
+        submit("mine/pom.xml", "");
         submit(name, ANSWER);
         assertThat(counter()).contains("99z task 1");
         assertThat(intake.notes()).containsExactly(
