@@ -18,6 +18,10 @@ import readis.report.SubmittedFiles.Entry;
 /// @param missing the files that the command names, if none was found; it may yet build them
 record ProjectFolder(String name, List<Entry> files, List<String> notes, List<String> missing) {
 
+    private static final String TINY_REDIS = "TinyRedis.java";
+    /// Every clone and every handout has this file.
+    private static final String COURSE_SCRIPT = "exercises/grade";
+
     /// @throws IOException if it is not clear which of several versions counts
     static ProjectFolder find(SubmittedFiles submitted, List<String> command) throws IOException {
         List<String> words = words(String.join(" ", command));
@@ -28,7 +32,7 @@ record ProjectFolder(String name, List<Entry> files, List<String> notes, List<St
         Optional<List<Entry>> unpacked = Optional.empty();
         List<Entry> files;
         do {
-            files = submitted.files();
+            files = paths.contains(TINY_REDIS) ? withoutCourse(submitted.files()) : submitted.files();
             Optional<ProjectFolder> found = withOneOf(paths, files);
             if (found.isPresent()) {
                 return found.get();
@@ -41,15 +45,33 @@ record ProjectFolder(String name, List<Entry> files, List<String> notes, List<St
         return new ProjectFolder(top(files, "", words), files, List.of(), paths);
     }
 
+    /// In a clone or a handout, the student's TinyRedis is the folder `tiny`. If it is not there, the search goes on, but
+    /// must not find the book's own program.
+    private static List<Entry> withoutCourse(List<Entry> files) {
+        List<String> courses = foldersWith(COURSE_SCRIPT, files);
+        List<Entry> tiny = files.stream().filter(file -> isInFolder(file, courses, "tiny/")).toList();
+        return !foldersWith(TINY_REDIS, tiny).isEmpty() ? tiny
+                : files.stream().filter(file -> !isInFolder(file, courses, "docs/")).toList();
+    }
+
+    private static boolean isInFolder(Entry file, List<String> parents, String folder) {
+        return parents.stream().anyMatch(parent -> file.name().startsWith(parent + folder));
+    }
+
+    /// The outermost comes first.
+    private static List<String> foldersWith(String path, List<Entry> files) {
+        return files.stream().map(Entry::name).filter(name -> ("/" + name).endsWith("/" + path))
+                .map(name -> name.substring(0, name.length() - path.length()))
+                .sorted(Comparator.comparingLong(ProjectFolder::depth)).toList();
+    }
+
     private static List<String> words(String command) {
         return List.of(command.split("[\\s;&|'\"]+", -1));
     }
 
     private static Optional<ProjectFolder> withOneOf(List<String> paths, List<Entry> files) throws IOException {
         for (String path : paths) {
-            List<String> folders = files.stream().map(Entry::name).filter(name -> ("/" + name).endsWith("/" + path))
-                    .map(name -> name.substring(0, name.length() - path.length()))
-                    .sorted(Comparator.comparingLong(ProjectFolder::depth)).toList();
+            List<String> folders = foldersWith(path, files);
             if (folders.size() > 1 && depth(folders.get(0)) == depth(folders.get(1))) {
                 throw new IOException("it has both %s%s and %s%s. Keep only one"
                         .formatted(folders.get(0), path, folders.get(1), path));

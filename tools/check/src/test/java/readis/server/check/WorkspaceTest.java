@@ -62,6 +62,18 @@ class WorkspaceTest {
     }
 
     @Test
+    void ofACloneOnlyTheStudentsTinyRedisIsRun() throws IOException {
+        submit("readis/exercises/grade", "");
+        submit("readis/docs/examples/TinyRedis.java", "the book's");
+        assertThat(workspace("java", "TinyRedis.java").missing()).containsExactly("TinyRedis.java");
+        submit("readis/tiny-old/TinyRedis.java", "old");
+        assertThat(workspace("java", "TinyRedis.java").folder().resolve("TinyRedis.java")).hasContent("old");
+        submit("readis/tiny/TinyRedis.java", "mine");
+        assertThat(workspace("java", "TinyRedis.java").folder().resolve("TinyRedis.java")).hasContent("mine");
+        assertThat(workspace("java", "TinyRedis.java").notes()).isEmpty();
+    }
+
+    @Test
     void scriptsFromWindowsRun() throws IOException {
         submit("run.sh", "\uFEFFexec ./server\r\n");
         submit("server", "#!/bin/sh\r\ntrue\r\n");
