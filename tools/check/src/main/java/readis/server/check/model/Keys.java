@@ -65,7 +65,7 @@ final class Keys {
             case "PING" -> request.arguments().isEmpty() ? List.of("PONG") : Script.bulk(request.word(1));
             case "ECHO" -> Script.bulk(request.word(1));
             case "GET" -> get(request.word(1));
-            case "MGET" -> Script.array(request.keys().stream().map(this::getIfString).toList());
+            case "MGET" -> Script.array(request.keys().stream().map(this::stringOrNil).toList());
             case "TYPE" -> List.of(type(request.word(1)));
             case "TTL" -> timeLeft(request.word(1), 1000);
             case "PTTL" -> timeLeft(request.word(1), 1);
@@ -144,7 +144,7 @@ final class Keys {
         return text(key).map(Script::bulk).orElse(Script.NIL);
     }
 
-    private List<String> getIfString(String key) {
+    private List<String> stringOrNil(String key) {
         return type(key).equals("string") ? get(key) : Script.NIL;
     }
 
