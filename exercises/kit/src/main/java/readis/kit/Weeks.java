@@ -19,7 +19,7 @@ record Weeks(List<Row> rows) {
     /// A line that is meant as a row: it has a week and a maximum, or a command. If a typing error hid one, its week would
     /// pass without that work.
     private static final Pattern ROW_LIKE = Pattern.compile(
-            "\\|? ?\\d+ ?\\|[^|]*\\| ?\\d+ ?(\\|.*)?|\\|?[^|]*\\| ?`?(check|grade) .*");
+            "\\|? ?\\d+ ?\\|[^|]*\\| ?\\d+ ?(\\|.*)?|.*\\|[\\d ]*`?(check|grade) .*");
     private static final Pattern ROW = Pattern.compile("\\|? ?(\\d{1,3}) ?\\| ?`?([^`|]+?)`? ?\\| ?(\\d{1,6}) ?(\\|.*)?");
     private static final Pattern COMMAND = Pattern.compile(
             "(check( --(stage|track|skip) [\\w,-]+)+|grade [\\w-]+( --task [\\d,-]+)?)( --seed \\d{1,18})?");

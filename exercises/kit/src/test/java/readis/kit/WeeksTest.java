@@ -44,6 +44,12 @@ class WeeksTest {
         assertThatThrownBy(() -> weeks("## Ours\n" + line)).hasMessageStartingWith("docs/weeks.md:2: write a row as");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"| 3 || `grade 01a` | 100 |", "| 3 `grade 01a` | 100 |", "| 3 | 100 | `grade 01a` |"})
+    void aCommandInAnotherColumnIsReported(String line) {
+        assertThatThrownBy(() -> weeks("## Ours\n" + line)).hasMessageStartingWith("docs/weeks.md:2: write a row as");
+    }
+
     @Test
     void anotherTableMayBeginWithNumbers() {
         assertThat(weeks("| 1 | 5 October | room 12 |\n\n## Ours\n| 1 | grade 01a | 100 |").rows()).hasSize(1);
