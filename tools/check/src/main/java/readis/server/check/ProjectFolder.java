@@ -50,8 +50,10 @@ record ProjectFolder(String name, List<Entry> files, List<String> notes, List<St
     private static List<Entry> withoutCourse(List<Entry> files) {
         List<String> courses = foldersWith(COURSE_SCRIPT, files);
         List<Entry> tiny = files.stream().filter(file -> isInFolder(file, courses, "tiny/")).toList();
-        return !foldersWith(TINY_REDIS, tiny).isEmpty() ? tiny
-                : files.stream().filter(file -> !isInFolder(file, courses, "docs/")).toList();
+        if (foldersWith(TINY_REDIS, tiny).isEmpty()) {
+            return files.stream().filter(file -> !isInFolder(file, courses, "docs/")).toList();
+        }
+        return files.stream().filter(file -> isInFolder(file, courses, "tiny/") || !isInFolder(file, courses, "")).toList();
     }
 
     private static boolean isInFolder(Entry file, List<String> parents, String folder) {

@@ -74,6 +74,16 @@ class WorkspaceTest {
     }
 
     @Test
+    void workBesideACloneIsNotHiddenByItsTiny() throws IOException {
+        submit("readis/exercises/grade", "");
+        submit("readis/tiny/TinyRedis.java", "the book's");
+        submit("tiny/TinyRedis.java", "mine");
+        Workspace workspace = workspace("java", "TinyRedis.java");
+        assertThat(workspace.folder().resolve("TinyRedis.java")).hasContent("mine");
+        assertThat(workspace.notes()).anyMatch(note -> note.startsWith("Ignored readis/tiny/TinyRedis.java"));
+    }
+
+    @Test
     void scriptsFromWindowsRun() throws IOException {
         submit("run.sh", "\uFEFFexec ./server\r\n");
         submit("server", "#!/bin/sh\r\ntrue\r\n");
