@@ -50,7 +50,7 @@ record MessageWatcher(ReplConnection connection, ReplyFormatter form, Consumer<S
 
     private void fill(StringBuilder batch) throws IOException {
         while (batch.length() < BATCH_CHARACTERS) {
-            Optional<Reply> push = connection.poll();
+            Optional<Reply> push = connection.pollMessage();
             if (push.isEmpty()) {
                 return;
             }

@@ -18,6 +18,7 @@ import readis.protocol.Request;
 final class ReplConnection implements Connection {
 
     private static final Reply QUEUED = Reply.simple("QUEUED");
+    private static final int MAX_POLLS_PER_REQUEST = 100;
 
     private final Connection wire;
     private final Consumer<Reply> pushes;
@@ -28,10 +29,11 @@ final class ReplConnection implements Connection {
 
     private Prompt prompt;
     private Optional<Request> unanswered = Optional.empty();
-    /// Why a poll failed. The [MessageWatcher] sees it first, and the [Dialogue] must see it too.
+    /// Why the connection failed between two commands. The [Dialogue] sees it when it next polls.
     private Optional<IOException> failure = Optional.empty();
     private boolean isResp3;
     private boolean mayHaveOneShotFlag;
+    private int pollsSinceRequest;
 
     ReplConnection(Address address, Connection wire, Consumer<Reply> pushes) {
         this.prompt = Prompt.of(address);
@@ -49,8 +51,17 @@ final class ReplConnection implements Connection {
         return mayHaveOneShotFlag;
     }
 
-    boolean isRoleQueryDue() {
-        return role.isQueryDue();
+    /// If the connection is lost, the user's next command reconnects.
+    void queryRoleIfDue() {
+        if (!role.isQueryDue()) {
+            return;
+        }
+        try {
+            send(ReplicaStatus.QUESTION);
+            Reply _ = receive();
+        } catch (IOException lost) {
+            failure = Optional.of(lost);
+        }
     }
 
     String prompt() {
@@ -61,6 +72,7 @@ final class ReplConnection implements Connection {
     public void send(Request request) throws IOException {
         unanswered = Optional.of(request);
         mayHaveOneShotFlag = request.name().equalsIgnoreCase("asking") || request.name().equalsIgnoreCase("client");
+        pollsSinceRequest = 0;
         wire.send(request);
     }
 
@@ -144,8 +156,16 @@ final class ReplConnection implements Connection {
         return overflow.getLast();
     }
 
+    /// The [Dialogue] polls until nothing is left before it sends, which on a busy channel would be never. So polling
+    /// stops at a limit, and the other messages are read on the way to the reply.
     @Override
     public Optional<Reply> poll() throws IOException {
+        pollsSinceRequest++;
+        return pollsSinceRequest > MAX_POLLS_PER_REQUEST && overflow.isEmpty() ? Optional.empty() : pollMessage();
+    }
+
+    /// The next message, if one has arrived.
+    Optional<Reply> pollMessage() throws IOException {
         if (!overflow.isEmpty()) {
             return Optional.of(overflow.remove());
         }

@@ -52,8 +52,8 @@ final class ReplSession implements Closeable {
     /// Fetches what the hints and the prompt still lack, if that is safe, and returns the prompt.
     String nextPrompt() {
         CommandDocs _ = documentation.get();
-        if (maySendOwnRequest() && connection().orElseThrow().isRoleQueryDue()) {
-            dialogue.ask(ReplicaStatus.QUESTION);
+        if (maySendOwnRequest()) {
+            connection().ifPresent(ReplConnection::queryRoleIfDue);
         }
         return connection().map(ReplConnection::prompt).orElse(Prompt.NOT_CONNECTED);
     }

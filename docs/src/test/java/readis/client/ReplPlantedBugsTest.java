@@ -12,8 +12,9 @@ class ReplPlantedBugsTest {
 
     @Test
     void theRoleIsQueriedBeforeEveryPrompt() {
-        PlantedBug.in(ReplSession.class).replace("maySendOwnRequest() && connection().orElseThrow().isRoleQueryDue()",
-                "!dialogue.isInTransaction()").assertCaughtBy(ReplProperties.class, PROPERTY);
+        PlantedBug.in(ReplSession.class).replace("CommandDocs _ = documentation.get();",
+                "if (!dialogue.isInTransaction()) { dialogue.ask(ReplicaStatus.QUESTION); }")
+                .assertCaughtBy(ReplProperties.class, PROPERTY);
     }
 
     @Test
