@@ -107,6 +107,17 @@ class RunningClockTest {
         }
     }
 
+    /// Without a server, whose round trip on a busy machine would end the millisecond by itself.
+    @Test
+    void overshootEndsTheMillisecondThatACommandHasRead() {
+        TestClock running = new TestClock();
+        for (int i = 0; i < TRIES; i++) {
+            long read = running.forServers.instant().toEpochMilli();
+            running.overshoot();
+            assertThat(running.millis()).isGreaterThan(read);
+        }
+    }
+
     @Test
     void aDeadlineWithoutAKeyPassesToo() {
         for (int i = 0; i < TRIES; i++) {

@@ -76,6 +76,6 @@ class TestRedisMutantsTest {
     void readingTheTimeIsNoUseOfTheClock() {
         PlantedBug.in("readis.testing.TestClock")
                 .replace("return forApplications.instant();", "return TestClock.this.instant();")
-                .assertCaughtBy("RunningClockTest#theKeyOfAScriptThatReadsTheTimeExpiresToo");
+                .assertCaughtBy("RunningClockTest#overshootEndsTheMillisecondThatACommandHasRead");
     }
 }
