@@ -15,7 +15,7 @@ jobs:
   verify:
     if: vars.READIS_CI == 'true'
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 210
     steps:
       - uses: actions/checkout@v5
         with:
