@@ -11,18 +11,25 @@ public final class SimulatedConnection {
     private final SimulatedNetwork network;
     private final String host;
     private final String otherHost;
+    private final int life;
     private Peer peer;
     private Optional<SimulatedConnection> other = Optional.empty();
     private byte[] inFlight = new byte[0];
     private boolean isMoving;
     private boolean isClosing;
-    private boolean isOpen = true;
+    private boolean isClosed;
 
     SimulatedConnection(SimulatedNetwork network, String host, String otherHost, Peer peer) {
         this.network = network;
         this.host = host;
         this.otherHost = otherHost;
+        this.life = network.life(host);
         this.peer = peer;
+    }
+
+    /// A crash closes this end for good, and its handler is not notified.
+    private boolean isOpen() {
+        return !isClosed && life == network.life(host);
     }
 
     void join(SimulatedConnection far) {
@@ -35,7 +42,7 @@ public final class SimulatedConnection {
     }
 
     void begin() {
-        if (isOpen) {
+        if (isOpen()) {
             peer.connected();
         } else {
             cut();
@@ -43,8 +50,8 @@ public final class SimulatedConnection {
     }
 
     void fail(String reason) {
-        if (isOpen) {
-            isOpen = false;
+        if (isOpen()) {
+            isClosed = true;
             peer.closed(reason);
         }
     }
@@ -69,7 +76,7 @@ public final class SimulatedConnection {
 
     /// Ends the connection. The other end learns it when it has got all that was sent.
     public void close() {
-        isOpen = false;
+        isClosed = true;
         isClosing = true;
         resume();
     }
@@ -95,14 +102,14 @@ public final class SimulatedConnection {
         int count = network.untilCut(network.pieceOf(inFlight.length));
         ByteBuffer piece = ByteBuffer.wrap(Arrays.copyOf(inFlight, count));
         inFlight = Arrays.copyOfRange(inFlight, count, inFlight.length);
-        if (far.isOpen) {
+        if (far.isOpen()) {
             far.peer.received(piece);
         }
         if (network.isCutDue()) {
             cut();
-        } else if (inFlight.length == 0 && isOpen) {
+        } else if (inFlight.length == 0 && isOpen()) {
             network.schedule(host, 0, () -> {
-                if (isOpen && inFlight.length == 0) {
+                if (isOpen() && inFlight.length == 0) {
                     peer.drained();
                 }
             });

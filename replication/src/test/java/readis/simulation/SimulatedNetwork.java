@@ -83,7 +83,8 @@ public final class SimulatedNetwork {
         events.add(new Event(now + delay, order++, host, life(host), action));
     }
 
-    private int life(String host) {
+    /// How often `host` has crashed.
+    int life(String host) {
         return lives.getOrDefault(host, 0);
     }
 
