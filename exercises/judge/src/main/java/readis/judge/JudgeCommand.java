@@ -12,7 +12,8 @@ import picocli.CommandLine;
 import readis.simulation.SimulateCommand;
 
 /// `./readis simulate --exercise 16b`. Exits with 1 on a violation and 2 on bad input.
-@CommandLine.Command(description = "Runs your protocol under simulated faults.")
+@CommandLine.Command(description = "Runs your protocol under simulated faults.",
+        footer = "In the Readis repository, add --answer to run the answer instead, or --mutant NAME to run a mutant.")
 public final class JudgeCommand implements Callable<Integer> {
 
     private static final int PROGRESS_RUNS = 100;
