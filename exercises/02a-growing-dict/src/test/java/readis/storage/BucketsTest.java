@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import readis.kit.Task;
 import readis.protocol.Bytes;
 
-/// Tasks 1 and 2, on dicts so small that `rehash` is never called.
+/// Tasks 1 and 2. These tests pass before `rehash` is written.
 class BucketsTest {
 
     /// Two keys with the same hash: whatever the table's size, they share a bucket.
