@@ -208,6 +208,19 @@ class AppendOnlyLogTest {
     }
 
     @Test
+    void aStreamWhoseCountersReachTheirLimitIsRecovered() {
+        LogHouse house = LogHouse.on(disk, "aof-use-rdb-preamble", "no");
+        house.say("XADD a 1 f v", "XSETID a 1 ENTRIESADDED " + Long.MAX_VALUE,
+                "XGROUP CREATE a g 1 ENTRIESREAD " + Long.MAX_VALUE, "XADD a 2 f v", "XREADGROUP GROUP g p STREAMS a >",
+                "XSETID a 9");
+        house.rewrite();
+        LogHouse recovered = LogHouse.on(disk.kill());
+        for (String query : new String[] {"XINFO STREAM a", "XINFO GROUPS a"}) {
+            assertThat(recovered.conversation().ask(query)).as(query).isEqualTo(house.conversation().ask(query));
+        }
+    }
+
+    @Test
     void historyStaysWhereItIsWanted() {
         LogHouse house = LogHouse.on(disk, "aof-disable-auto-gc", "yes");
         house.say("SET a x");

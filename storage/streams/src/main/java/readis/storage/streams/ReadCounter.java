@@ -47,7 +47,7 @@ final class ReadCounter {
     /// How many entries `group` has behind it once it has been given `id`, or [ConsumerGroup#UNKNOWN].
     static long after(StreamId id, ConsumerGroup group, StreamValue stream) {
         if (counts(group, stream)) {
-            return group.entriesRead() + 1;
+            return Counters.next(group.entriesRead());
         }
         return stream.entriesAdded() == 0 ? group.entriesRead() : upTo(id, stream).orElse(ConsumerGroup.UNKNOWN);
     }

@@ -70,7 +70,7 @@ public final class StreamBuilder {
         if (stream.lastPresent().isAfter(lastId)) {
             throw new IllegalArgumentException("a stream whose last id is not the greatest");
         }
-        stream.mark(lastId, entriesAdded, maxDeleted);
+        stream.mark(lastId, Counters.loaded(entriesAdded), maxDeleted);
     }
 
     /// Begins a group; the one before is complete.
@@ -79,7 +79,8 @@ public final class StreamBuilder {
         if (stream.group(name).isPresent()) {
             throw new IllegalArgumentException("two groups of one name");
         }
-        stream.addGroup(name, lastDelivered, entriesRead);
+        stream.addGroup(name, lastDelivered,
+                entriesRead == ConsumerGroup.UNKNOWN ? ConsumerGroup.UNKNOWN : Counters.loaded(entriesRead));
         group = stream.group(name).orElseThrow();
     }
 

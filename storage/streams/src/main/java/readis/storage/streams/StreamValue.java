@@ -129,7 +129,7 @@ public final class StreamValue extends Value implements Elastic {
     void add(StreamId id, List<Bytes> words) {
         log.append(id, words);
         lastId = id;
-        entriesAdded++;
+        entriesAdded = Counters.next(entriesAdded);
     }
 
     /// Removes an entry. True when it was there.
