@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The book of this project, written once and looked at from all sides; and small books with something wrong in them.
 @Tag("ci")
+@Tag("slow")
 class BookTest {
 
     private static final Project PROJECT = new Project(root());

@@ -16,10 +16,12 @@ import java.util.List;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The linked source and the guided path of a [SmallSource].
+@Tag("ci")
 class SourceBrowserTest {
 
     private static SmallBook book;
