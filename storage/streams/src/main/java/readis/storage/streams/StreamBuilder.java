@@ -70,7 +70,9 @@ public final class StreamBuilder {
         if (stream.lastPresent().isAfter(lastId)) {
             throw new IllegalArgumentException("a stream whose last id is not the greatest");
         }
-        stream.mark(lastId, Counters.loaded(entriesAdded), maxDeleted);
+        // XSETID must accept these when an AOF rewrite repeats them.
+        long added = Math.max(Counters.loaded(entriesAdded), stream.length());
+        stream.mark(lastId, added, maxDeleted.isAfter(lastId) ? lastId : maxDeleted);
     }
 
     /// Begins a group; the one before is complete.

@@ -54,6 +54,17 @@ class StreamBuilderTest {
     }
 
     @Test
+    void valuesThatXsetidWouldRefuseAreCorrected() {
+        StreamBuilder builder = new StreamBuilder(new NodeLimits());
+        builder.node(FIRST, listpack(NODE));
+        StreamId last = new StreamId(5, 0);
+        builder.mark(last, 1, StreamId.MAX);
+        StreamValue stream = builder.build();
+        assertThat(stream.entriesAdded()).isEqualTo(2);
+        assertThat(stream.maxDeleted()).isEqualTo(last);
+    }
+
+    @Test
     void aNodeIsRefusedIfItIsCutOrAnyOfItsStructureIsWrong() {
         assertThat(StreamNode.read(FIRST, listpack(NODE))).isPresent();
         for (int i = 0; i < NODE.size(); i++) {
