@@ -44,10 +44,11 @@ class OnePageBookTest {
 
     @Test
     void onlyAnEarlierBookIsOverwritten(@TempDir Path folder) throws IOException {
-        Path page = Files.writeString(folder.resolve("index.html"), "my home page");
+        Path home = Files.createDirectories(folder.resolve("home"));
+        Path page = Files.writeString(home.resolve("index.html"), "my home page");
         Files.writeString(folder.resolve("pom.xml"), "<module>docs</module>");
         Files.writeString(Files.createDirectories(folder.resolve("docs")).resolve("README.md"), "# A\n");
-        assertThatThrownBy(() -> new Book(new Project(folder)).write(folder))
+        assertThatThrownBy(() -> new Book(new Project(folder)).write(home))
                 .isInstanceOf(FileAlreadyExistsException.class);
         assertThat(page).hasContent("my home page");
         int files = new Book(new Project(folder)).write(folder.resolve("site"));
