@@ -16,6 +16,7 @@ import readis.storage.sortedsets.SkipListFigure;
 
 /// Draws the book's step-through figures by running the real classes, and compares them with `docs/figures`.
 /// `-Dregenerate=true` rewrites them. A figure of a package-private class is drawn in that class's package.
+/// Only [EarlierTermFigure] runs no such class.
 class StepFiguresTest {
 
     static Stream<Arguments> figures() {
@@ -26,7 +27,8 @@ class StepFiguresTest {
                 arguments("listpack-bytes.svg", new ListpackFigure().draw()),
                 arguments("eviction-sampling.svg", new EvictionFigure().draw()),
                 arguments("snapshot.svg", new SnapshotFigure().draw()),
-                arguments("backlog.svg", new BacklogFigure().draw()));
+                arguments("backlog.svg", new BacklogFigure().draw()),
+                arguments("earlier-term.svg", new EarlierTermFigure().draw()));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -48,7 +48,7 @@ class ConsensusChapterTest {
     }
 
     private static Stream<Console> consoles() {
-        return found("(?ms)^```console\n\\$ \\./readis simulate (.*?[^\\\\])\n(.*?)^```$", CHAPTER)
+        return found("(?ms)^```console [^\n]+\n\\$ \\./readis simulate (.*?[^\\\\])\n(.*?)^```$", CHAPTER)
                 .map(fence -> new Console(fence.group(1).replaceAll(" \\\\\n +", " "), fence.group(2)));
     }
 
@@ -67,8 +67,8 @@ class ConsensusChapterTest {
         assertThat(consoles()).hasSize(CHAPTER.split("```console", -1).length - 1);
         List<Path> scripts = failures().stream().map(console -> COURSE.root().resolve(console.arguments().split(" ", 2)[0]))
                 .filter(file -> file.toString().endsWith(".txt")).toList();
-        assertThat(scripts).isNotEmpty().allSatisfy(script ->
-                assertThat(CHAPTER).contains("```text " + script.getFileName() + "\n" + Sources.read(script) + "```\n"));
+        assertThat(scripts).isNotEmpty().allSatisfy(script -> assertThat(CHAPTER)
+                .contains("```script The script " + script.getFileName() + "\n" + Sources.read(script) + "```\n"));
     }
 
     @Test
@@ -90,14 +90,13 @@ class ConsensusChapterTest {
     @Tag("ci")
     @Tag("slow")
     @Test
-    void theSuggestedEditExposesTheLease() throws IOException, InterruptedException {
-        assertThat(CHAPTER).contains("add `read n0` and `wait 20ms` before `isolate n0`");
+    void theLeaseHoldsWhileTheClocksRun() throws IOException, InterruptedException {
+        assertThat(CHAPTER).contains("Without the line `clock leader 0%`");
         Path copy = Files.writeString(folder.resolve("lease.txt"),
-                Sources.read(COURSE.root().resolve("docs/examples/consensus/read.txt"))
-                        .replace("isolate n0", "read n0\nwait 20ms\nisolate n0"));
+                Sources.read(COURSE.root().resolve("docs/examples/consensus/lease.txt")).replace("clock leader 0%", ""));
         Simulate command = parse("--exercise 16b --no-shrink --mutant reads-under-a-lease");
         command.others.add(copy.toString());
-        assertThat(simulate(command, VIOLATION)).contains("the read is stale", "LLEN list, sent to n0");
+        assertThat(simulate(command, 0)).endsWith("No violation.\n");
     }
 
     /// Each run is the one on the mutant's card.
@@ -106,6 +105,7 @@ class ConsensusChapterTest {
     @ParameterizedTest
     @CsvSource({"lazy-names-no-leader, failover, 1", "acknowledges-before-a-majority, partitions, 3",
         "skips-the-consistency-check, partitions, 1", "truncates-on-a-stale-append, partitions, 21",
+        "commits-past-the-append, takeovers, 35",
         "commits-an-earlier-term, handover, 1", "unsynced-entry, power, 2", "unsynced-vote, rivals, 1",
         "keeps-a-torn-record, power, 2", "reads-locally, former-leader, 1", "reads-under-a-lease, former-leader, 1",
         "installs-an-older-snapshot, snapshots, 1", "lazy-keeps-the-whole-log, compaction, 1"})
