@@ -23,6 +23,8 @@ final class Laws {
 
     static final Path PAGE = Path.of("docs/laws.md");
     private static final Pattern ID = Pattern.compile("\\b[A-Z]{3}-\\d+\\b");
+    private static final Pattern WORD_START = Pattern.compile("(?<=\\.)|(?<=[a-z])(?=[A-Z])");
+    private static final int FIRST_TEST_COLUMN = 2;
 
     private final Set<String> ids = new HashSet<>();
 
@@ -32,7 +34,18 @@ final class Laws {
             String id = Tables.text(row.getFirst());
             if (ID.matcher(id).matches() && ids.add(id)) {
                 row.getFirst().prependChild(html("<span class=\"law\" id=\"%s\"></span>".formatted(id)));
+                row.stream().skip(FIRST_TEST_COLUMN).flatMap(cell -> Tables.all(Text.class, cell).stream())
+                        .forEach(Laws::allowBreaksBetweenWords);
             }
+        }
+    }
+
+    /// A test's name is a sentence in camel case, and often wider than a phone.
+    private static void allowBreaksBetweenWords(Text name) {
+        for (MatchResult start : WORD_START.matcher(name.getLiteral()).results().toList().reversed()) {
+            name.insertAfter(new Text(name.getLiteral().substring(start.start())));
+            name.insertAfter(html("<wbr>"));
+            name.setLiteral(name.getLiteral().substring(0, start.start()));
         }
     }
 
