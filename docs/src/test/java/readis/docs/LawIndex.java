@@ -121,13 +121,16 @@ final class LawIndex {
 
                 # Laws
 
-                A law is a numbered invariant, stated in its module's README. This page lists each law with the properties
-                that check it, and with the tests that show those properties failing on a mutant (a deliberate bug).
+                A law is a numbered invariant, stated in its module's README. Its bold sentence is the rule in the ordinary
+                case, and its conditions follow. **Each law also depends on its module's assumptions, below the table.**
+                Every law has properties that check it, and tests that show them failing on a mutant (a deliberate bug).
                 """);
         for (Repository.Room room : laws.laws().stream().map(Law::room).distinct().toList()) {
             page.append("\n## %s · %s\n\n".formatted(room.number(), room.title()))
                     .append("| law | statement | checked by | mutants rejected |\n|---|---|---|---|\n");
             laws.laws().stream().filter(law -> law.room().equals(room)).forEach(law -> page.append(row(law)));
+            page.append("\n### %s: assumptions\n\n%s\n".formatted(
+                    room.title(), Assumptions.in(room.readme()).movedTo(repository.docs())));
         }
         return page.toString();
     }

@@ -38,6 +38,24 @@ class LawIndexSampleTest {
     }
 
     @Test
+    void thePageRepeatsTheAssumptionsWithWorkingLinks() {
+        small.replace(STATEMENTS, "`Wire.end`. |", """
+                `Wire.end`. |
+
+                ### Assumptions
+
+                See [a](../docs/01-wire.md#a), [b](#b), [c](plug/README.md) and [d](https://redis.io/#d).
+
+                ## Try it
+                """);
+        assertThat(index().page()).endsWith("""
+                ### Wire: assumptions
+
+                See [a](01-wire.md#a), [b](../wire/README.md#b), [c](../wire/plug/README.md) and [d](https://redis.io/#d).
+                """);
+    }
+
+    @Test
     void complainsOfARoomWithoutLaws() {
         small.write(STATEMENTS, "# 01 · Wire\n");
         assertThat(index().lawlessRooms()).containsExactly("Wire has no law in its README");

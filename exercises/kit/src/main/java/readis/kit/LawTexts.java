@@ -21,7 +21,8 @@ final class LawTexts {
     LawTexts(Path project) {
         Path page = project.resolve("docs/laws.md");
         if (Files.exists(page)) {
-            ROW.matcher(Sources.read(page)).results().forEach(row -> sentences.put(row.group(1), row.group(2)));
+            ROW.matcher(Sources.read(page)).results()
+                    .forEach(row -> sentences.put(row.group(1), row.group(2).replace("**", "")));
         }
         Path checks = project.resolve("docs/simulator.md");
         if (Files.exists(checks)) {
