@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import readis.persistence.LosingDisk;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -89,6 +90,18 @@ class OwnWritesTest {
 
         assertThat(client.send("WAIT 0 0")).isEqualTo(Reply.integer(0));
         assertThat(client.send("WAITAOF 1 0 0")).isEqualTo(Reply.array(Reply.integer(1), Reply.integer(0)));
+    }
+
+    @Test
+    void aWriteFromBeforeTheAofNeedsTheFirstRewrite() {
+        TestClient writer = servers.start("192.0.2.3", new LosingDisk(), "no one").connect();
+        writer.send("CONFIG SET appendonly no");
+        writer.send("SET early 1");
+        writer.send("CONFIG SET appendonly yes");
+        assertThat(writer.send("WAITAOF 0 0 0")).isEqualTo(Reply.array(Reply.integer(0), Reply.integer(0)));
+
+        servers.settle();
+        assertThat(writer.send("WAITAOF 0 0 0")).isEqualTo(Reply.array(Reply.integer(1), Reply.integer(0)));
     }
 
     @Test
