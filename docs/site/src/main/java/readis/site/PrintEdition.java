@@ -2,6 +2,8 @@ package readis.site;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.commonmark.ext.gfm.tables.TableCell;
+import org.commonmark.ext.gfm.tables.TableRow;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.node.Paragraph;
@@ -15,6 +17,13 @@ final class PrintEdition {
 
     /// At the top of the site, whose figures and styles it uses.
     static final Path ADDRESS = Path.of("print.html");
+
+    private static final Path LAWS = Path.of("docs/laws.md");
+    /// The pages that are printed besides the chapters, which depend on them.
+    private static final List<Path> OTHER_PAGES =
+            List.of(Contents.FRONT_PAGE, LAWS, Path.of("docs/what-can-be-lost.md"), Terms.GLOSSARY);
+    /// A law's ID and its statement.
+    private static final int PRINTED_LAW_COLUMNS = 2;
 
     private static final String PAGE = """
             <!doctype html>
@@ -32,7 +41,7 @@ final class PrintEdition {
             <p>How Redis works, explained by rebuilding it in Java</p>
             <pre>*1\\r\\n$4\\r\\nPING\\r\\n
             +PONG\\r\\n</pre>
-            <p class="note">The exercises, the reference pages and the source are in the repository,<br>
+            <p class="note">The exercises, the other reference pages and the source are in the repository,<br>
             and on the site that <code>./readis book</code> writes.</p>
             <p class="note">In code, a red arrow continues the line above it. Type both as one line.</p>
             </section>
@@ -53,12 +62,12 @@ final class PrintEdition {
         this.project = project;
         this.contents = contents;
         this.runs = runs;
-        pages = contents.sequence().stream().filter(page -> contents.isChapter(page)
-                || List.of(Contents.FRONT_PAGE, Terms.GLOSSARY).contains(page.file())).toList();
+        pages = contents.sequence().stream()
+                .filter(page -> contents.isChapter(page) || OTHER_PAGES.contains(page.file())).toList();
         files = pages.stream().map(BookPage::file).toList();
     }
 
-    /// The front page, the chapters and the glossary, with placeholders for [PageNumbers].
+    /// The whole edition, with placeholders for [PageNumbers].
     String html() {
         StringBuilder entries = new StringBuilder();
         StringBuilder body = new StringBuilder();
@@ -85,12 +94,22 @@ final class PrintEdition {
         if (page.document().getLastChild() instanceof Paragraph last && Tables.text(last).startsWith("Next: ")) {
             last.unlink();
         }
+        if (file.equals(LAWS)) {
+            removeTestColumns(page);
+        }
         new StepFigures(project).embed(page, ADDRESS);
         Tables.all(Link.class, page.document()).forEach(link -> relink(link, file));
         Tables.all(Image.class, page.document()).forEach(image -> image.setDestination(
                 Address.link(ADDRESS, Address.ofPicture(file.resolveSibling(image.getDestination()).normalize()))));
         runs.embedResults(page);
         return Markdown.html(page, id(file, ""));
+    }
+
+    /// The names of tests are of no use without the source.
+    private static void removeTestColumns(BookPage laws) {
+        for (TableRow row : Tables.all(TableRow.class, laws.document())) {
+            Tables.all(TableCell.class, row).stream().skip(PRINTED_LAW_COLUMNS).forEach(TableCell::unlink);
+        }
     }
 
     private void relink(Link link, Path from) {

@@ -51,7 +51,16 @@ function markLines(code) {
   }
 }
 
-addEventListener("beforeprint", () => document.querySelectorAll("pre:not(.numbered) code").forEach(markLines), { once: true });
+// A block that is too short for both its `orphans` and its `widows` could leave one line alone on a page.
+function keepShortBlockWhole(pre) {
+  const orphansAndWidows = 12;
+  if (pre.textContent.trimEnd().split("\n").length < orphansAndWidows) pre.style.breakInside = "avoid";
+}
+
+addEventListener("beforeprint", () => {
+  document.querySelectorAll("pre:not(.numbered) code").forEach(markLines);
+  document.querySelectorAll("pre").forEach(keepShortBlockWhole);
+}, { once: true });
 
 document.querySelectorAll("pre code[class^=language-]").forEach(code => {
   const language = code.className.replace("language-", "");

@@ -115,6 +115,23 @@ class SiteTest {
     }
 
     @Test
+    void thePrintEditionHasTheLossesAndTheLawsWithoutTheirTests() throws IOException {
+        book.add("docs/what-can-be-lost.md", "# Losses\n| setup | fault | loss |\n|---|---|---|\n| one | killed | all |\n");
+        book.add("docs/laws.md", """
+                # Laws
+
+                | law | statement | checked by |
+                |---|---|---|
+                | WIR-1 | Bytes arrive. | WireProperties |
+
+                The link works.
+                """);
+        assertThat(Jsoup.parse(book.write().printEdition()).select("main").eachText())
+                .contains("Laws law statement WIR-1 Bytes arrive. The link works.")
+                .contains("Losses setup fault loss one killed all");
+    }
+
+    @Test
     void thePrintEditionIsSelfContained() throws IOException {
         Document edition = Jsoup.parse(book.write().printEdition());
         assertThat(edition.select("h1").eachText())
