@@ -58,6 +58,12 @@ class BookTest {
     }
 
     @TestFactory
+    Stream<DynamicTest> everyLossIsQuotedExactly() {
+        LossQuotations quotations = new LossQuotations(Page.read(repository.docs().resolve("what-can-be-lost.md")));
+        return pages(quotations::misquotedRows);
+    }
+
+    @TestFactory
     Stream<DynamicTest> everyQuestionIsAnswered() {
         return pages(rules::unanswered);
     }

@@ -57,7 +57,7 @@ final class QuotationRules {
     }
 
     /// Line breaks and link targets depend on the page.
-    private static String wording(String text) {
+    static String wording(String text) {
         return LINK.matcher(text).replaceAll("$1").replaceAll("\\s+", " ").strip();
     }
 
