@@ -1,4 +1,5 @@
 /// Two clients deposit into one account under a lock. The argument chooses the fault: `pause` or `failover`.
+/// Left out: a random value for the lock, and its release, so it stays taken until it expires. WholeLock.java has both.
 
 import readis.testing.TestRedis;
 import redis.clients.jedis.RedisClient;

@@ -1,4 +1,5 @@
 /// A client releases a lock that has expired and now belongs to another.
+/// Left out: a random value for the lock, and a release when the work throws. WholeLock.java has both.
 
 import readis.testing.TestRedis;
 import redis.clients.jedis.RedisClient;

@@ -1,4 +1,6 @@
 /// Cache-aside, with a write that falls between a reader's query and its fill.
+/// Left out: handling errors of Redis, repeating a DEL that failed, and the hash tag that the two keys need in a cluster.
+/// A query that throws keeps its lease until that expires.
 
 import readis.testing.TestRedis;
 import redis.clients.jedis.RedisClient;
@@ -6,6 +8,8 @@ import redis.clients.jedis.params.SetParams;
 
 static final int TTL_MS = 60_000;
 static final int LEASE_MS = 1_000;
+/// Redis cannot store null, so a missing row is cached as this value.
+static final String NO_ROW = "none";
 static final String FILL = """
         if redis.call('GET', KEYS[2]) ~= ARGV[1] then return 0 end
         redis.call('SET', KEYS[1], ARGV[2], 'PX', ARGV[3])
@@ -42,7 +46,7 @@ String readWithLease() {
 
 /// Bob's write happens while the result of the first query is on its way.
 String query() {
-    String result = database;
+    String result = Objects.requireNonNullElse(database, NO_ROW);
     if (result.equals("10")) {
         write("12");
         IO.println("bob has written 12");

@@ -1,4 +1,5 @@
 /// A hot key expires. One request arrives in each millisecond of the following second.
+/// Left out: the database, writers, and the second attempt of a client that is told to wait.
 
 import readis.testing.TestRedis;
 import redis.clients.jedis.RedisClient;

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import readis.docs.Page.Fence;
+import readis.testing.TestRedis;
 
 /// The programs in `docs/examples/jedis` print what the pages show, before and after each edit that the reader makes.
 @Tag("ci")
@@ -29,6 +31,21 @@ class JedisExamplesTest {
         List<DynamicTest> tests = repository.pages().stream().flatMap(page -> runs(page, folder).stream()).toList();
         assertThat(tests).isNotEmpty();
         return tests;
+    }
+
+    /// WAIT after a repeat covers the first attempt only if the repeat writes. The balance is beyond a double's precision.
+    @Test
+    void aRepeatedDepositWritesAndReturnsTheExactBalance() {
+        String script = Repository.read(repository.docs().resolve("examples/jedis/Retry.java")).split("\"\"\"", -1)[1];
+        try (TestRedis server = TestRedis.start()) {
+            server.freezeTime();
+            server.call("SET", "balance", "9007199254740993");
+            Object first = server.call("EVAL", script, 2, "balance", "id", 10);
+            server.call("PEXPIRE", "id", 1);
+            Object repeat = server.call("EVAL", script, 2, "balance", "id", 10);
+            assertThat(server.call("PTTL", "id")).as("the renewed TTL").isEqualTo(60_000L);
+            assertThat(List.of(first, repeat)).containsOnly("9007199254741003");
+        }
     }
 
     private List<DynamicTest> runs(Path page, Path folder) {
