@@ -117,6 +117,8 @@ class BundleTest {
         assertThat(exercise.resolve("pom.xml")).content().contains("<finalName>counter</finalName>");
         assertThat(run(there, "readis cli --help")).contains("Usage:");
         assertThat(run(there, "readis cluster --help")).contains("Usage:").doesNotContain("unknown command");
+        assertThat(run(there, "readis example Retry.java")).contains("'example' needs a clone");
+        assertThat(run(there, "readis book")).contains("'book' needs a clone");
         assertThat(run(root, "handout.zip.unpacked/readis grade 00a")).contains("there are [99z]").hasLineCount(1);
     }
 
