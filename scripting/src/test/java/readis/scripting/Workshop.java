@@ -1,5 +1,7 @@
 package readis.scripting;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -91,6 +93,12 @@ class Workshop {
         @Override
         public void bug(Throwable thrown) {
             log.add(thrown.toString());
+            // The grader finds a student's line in what is logged. Other runs stay quiet.
+            if (System.getProperty("readis.kit.classes") != null) {
+                StringWriter trace = new StringWriter();
+                thrown.printStackTrace(new PrintWriter(trace));
+                System.err.print(trace);
+            }
         }
     }
 

@@ -107,7 +107,7 @@ final class CardText {
     /// What is wrong, and where: two tasks that are lost for one reason, such as a property that is false, have the same.
     private static List<String> complaints(TaskResult result) {
         return Stream.concat(Stream.of(result.trouble()), result.failures().stream().flatMap(failure ->
-                Stream.of(failure.stub(), failure.place(), failure.message()))).toList();
+                Stream.of(failure.stub(), failure.place(), failure.origin().trace(), failure.message()))).toList();
     }
 
     private String compileErrors(Predicate<CompileError> wanted) {
@@ -153,7 +153,11 @@ final class CardText {
 
     /// One failed test: how it came about and what was wrong.
     static String failure(String name, Outcome failure, int mostLines) {
-        StringBuilder text = new StringBuilder(name).append(failure.test());
+        StringBuilder text = new StringBuilder(name);
+        if (failure.origin().isKnown()) {
+            text.append(failure.origin().text(failure.message())).append("   Test ");
+        }
+        text.append(failure.test());
         if (!failure.sample().isEmpty()) {
             String shrunk = failure.shrunkFrom() > failure.sample().size()
                     ? " (shrunk from %s lines to %s)".formatted(failure.shrunkFrom(), failure.sample().size()) : "";

@@ -82,6 +82,7 @@ public final class Examiner {
 
     private void carryOut(Order order) {
         String trouble = "";
+        OriginFinder origins = OriginFinder.of(order);
         try {
             prepareLoader(order);
             Thread.currentThread().setContextClassLoader(loader);
@@ -93,11 +94,12 @@ public final class Examiner {
                     // jqwik ignores the token.
                     System.setProperty(FewTries.TRIES, "1");
                 }
-            }, log);
+            }, log, origins);
             LauncherFactory.create().execute(LauncherExecutionRequestBuilder.request(request(order))
                     .cancellationToken(rest).listeners(listening).build());
         } catch (Throwable thrown) {
-            trouble = thrown.toString();
+            Origin origin = origins.find(thrown, "");
+            trouble = thrown + (origin.isKnown() ? " at " + origin.place() : "");
         }
         tell(Whereabouts.running().isEmpty() ? Kind.READY : Kind.BUSY, null, trouble);
     }
@@ -112,6 +114,7 @@ public final class Examiner {
         System.setProperty(FewTries.TRIES, String.valueOf(order.thoroughness().tries()));
         System.setProperty(FewTries.FACTOR, String.valueOf(order.thoroughness().factor()));
         System.setProperty(Trial.CLASSES_PROPERTY, String.join(File.pathSeparator, order.classes()));
+        System.setProperty(Trial.TYPES_PROPERTY, String.join(",", order.studentTypes()));
         // A trial that is repeated must not see the static fields of its last run.
         if (!wanted.equals(loadedFrom) || !order.only().isEmpty()) {
             if (loader != null) {

@@ -108,8 +108,8 @@ final class Grader implements AutoCloseable {
 
     /// Runs one task on the submission that was compiled last.
     TaskResult run(Submission submission, ExerciseTask task, Thoroughness thoroughness) {
-        Order order = new Order(List.of(submission.classes().toString()), testClasses.toString(), task.number(), "",
-                thoroughness);
+        Order order = new Order(List.of(submission.classes().toString()), testClasses.toString(),
+                submission.exercise().stub(), task.number(), "", thoroughness);
         Examination.Result result = examination.run(order, TimeLimit.ofCpuSeconds(task.seconds()));
         return new TaskResult(task, result.outcomes(), result.trouble(), result.printed());
     }

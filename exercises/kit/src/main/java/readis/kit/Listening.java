@@ -23,19 +23,21 @@ final class Listening implements TestExecutionListener {
     private static final Pattern LAW = Pattern.compile("^@readis\\.laws\\.Law\\(\"(.*)\"\\)");
     /// The simulator reports a server's exception as text.
     private static final Pattern SIMULATED_STUB =
-            Pattern.compile("(?m)^exception: .*UnsupportedOperationException: (\\w+ task \\d+: .*?)(?: at \\[|\\n)");
+            Pattern.compile("(?m)^exception: .*UnsupportedOperationException: (\\w+ task \\d+: .*)\\n");
 
     private final Consumer<Outcome> results;
     private final Overheard log;
+    private final OriginFinder origins;
     private final Map<String, Long> begun = new HashMap<>();
     private final Map<String, StringBuilder> reports = new HashMap<>();
 
     /// Gives each result to `results` as soon as it is known.
     ///
     /// @param log what the house logs meanwhile
-    Listening(Consumer<Outcome> results, Overheard log) {
+    Listening(Consumer<Outcome> results, Overheard log, OriginFinder origins) {
         this.results = results;
         this.log = log;
+        this.origins = origins;
     }
 
     @Override
@@ -56,14 +58,14 @@ final class Listening implements TestExecutionListener {
         if (test.isTest() || thrown.isPresent()) {
             long millis = (System.nanoTime() - begun.getOrDefault(test.getUniqueId(), System.nanoTime())) / 1_000_000;
             results.accept(thrown.map(cause -> failed(test, cause, millis))
-                    .orElseGet(() -> new Outcome(name(test), true, "", "", List.of(), 0, "", "", millis)));
+                    .orElseGet(() -> new Outcome(name(test), true, "", "", List.of(), 0, "", Origin.NONE, "", millis)));
         }
     }
 
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
         if (test.isTest()) {
-            results.accept(new Outcome(name(test), false, "", "skipped: " + reason, List.of(), 0, "", "", 0));
+            results.accept(new Outcome(name(test), false, "", "skipped: " + reason, List.of(), 0, "", Origin.NONE, "", 0));
         }
     }
 
@@ -72,9 +74,20 @@ final class Listening implements TestExecutionListener {
         Counterexample example = Counterexample.of(
                 message, reports.getOrDefault(test.getUniqueId(), new StringBuilder()).toString());
         String stub = stub(thrown);
-        return new Outcome(name(test), false, stub.isEmpty() ? log.stub() : stub,
-                Abbreviation.of(Counterexample.withoutActions(message)) + log.bug(), example.lines(), example.shrunkFrom(),
-                place(test, thrown), law(test), millis);
+        Origin origin = origins.find(thrown, log.text());
+        String reason = Counterexample.withoutActions(message);
+        String shown = origin.isKnown() ? Abbreviation.of(OriginFinder.withoutFrames(reason + log.bug()))
+                : Abbreviation.of(reason) + log.bug();
+        return new Outcome(name(test), false, stub.isEmpty() ? log.stub() : stub, row(test) + shown, example.lines(),
+                example.shrunkFrom(), place(test, thrown), origin, law(test), millis);
+    }
+
+    /// A line that tells the tests of one method apart, such as `Row [2] member = "b"`; empty if it has only one.
+    private static String row(TestIdentifier test) {
+        return switch (test.getUniqueIdObject().getLastSegment().getType()) {
+            case "test-template-invocation", "dynamic-test" -> "Row " + test.getDisplayName() + "\n";
+            default -> "";
+        };
     }
 
     /// `@Law` is loaded with the submission, so it is recognized by name. An override keeps the law of its original.

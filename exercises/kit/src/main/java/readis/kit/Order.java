@@ -6,10 +6,12 @@ import java.util.List;
 ///
 /// @param classes folders that come before the house, the student's classes first
 /// @param tests the folder of the compiled tests
+/// @param studentTypes the full names of the classes that the student must write, which may be among the tests
 /// @param task the number of the task; 0 for the class `only`, whatever its tasks
 /// @param only the full name of the one test class to run, or `Class#method`; empty for all
 /// @param thoroughness how hard properties try
-record Order(List<String> classes, String tests, int task, String only, Thoroughness thoroughness) {
+record Order(List<String> classes, String tests, List<String> studentTypes, int task, String only,
+        Thoroughness thoroughness) {
 
     static final int ANY = 0;
 

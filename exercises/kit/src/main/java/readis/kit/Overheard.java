@@ -45,7 +45,7 @@ final class Overheard {
         return bug.find() ? "\nthe server's log: " + bug.group(1).strip() + "\n  at " + bug.group(2).strip() : "";
     }
 
-    private String text() {
+    String text() {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 }

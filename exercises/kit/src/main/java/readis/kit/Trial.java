@@ -34,6 +34,8 @@ public record Trial(String testClass, String where, List<Path> classes) {
 
     /// Where a grader says in which folders the student's classes are.
     static final String CLASSES_PROPERTY = "readis.kit.classes";
+    /// Where a grader lists [Order#studentTypes], separated by commas.
+    static final String TYPES_PROPERTY = "readis.kit.types";
 
     private static final int MOST_SECONDS = 15;
     private static final Thoroughness PERSISTENT = new Thoroughness(0, false, 10);
@@ -167,7 +169,9 @@ public record Trial(String testClass, String where, List<Path> classes) {
             failure(outcomes).ifPresent(failures::add);
         }
         failure(failures).ifPresent(outcome -> {
-            throw new AssertionError("%s should hold on %s, but fails:\n%s".formatted(outcome.test(), where, told(outcome)));
+            String message = "%s should hold on %s, but fails:\n%s".formatted(outcome.test(), where, told(outcome));
+            throw outcome.origin().isKnown() ? new AssertionError(message, new AssertionError(outcome.origin().trace()))
+                    : new AssertionError(message);
         });
     }
 
@@ -197,8 +201,8 @@ public record Trial(String testClass, String where, List<Path> classes) {
     }
 
     private Examination.Result runAgain(String tests, Thoroughness thoroughness) {
-        Order order = new Order(classes.stream().map(Path::toString).toList(), tests().toString(), Order.ANY,
-                tests, thoroughness);
+        Order order = new Order(classes.stream().map(Path::toString).toList(), tests().toString(),
+                List.of(System.getProperty(TYPES_PROPERTY, testClass).split(",", -1)), Order.ANY, tests, thoroughness);
         synchronized (EXAMINATIONS) {
             return EXAMINATIONS.computeIfAbsent(workFolder(),
                     folder -> new Examination(ClassPath.current(), folder, Examination.DEFAULT_SEED))

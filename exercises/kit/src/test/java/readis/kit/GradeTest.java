@@ -330,6 +330,6 @@ class GradeTest {
     }
 
     private Order order(int task) {
-        return new Order(List.of(), outside.toString(), task, "", Order.Thoroughness.FULL);
+        return new Order(List.of(), outside.toString(), List.of(), task, "", Order.Thoroughness.FULL);
     }
 }

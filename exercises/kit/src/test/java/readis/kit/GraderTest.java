@@ -38,6 +38,33 @@ class GraderTest {
     }
 
     @Test
+    void theStudentsLineComesFirstAndARowIsNamed() {
+        toy.handIn("return 2;", "return Integer.parseInt(\"two\");");
+        toy.write("src/test/java/toy/CounterTest.java", """
+                package toy;
+                import net.jqwik.api.*;
+                import org.junit.jupiter.params.*;
+                import org.junit.jupiter.params.provider.*;
+                import readis.kit.Task;
+                class CounterTest {
+                    @ParameterizedTest @ValueSource(ints = {1, 7}) @Task(1)
+                    void row(int count) { if (Counter.one() != count) throw new AssertionError("differs"); }
+                    @Property @Task(2)
+                    void property(@ForAll boolean calls) { if (calls) Counter.two(); }
+                    @Example @Task(3)
+                    void server() throws InterruptedException {
+                        Thread.ofPlatform().start(Counter::two).join();
+                        throw new AssertionError("no reply");
+                    }
+                }
+                """);
+        String origin = "NumberFormatException at Counter.two(Counter.java:11), from its call of Integer.parseInt\n";
+        assertThat(toy.card()).contains("Task 1: CounterTest.row (CounterTest.java:8):\n   Row [2] count = 7\n   differs\n",
+                "Task 2: " + origin + "   Test CounterTest.property fails:\n    true\n",
+                "Task 3: " + origin + "     For input string: \"two\"\n   Test CounterTest.server (CounterTest.java:14):");
+    }
+
+    @Test
     void aStarterHasNoPoints() {
         assertThat(toy.card()).contains(" 0 / 100").contains("Task 1: not written yet (99z task 1: One)");
     }
@@ -89,7 +116,7 @@ class GraderTest {
     void soDoesMemoryWithoutEnd() {
         toy.handIn("return 2;", "return String.valueOf(new long[Integer.MAX_VALUE - 8]).length();");
         assertThat(toy.grade().lost()).containsExactly(2);
-        assertThat(toy.card()).contains("OutOfMemoryError");
+        assertThat(toy.card()).contains("OutOfMemoryError", " at Counter.two(Counter.java:11)");
     }
 
     @Test

@@ -101,7 +101,8 @@ class TrialTest {
     void propertiesThatFailOnEverythingDoNotHold() {
         ToyCourse toy = prove();
         toy.write("src/test/java/toy/CounterProperties.java", PROPERTIES.replace("Counter.two() != 2", "true"));
-        assertThat(toy.card()).contains("  0 / 100").contains("should hold on your classes, but fails");
+        assertThat(toy.card()).contains("  0 / 100").contains("should hold on your classes, but fails")
+                .contains("Task 1: AssertionError at CounterProperties.twoIsTwo(CounterProperties.java:10)\n");
     }
 
     /// A property of ten tries that checks nothing before its 50th.

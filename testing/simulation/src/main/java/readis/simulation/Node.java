@@ -5,7 +5,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import readis.persistence.Disk;
 import readis.persistence.LosingDisk;
 import readis.persistence.UnrecoverableException;
@@ -156,8 +155,7 @@ final class Node implements Machine {
         } else if (isUp && hadFullDisk && thrown instanceof UnrecoverableException) {
             world.record(Run.Kind.REPLY, name, "exits: " + thrown.getMessage());
         } else if (isUp) {
-            world.violate("exception: %s threw %s at %s"
-                    .formatted(name, thrown, Stream.of(thrown.getStackTrace()).limit(3).toList()));
+            world.violate("exception: %s threw %s".formatted(name, StackTraces.of(thrown)));
         }
         stop(false);
     }

@@ -53,7 +53,7 @@ public final class Simulation {
             if (thrown instanceof RejectedSetting) {
                 throw thrown;
             }
-            world.violate("exception: " + thrown + " at " + Stream.of(thrown.getStackTrace()).limit(3).toList());
+            world.violate("exception: " + StackTraces.of(thrown));
         }
         List<Run.Event> events = world.trace.map(Trace::complete).orElse(world.events);
         return new Run(world.script, List.copyOf(events), world.violation(), world.now());

@@ -23,8 +23,8 @@ public final class Viewer {
 
     static String page(Run run, String violation) throws IOException {
         Script script = run.script();
-        return page(Stream.concat(script.first().stream(), script.second().stream()).toList(), script.text(), violation,
-                run.events());
+        return page(Stream.concat(script.first().stream(), script.second().stream()).toList(), script.text(),
+                StackTraces.shortened(violation), run.events());
     }
 
     /// The run is inserted last, so that its text is never taken for a placeholder. Gson escapes `<`, so that no text can

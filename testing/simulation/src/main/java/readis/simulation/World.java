@@ -129,7 +129,9 @@ final class World {
         StringBuilder line = new StringBuilder();
         String[] parts = format.split("\\{}", values.length + 1);
         for (int i = 0; i <= values.length; i++) {
-            line.append(i < parts.length ? parts[i] : " ").append(i < values.length ? values[i] : "");
+            Object value = i < values.length ? values[i] : "";
+            line.append(i < parts.length ? parts[i] : " ")
+                    .append(value instanceof RuntimeException bug ? StackTraces.of(bug) : value);
         }
         find(servers.running()).filter(Node::isUp).ifPresent(node -> node.monitor.logged(line.toString()));
     }

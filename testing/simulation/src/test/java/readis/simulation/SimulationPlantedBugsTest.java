@@ -67,6 +67,12 @@ class SimulationPlantedBugsTest {
     }
 
     @Test
+    void anExceptionInsideTheJdkIsReportedWithItsCaller() {
+        assertCaught("aServerRestartsAfterAPowerFailureDuringARewrite", "(AppendOnlyLog.java:",
+                PlantedBug.in("AppendOnlyLog").replace("writer.syncNow();", "new java.util.ArrayList<String>().get(0);"));
+    }
+
+    @Test
     @Rejects("SIM-7")
     void subscribersHaveNoOutputLimit() {
         assertCaught("aSubscriberThatNeverReadsIsDisconnected", "buffer: ",
