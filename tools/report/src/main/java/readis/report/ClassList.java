@@ -114,28 +114,23 @@ public final class ClassList {
     ClassList continuing(Path results, Work work) throws IOException {
         ResultsFolder output = new ResultsFolder(results);
         EarlierRun run = EarlierRun.read(output, work, rows, matching.isPresent());
-        return new ClassList(folder, rows, matching, upload, Optional.of(run), roundAfter(run, output));
+        return new ClassList(folder, rows, matching, upload, Optional.of(run), roundAfter(run, output).regrading(rows));
     }
 
     /// Makes the run record the scores before its round, although it replaces the run in `results`. If `--regrade` was
     /// only forgotten, the next run needs them to keep the adjusted marks.
     ClassList replacing(Path results, Work work) {
         try {
-            Round begun = new Round(round.rosterHash(), continuing(results, work).round.scoresBefore(), Set.of());
+            Round begun = continuing(results, work).round.replacingAll();
             return new ClassList(folder, rows, matching, upload, earlier, begun);
         } catch (IOException noRunOfThisWork) {
             return this;
         }
     }
 
-    /// The round with which this run compares its scores. A run that continues no other replaces every mark.
-    Round roundToCompare() {
-        return earlier.isPresent() ? round : Round.first(round.rosterHash());
-    }
-
     /// The same roster amends the last round, and a changed one begins a new round.
     private Round roundAfter(EarlierRun run, ResultsFolder results) throws IOException {
-        Round next = new Round(round.rosterHash(), run.scores(), Set.of());
+        Round next = new Round(round.rosterHash(), run.scores(), Set.of(), Set.of());
         Optional<Round> last = Round.read(results.round());
         if (last.isPresent()) {
             return last.get().rosterHash().equals(next.rosterHash()) ? last.get() : next;

@@ -43,8 +43,7 @@ record GradingJobs(ClassList list, ResultsFolder results, ClassRun.Grader grader
     }
 
     private Outcome outcome(Row row, Optional<Marks> marks) {
-        return new Outcome(row, marks.orElse(MISSING), list.earlier.flatMap(earlier -> earlier.lineOf(row)),
-                list.roundToCompare());
+        return new Outcome(row, marks.orElse(MISSING), list.earlier.flatMap(earlier -> earlier.lineOf(row)), list.round);
     }
 
     /// A team's work is graded once, so that its members get the same mark even if the code is random.

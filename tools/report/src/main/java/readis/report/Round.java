@@ -20,13 +20,20 @@ import readis.report.ClassList.Row;
 /// @param rosterHash the SHA-256 hash of the roster; empty if there is none
 /// @param scoresBefore the scores when the round began, from which the roster's marks derive
 /// @param graded the students who have got a score in the round's finished runs
-record Round(String rosterHash, Map<String, Integer> scoresBefore, Set<String> graded) {
+/// @param replaced the students whose score before the round does not count, because the round has had a run without
+///     `--regrade`, and they were in no export since
+record Round(String rosterHash, Map<String, Integer> scoresBefore, Set<String> graded, Set<String> replaced) {
 
     private static final Gson JSON = new GsonBuilder().setPrettyPrinting().create();
 
+    Round {
+        // The files of older releases lack it.
+        replaced = replaced == null ? Set.of() : replaced;
+    }
+
     /// The round of a run that continues no other.
     static Round first(String rosterHash) {
-        return new Round(rosterHash, Map.of(), Set.of());
+        return new Round(rosterHash, Map.of(), Set.of(), Set.of());
     }
 
     /// Empty if the file does not exist.
@@ -60,7 +67,19 @@ record Round(String rosterHash, Map<String, Integer> scoresBefore, Set<String> g
     Round withGraded(List<Row> rows) {
         Set<String> all = new TreeSet<>(graded);
         rows.forEach(row -> all.add(row.idInSheet()));
-        return new Round(rosterHash, new TreeMap<>(scoresBefore), all);
+        return new Round(rosterHash, new TreeMap<>(scoresBefore), all, new TreeSet<>(replaced));
+    }
+
+    /// The round of a run without `--regrade`, which replaces every mark.
+    Round replacingAll() {
+        return new Round(rosterHash, scoresBefore, Set.of(), scoresBefore.keySet());
+    }
+
+    /// The round of a run with `--regrade`, which compares the students in its export with their scores before the round.
+    Round regrading(List<Row> rows) {
+        Set<String> rest = new TreeSet<>(replaced);
+        rows.stream().filter(row -> row.work().isPresent()).forEach(row -> rest.remove(row.idInSheet()));
+        return new Round(rosterHash, scoresBefore, graded, rest);
     }
 
     boolean isNew() {
@@ -72,6 +91,6 @@ record Round(String rosterHash, Map<String, Integer> scoresBefore, Set<String> g
     }
 
     Optional<Integer> scoreBefore(Row row) {
-        return Optional.ofNullable(scoresBefore.get(row.idInSheet()));
+        return Optional.ofNullable(scoresBefore.get(row.idInSheet())).filter(_ -> !replaced.contains(row.idInSheet()));
     }
 }
