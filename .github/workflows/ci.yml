@@ -12,10 +12,20 @@ permissions:
   contents: read
 
 jobs:
+  # A push runs the sample in one job. The nightly run and one started by hand leave nothing out, and have a job for each
+  # step of .ci/run.
   verify:
+    name: ${{ matrix.step && format('all {0}', matrix.step) || 'verify' }}
     if: vars.READIS_CI == 'true'
+    strategy:
+      fail-fast: false
+      matrix:
+        step: >-
+          ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch')
+          && '["lint", "api", "verify", "oracle", "handout", "weeks", "packaging", "samples"]' || '[""]') }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 210
+    # At least twice the times in docs/CONTRIBUTING.md.
+    timeout-minutes: ${{ matrix.step == 'oracle' && 300 || matrix.step && 120 || 210 }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -32,10 +42,10 @@ jobs:
           "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/oracle" \
             --override-channels --channel conda-forge redis-server=7.2
           echo "$RUNNER_TEMP/oracle/bin" >>"$GITHUB_PATH"
-      # It installs Redis 8 and Valkey with the runner's conda. The nightly run and one started by hand leave nothing out.
+      # It installs Redis 8 and Valkey with the runner's conda.
       - run: CONDA_EXE="$CONDA/bin/conda" bash .ci/run $SCOPE
         env:
-          SCOPE: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'all' || '' }}
+          SCOPE: ${{ matrix.step && format('all {0}', matrix.step) || '' }}
 
   containers:
     if: vars.READIS_CI == 'true'
