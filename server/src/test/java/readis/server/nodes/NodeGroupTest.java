@@ -94,6 +94,46 @@ class NodeGroupTest {
         }
     }
 
+    @Test
+    void aPromotedNodeWithoutPersistenceDoesNotEraseTheAof() throws IOException {
+        int one = FreePorts.next();
+        int two = FreePorts.next();
+        Path file = Files.writeString(folder.resolve("pair.yaml"), """
+                dir: %s
+                repl-diskless-sync-delay: 0
+                requirepass: "two words"
+                save: ""
+                nodes: [{port: %s, appendonly: yes}, {port: %s, role: replica}]
+                """.formatted(folder, one, two));
+        Process first = start(file);
+        awaitLink(two);
+        call(one, "SET order paid");
+        assertThat(call(one, "FAILOVER")).isEqualTo(Reply.OK);
+        awaitLink(one);
+        end(first);
+        Path savedRole = folder.resolve(one + "/generated.conf");
+        String saved = Files.readString(savedRole);
+
+        Process refused = start(file);
+        try {
+            await(() -> !refused.isAlive());
+        } finally {
+            refused.destroy();
+        }
+        assertThat(refused.exitValue()).isOne();
+        assertThat(savedRole).hasContent(saved);
+
+        Files.delete(savedRole);
+        Files.delete(folder.resolve(two + "/generated.conf"));
+        Process reset = start(file);
+        try {
+            awaitLink(two);
+            assertThat(call(two, "GET order")).isEqualTo(Reply.bulk("paid"));
+        } finally {
+            end(reset);
+        }
+    }
+
     private void kill(Process group, int port) {
         List<String> info = ((Reply.Bulk) call(port, "INFO server")).value().toString().lines().toList();
         ProcessHandle node = group.children().filter(child -> info.contains("process_id:" + child.pid())).findFirst()

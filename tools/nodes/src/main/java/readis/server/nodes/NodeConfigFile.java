@@ -37,18 +37,49 @@ final class NodeConfigFile {
     private final List<ConfigurationLine> previous;
     /// The values of `replicaof`; empty for a master and in a cluster, which keeps roles in `nodes.conf`.
     private final List<String> master;
+    /// The same according to the YAML alone.
+    private final List<String> declared;
 
     /// Reads what the last run left: the generated file, or else a `redis.conf`, which is never modified.
     NodeConfigFile(NodeSettings node, List<NodeSettings> group) throws IOException {
         this.node = node;
         this.group = group;
-        previousFile = Stream.of(path(), node.folder().resolve("redis.conf")).filter(Files::exists).findFirst();
+        previousFile = roleFiles().stream().findFirst();
         previous = previousFile.map(ConfigurationLine::ofFile).orElse(List.of());
+        declared = node.shard().isEmpty() && node.isReplica() && replicaOf(node.lines()).isEmpty()
+                ? address(declaredMaster()) : replicaOf(node.lines());
         master = node.shard().isEmpty() ? chooseMaster() : List.of();
     }
 
     Path path() {
         return node.folder().resolve("generated.conf");
+    }
+
+    /// The existing files that can supply a saved role. The first one does.
+    List<Path> roleFiles() {
+        return Stream.of(path(), node.folder().resolve("redis.conf")).filter(Files::exists).toList();
+    }
+
+    NodeSettings node() {
+        return node;
+    }
+
+    NodePersistence persistence() {
+        NodeSettings last = previousFile.isEmpty() ? node
+                : new NodeSettings(node.port(), node.isReplica(), node.shard(), previous);
+        return new NodePersistence(last, node);
+    }
+
+    List<String> masterAddress() {
+        return master;
+    }
+
+    List<String> declaredAddress() {
+        return declared;
+    }
+
+    boolean isAt(List<String> address) {
+        return memberAt(address).filter(node::equals).isPresent();
     }
 
     /// The role in which the node starts.
@@ -63,6 +94,11 @@ final class NodeConfigFile {
     /// Whether the node starts as a replica of another node of the group.
     boolean followsMember() {
         return memberAt(master).isPresent();
+    }
+
+    /// Whether only a saved role makes it a replica of a server outside the group, such as a former member.
+    boolean followsUndeclaredServer() {
+        return !master.isEmpty() && !followsMember() && !master.equals(declared);
     }
 
     boolean isStandaloneMaster() {
@@ -84,12 +120,11 @@ final class NodeConfigFile {
     }
 
     private List<String> chooseMaster() throws IOException {
-        List<String> declared = replicaOf(node.lines());
-        if (!declared.isEmpty()) {
+        if (!replicaOf(node.lines()).isEmpty()) {
             return hasSameDeclaration() ? replicaOf(previous) : declared;
         }
         if (!hasSavedRole()) {
-            return node.isReplica() ? address(declaredMaster()) : List.of();
+            return declared;
         }
         List<String> saved = replicaOf(previous);
         Optional<NodeSettings> member = memberAt(saved);

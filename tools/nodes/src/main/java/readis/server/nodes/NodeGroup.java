@@ -2,7 +2,6 @@ package readis.server.nodes;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,41 +25,38 @@ public final class NodeGroup {
     ///
     /// @return the highest exit status of any node
     public static int serve(List<NodeSettings> settings) throws IOException, InterruptedException {
+        List<NodeConfigFile> files = settings.stream().map(node -> read(node, settings)).toList();
+        GroupRoles roles = new GroupRoles(files);
+        roles.requireNoOverwrite();
         System.out.printf("Starting %s servers. Ctrl-C ends them all.%n", settings.size());
-        List<NodeConfigFile> files = new ArrayList<>();
-        for (NodeSettings node : settings) {
-            files.add(prepare(node, settings));
-        }
-        roleWarning(files).ifPresent(warning -> System.out.println("Warning: " + warning));
+        files.forEach(NodeGroup::prepare);
+        roles.warnings().forEach(warning -> System.out.println("Warning: " + warning));
         return new NodeGroup().start(settings, files.stream().map(NodeConfigFile::path).toList());
     }
 
-    /// Saved roles disagree if a master was down when its replica was promoted, or if the group was killed during a
-    /// failover. Choosing a master here could discard writes.
-    static Optional<String> roleWarning(List<NodeConfigFile> files) {
-        if (files.stream().filter(NodeConfigFile::isStandaloneMaster).count() > 1) {
-            return Optional.of("several nodes are masters. Choose the one whose data you want to keep, and send the "
-                    + "others REPLICAOF with its address.");
+    private static NodeConfigFile read(NodeSettings node, List<NodeSettings> settings) {
+        try {
+            return new NodeConfigFile(node, settings);
+        } catch (IOException failed) {
+            throw setupFailure(node, failed);
         }
-        if (files.stream().allMatch(NodeConfigFile::followsMember)) {
-            return Optional.of("no node is a master. Send REPLICAOF NO ONE to the one whose data you want to keep.");
-        }
-        return Optional.empty();
     }
 
     /// Writes a node's configuration file and prints its line of the banner.
-    private static NodeConfigFile prepare(NodeSettings node, List<NodeSettings> settings) {
+    private static void prepare(NodeConfigFile file) {
         try {
-            NodeConfigFile file = new NodeConfigFile(node, settings);
             file.write();
-            System.out.printf("%5s   %s%n", node.port(), file.role());
-            file.droppedRestrictions().forEach(name -> System.out.printf(
-                    "        Warning: '%s' no longer applies, because the YAML file does not have it.%n", name));
-            return file;
         } catch (IOException failed) {
-            throw new ConfigurationException("Cannot set up node %s in %s: %s".formatted(node.port(), node.folder(),
-                    FileFailure.reason(failed)));
+            throw setupFailure(file.node(), failed);
         }
+        System.out.printf("%5s   %s%n", file.node().port(), file.role());
+        file.droppedRestrictions().forEach(name -> System.out.printf(
+                "        Warning: '%s' no longer applies, because the YAML file does not have it.%n", name));
+    }
+
+    private static ConfigurationException setupFailure(NodeSettings node, IOException cause) {
+        return new ConfigurationException("Cannot set up node %s in %s: %s".formatted(node.port(), node.folder(),
+                FileFailure.reason(cause)));
     }
 
     private int start(List<NodeSettings> settings, List<Path> files) throws IOException, InterruptedException {

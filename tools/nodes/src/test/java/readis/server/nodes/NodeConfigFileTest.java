@@ -52,18 +52,6 @@ class NodeConfigFileTest {
         assertThat(generate(nodes.replace("1 7000", "1 6000")).getLast().role()).isEqualTo("replica of 6000");
     }
 
-    @Test
-    void savedRolesThatDisagreeAreReported() throws IOException {
-        List<NodeConfigFile> files = generate(PAIR);
-        assertThat(NodeGroup.roleWarning(files)).isEmpty();
-        saveRole(files.getLast(), "no one");
-        assertThat(NodeGroup.roleWarning(generate(PAIR)).orElseThrow()).startsWith("several nodes are masters");
-        saveRole(files.getFirst(), "127.0.0.1 7001");
-        saveRole(files.getLast(), "127.0.0.1 7000");
-        assertThat(NodeGroup.roleWarning(generate(PAIR)).orElseThrow()).startsWith("no node is a master");
-        assertThat(NodeGroup.roleWarning(generate("nodes: [{port: 7000, shard: a}, {port: 7001, shard: b}]"))).isEmpty();
-    }
-
     private static void saveRole(NodeConfigFile file, String master) throws IOException {
         Files.writeString(file.path(), "replicaof " + master + "\n", StandardOpenOption.APPEND);
     }
