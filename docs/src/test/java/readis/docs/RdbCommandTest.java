@@ -110,7 +110,7 @@ class RdbCommandTest {
         Files.write(file, java.util.Arrays.copyOf(bytes, bytes.length - 12));
         assertThat(run(file.toString())).isOne();
         assertThat(shown.toString()).contains("database 0");
-        assertThat(complaints.toString()).startsWith("rdb: unexpected end, at offset ");
+        assertThat(complaints.toString()).startsWith("rdb: Cannot load key \"").contains(": unexpected end, at offset ");
         complaints.reset();
         assertThat(run(directory.resolve("nothing").toString())).isOne();
         assertThat(complaints.toString()).startsWith("rdb: there is no ");

@@ -23,7 +23,7 @@ final class Distinct {
             throw input.corrupt("a listpack whose last element is incomplete");
         }
         if (!(size / stride <= FEW ? areFewDistinct(pack, stride) : areDistinct(pack, stride))) {
-            throw input.corrupt("a name that is there twice");
+            throw input.corrupt("duplicate field or member");
         }
     }
 

@@ -38,7 +38,7 @@ final class HashReader {
         return switch (type) {
             case HASH -> fields(input);
             case HASH_ZIPMAP -> fields(Zipmap.toListpack(input.readString())
-                    .orElseThrow(() -> input.corrupt("a zipmap that is none")), input);
+                    .orElseThrow(() -> input.corrupt("invalid zipmap")), input);
             case HASH_ZIPLIST -> packed(ValueReader.ziplist(input), input);
             case HASH_LISTPACK -> packed(ValueReader.listpack(input), input);
             case MORTAL_HASH_1 -> mortal(Optional.empty(), input);
@@ -70,7 +70,7 @@ final class HashReader {
         int before = hash.stored();
         HashValue longer = encodings.set(hash, name, value);
         if (longer.stored() == before) {
-            throw input.corrupt("a field of a hash that is there twice");
+            throw input.corrupt("duplicate hash field");
         }
         return longer;
     }
@@ -127,7 +127,7 @@ final class HashReader {
 
     private static long checked(long deadline, RdbInput input) throws IOException {
         if (deadline <= 0 || deadline == Value.NEVER) {
-            throw input.corrupt("a deadline of a field that cannot be: " + deadline);
+            throw input.corrupt("invalid expiry time of a hash field: " + deadline);
         }
         return deadline;
     }

@@ -180,7 +180,7 @@ final class RdbInput {
     long readLength() throws IOException {
         int first = readByte();
         if (first >= SPECIAL) {
-            throw corrupt("a length that is none");
+            throw corrupt("invalid length");
         }
         return readLength(first);
     }
@@ -217,12 +217,12 @@ final class RdbInput {
         long length = readLength();
         if (size < 0 || length < 0 || length > Integer.MAX_VALUE - 8 || size <= Integer.MAX_VALUE
                 && !Lzf.isPossible(size, length)) {
-            throw corrupt("a compressed string that cannot be");
+            throw corrupt("invalid length of a compressed string");
         }
         Bytes compressed = readBytes(size);
         byte[] string = new byte[(int) length];
         if (!LzfExpansion.expand(compressed.lend(), string)) {
-            throw corrupt("a compressed string that is broken");
+            throw corrupt("corrupt compressed string");
         }
         return Bytes.owning(string);
     }

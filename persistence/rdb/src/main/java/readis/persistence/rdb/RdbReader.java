@@ -271,8 +271,8 @@ public final class RdbReader {
     private Optional<? extends Value> value(Bytes key, RdbType type) throws IOException {
         try {
             return values.read(type, input);
-        } catch (UnsupportedRdbException unsupported) {
-            throw unsupported.forKey(key, database.index());
+        } catch (CorruptRdbException unreadable) {
+            throw unreadable.forKey(key, database.index());
         }
     }
 

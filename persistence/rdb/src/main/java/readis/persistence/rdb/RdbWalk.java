@@ -66,8 +66,8 @@ public final class RdbWalk {
         part(ABOUT_ENTRY, "key " + ValueWalk.shown(key));
         try {
             values.walk(type);
-        } catch (UnsupportedRdbException unsupported) {
-            throw unsupported.forKey(key, database);
+        } catch (CorruptRdbException unreadable) {
+            throw unreadable.forKey(key, database);
         }
     }
 

@@ -29,7 +29,7 @@ final class StreamReader {
         // After XSETID, Redis can overwrite a node and still count its entries. The others are intact, so they are loaded.
         long declared = input.readLength();
         if (declared < stream.length() || declared > 0 && nodes == 0) {
-            throw input.corrupt("a stream of another length than its nodes");
+            throw input.corrupt("the length of a stream does not match its entries");
         }
         marks(type, stream, input);
         for (long left = input.readLength(); left != 0; left--) {
@@ -44,7 +44,7 @@ final class StreamReader {
     static StreamId nodeId(RdbInput input) throws IOException {
         Bytes id = input.readString();
         if (id.length() != ID_BYTES) {
-            throw input.corrupt("a node of a stream whose id is none");
+            throw input.corrupt("invalid ID of a stream node");
         }
         Block block = new Block(id);
         return new StreamId(block.bigEndian(0, Long.BYTES), block.bigEndian(Long.BYTES, Long.BYTES));

@@ -6,7 +6,6 @@ import readis.protocol.Bytes;
 public final class UnsupportedRdbException extends CorruptRdbException {
 
     private static final long serialVersionUID = 1;
-    private static final int LONGEST_KEY_SHOWN = 512;
 
     UnsupportedRdbException(String message) {
         super(message);
@@ -19,8 +18,8 @@ public final class UnsupportedRdbException extends CorruptRdbException {
     }
 
     /// The same failure, naming the key that caused it.
+    @Override
     public UnsupportedRdbException forKey(Bytes key, long database) {
-        return new UnsupportedRdbException("Cannot load key %s in database %s: %s"
-                .formatted(ValueWalk.shown(key, LONGEST_KEY_SHOWN), database, getMessage()));
+        return new UnsupportedRdbException(super.forKey(key, database).getMessage());
     }
 }

@@ -63,11 +63,11 @@ final class ValueReader {
     }
 
     static Listpack listpack(RdbInput input) throws IOException {
-        return Listpack.read(input.readString()).orElseThrow(() -> input.corrupt("a listpack that is none"));
+        return Listpack.read(input.readString()).orElseThrow(() -> input.corrupt("invalid listpack"));
     }
 
     static Listpack ziplist(RdbInput input) throws IOException {
-        return Ziplist.toListpack(input.readString()).orElseThrow(() -> input.corrupt("a ziplist that is none"));
+        return Ziplist.toListpack(input.readString()).orElseThrow(() -> input.corrupt("invalid ziplist"));
     }
 
     private Optional<Value> list(RdbInput input) throws IOException {
@@ -107,14 +107,14 @@ final class ValueReader {
             int before = set.size();
             set = encodings.sets().add(set, input.readString());
             if (set.size() == before) {
-                throw input.corrupt("a member of a set that is there twice");
+                throw input.corrupt("duplicate set member");
             }
         }
         return count == 0 ? Optional.empty() : Optional.of(set);
     }
 
     private Optional<SetValue> intset(RdbInput input) throws IOException {
-        Intset numbers = Intset.read(input.readString()).orElseThrow(() -> input.corrupt("an intset that is none"));
+        Intset numbers = Intset.read(input.readString()).orElseThrow(() -> input.corrupt("invalid intset"));
         return numbers.size() == 0 ? Optional.empty() : Optional.of(encodings.sets().of(numbers));
     }
 
@@ -129,10 +129,10 @@ final class ValueReader {
             Bytes member = input.readString();
             double score = type == RdbType.SORTED_SET_2 ? Double.longBitsToDouble(input.readLong()) : score(input);
             if (Double.isNaN(score)) {
-                throw input.corrupt("a score that is no number");
+                throw input.corrupt("a score is not a number");
             }
             if (set.score(member).isPresent()) {
-                throw input.corrupt("a member of a sorted set that is there twice");
+                throw input.corrupt("duplicate sorted set member");
             }
             set.insert(member, score);
         }

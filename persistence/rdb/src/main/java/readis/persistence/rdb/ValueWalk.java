@@ -142,14 +142,14 @@ final class ValueWalk {
         listener.part(1, switch (type) {
             case SET_INTSET -> numbers(Intset.read(input.readString()));
             case HASH_ZIPMAP -> elements("zipmap", Zipmap.toListpack(input.readString())
-                    .orElseThrow(() -> input.corrupt("a zipmap that is none")));
+                    .orElseThrow(() -> input.corrupt("invalid zipmap")));
             case LIST_ZIPLIST, SORTED_SET_ZIPLIST, HASH_ZIPLIST -> elements("ziplist", ValueReader.ziplist(input));
             default -> elements("listpack", ValueReader.listpack(input));
         });
     }
 
     private String numbers(Optional<Intset> read) throws IOException {
-        Intset numbers = read.orElseThrow(() -> input.corrupt("an intset that is none"));
+        Intset numbers = read.orElseThrow(() -> input.corrupt("invalid intset"));
         List<String> shown = new ArrayList<>();
         for (int i = 0; i < Math.min(ELEMENTS_SHOWN, numbers.size()); i++) {
             shown.add(String.valueOf(numbers.at(i)));

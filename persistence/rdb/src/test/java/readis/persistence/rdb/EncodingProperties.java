@@ -168,22 +168,22 @@ class EncodingProperties {
     Arbitrary<Sample> invalid() {
         String nine = "01 01 02 01 03 01 04 01 05 01 06 01 07 01 08 01 01 01";
         return Arbitraries.of(
-                rejected("14 'k' 19 19 00 00 00 09 00 " + nine + " ff", "a name that is there twice"),
-                rejected("14 'k' 0b 0b 00 00 00 02 00 01 01 01 01 ff", "a name that is there twice"),
+                rejected("14 'k' 19 19 00 00 00 09 00 " + nine + " ff", "duplicate field or member"),
+                rejected("14 'k' 0b 0b 00 00 00 02 00 01 01 01 01 ff", "duplicate field or member"),
                 rejected("10 'k'" + TRIPLE, "whose last element is incomplete"),
-                rejected("04 'k' 02 'f' 'x' 'f' 'y'", "a field of a hash that is there twice"),
-                rejected("03 'k' 02 'a' '1' 'a' '2'", "a member of a sorted set that is there twice"),
-                rejected("03 'k' 01 'a' fd", "a score that is no number"),
+                rejected("04 'k' 02 'f' 'x' 'f' 'y'", "duplicate hash field"),
+                rejected("03 'k' 02 'a' '1' 'a' '2'", "duplicate sorted set member"),
+                rejected("03 'k' 01 'a' fd", "a score is not a number"),
                 rejected("11 'k' 0f 0f 00 00 00 04 00 01 01 02 01 02 01 01 01 ff", "a sorted set that is not in order"),
                 rejected("12 'k' 01 03 'p'", "the unknown form 3"),
                 rejected("17 'k' 13 13 00 00 00 06 00 01 01 01 01 02 01 02 01 01 01 01 01 ff", "not in the order"),
                 rejected("17 'k' 13 13 00 00 00 06 00 01 01 01 01 00 01 02 01 01 01 01 01 ff", "not in the order"),
-                rejected("16 'k' 01 81 7f ff ff ff ff ff ff ff 'f' 'x'", "a deadline of a field that cannot be"),
-                rejected("0f 'k' 00 01 05 06 00", "a stream of another length"),
-                rejected("00 'k' c3 01 40 59 00", "a compressed string that cannot be"),
-                rejected("00 'k' c3 02 02 00 61", "a compressed string that is broken"),
+                rejected("16 'k' 01 81 7f ff ff ff ff ff ff ff 'f' 'x'", "invalid expiry time of a hash field"),
+                rejected("0f 'k' 00 01 05 06 00", "the length of a stream does not match"),
+                rejected("00 'k' c3 01 40 59 00", "invalid length of a compressed string"),
+                rejected("00 'k' c3 02 02 00 61", "corrupt compressed string"),
                 rejected("00 'k' 80 7f ff ff f0", "unexpected end"),
-                rejected("fe c0", "a length that is none"),
+                rejected("fe c0", "invalid length"),
                 rejected("f7 01 06", "unknown kind of module data: 6"),
                 rejected("fa 'module-command' 01 2a", "holds no command"),
                 rejected("1d", "It may be a feature of RDB version 14"),
@@ -198,7 +198,7 @@ class EncodingProperties {
                 new Sample("REDIS0080", "", "", "Can't handle RDB format version 80"),
                 new Sample("REDIS0000", "", "", "Can't handle RDB format version 0"),
                 new Sample("VALKEY080", "17", "", "unknown type or opcode 23"),
-                new Sample("VALKEY080", "16 'k' 01 'f' 'x' 00 00 00 00 00 00 00 00", "", "a deadline of a field"),
+                new Sample("VALKEY080", "16 'k' 01 'f' 'x' 00 00 00 00 00 00 00 00", "", "invalid expiry time"),
                 new Sample("VALKEY080", "16 'k' 01 'f' 'x' 00 00 00 00 00 00 00 01", "", "beyond the year 4199"));
     }
 

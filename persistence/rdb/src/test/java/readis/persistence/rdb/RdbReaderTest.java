@@ -162,8 +162,8 @@ class RdbReaderTest {
         "\"REDIS0009\" ff 01 00 00 00 00 00 00 00 | Wrong RDB checksum expected: (1) but got",
         "\"REDIS0009\" 00 'k' c4 | unknown form of a string: 196",
         "\"REDIS0009\" 00 'k' 83 | unknown form of a length: 131",
-        "\"REDIS0009\" 02 'k' 02 'a' 'a' | a member of a set that is there twice",
-        "\"REDIS0009\" 05 'k' 01 'a' 00 00 00 00 00 00 f8 7f | a score that is no number"})
+        "\"REDIS0009\" 02 'k' 02 'a' 'a' | Cannot load key \"k\" in database 0: duplicate set member",
+        "\"REDIS0009\" 05 'k' 01 'a' 00 00 00 00 00 00 f8 7f | a score is not a number"})
     void whatIsWrongIsSaid(String file, String message) {
         assertThatThrownBy(() -> load(file)).isInstanceOf(CorruptRdbException.class).hasMessageContaining(message);
     }

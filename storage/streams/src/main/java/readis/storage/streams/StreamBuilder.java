@@ -17,7 +17,7 @@ public final class StreamBuilder {
     /// How many times its own size the fields and values of a node may take when it is taken apart (law PER-5). Each entry
     /// then gets a copy of the shared field names, and by default a node has at most 100 entries.
     private static final int MAX_EXPANSION = 100;
-    private static final String DISORDER = "nodes of a stream that are not in order";
+    private static final String DISORDER = "stream IDs are duplicated or not in order";
 
     private final StreamValue stream;
     private ConsumerGroup group;
@@ -32,7 +32,7 @@ public final class StreamBuilder {
     /// Adds a node behind all others.
     public void node(StreamId id, Listpack pack) {
         StreamNode node = StreamNode.read(id, pack)
-                .orElseThrow(() -> new IllegalArgumentException("a node of a stream that is none"));
+                .orElseThrow(() -> new IllegalArgumentException("invalid stream node"));
         if (id.isAfter(node.id(node.first()))) {
             throw new IllegalArgumentException(DISORDER);
         }
@@ -121,7 +121,7 @@ public final class StreamBuilder {
 
     private void complete() {
         if (!unclaimed.isEmpty()) {
-            throw new IllegalArgumentException("an entry that is pending, and that nobody has");
+            throw new IllegalArgumentException("a pending entry has no consumer");
         }
     }
 
