@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import readis.protocol.Bytes;
 import readis.protocol.InlineWords;
 import readis.protocol.SurrogateEscape;
 import readis.protocol.command.Directive;
 import readis.protocol.command.Session;
+import readis.protocol.command.Spelling;
 
 /// The settings of this module, and the users that come from them: `user` lines or an ACL file, not both.
 final class SecuritySettings {
@@ -130,7 +133,14 @@ final class SecuritySettings {
     /// CONFIG REWRITE writes all users, unless they have a file of their own.
     private List<Directive.Line> written() {
         return hasFile() ? List.of() : users.get().all().stream()
-                .map(user -> new Directive.Line(SurrogateEscape.decode(Bytes.ofLatin1(user.saved())), true)).toList();
+                .map(user -> new Directive.Line(SurrogateEscape.decode(configurationLine(user)), true)).toList();
+    }
+
+    /// Unlike an ACL file, a configuration file gives quotes a meaning, and skips an empty name.
+    private static Bytes configurationLine(User user) {
+        return Bytes.ofLatin1(Stream.of(user.saved().split(" ", -1))
+                .map(word -> word.matches("[^\"']+") ? word : Spelling.escaped(Bytes.ofLatin1(word)))
+                .collect(Collectors.joining(" ")));
     }
 
     /// See [Security#start()].

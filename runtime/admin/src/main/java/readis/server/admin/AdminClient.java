@@ -98,8 +98,12 @@ final class AdminClient implements ClientConnection, AutoCloseable {
 
     /// The ids of the next `count` clients that connected after the one called `id`.
     List<Long> clientsAfter(long id, int count) {
-        return onCommandThread(() -> services.clients().clients().all().stream().map(Client::id)
-                .filter(other -> other > id).limit(count).toList());
+        return onCommandThread(() -> {
+            // If there are none, no command follows that would notice that the pages are locked.
+            services.settings().checkUser(services.security());
+            return services.clients().clients().all().stream().map(Client::id)
+                    .filter(other -> other > id).limit(count).toList();
+        });
     }
 
     private <T> T onCommandThread(Supplier<T> query) {

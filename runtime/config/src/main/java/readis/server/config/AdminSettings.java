@@ -7,6 +7,7 @@ import readis.protocol.Bytes;
 import readis.protocol.SurrogateEscape;
 import readis.protocol.command.Directive;
 import readis.security.Security;
+import readis.server.process.Log;
 
 /// The address and access control of the admin pages.
 ///
@@ -78,17 +79,27 @@ public record AdminSettings(Directive<Long> port, Directive<String> bind, Direct
         }
     }
 
-    /// Rejects settings that would expose the server to unauthenticated callers.
+    /// Rejects settings that would expose the server to unauthenticated callers on other machines. A user that
+    /// [#checkUser] rejects is only logged, because each request checks it again.
     ///
     /// @throws IllegalArgumentException with what to do
     public void check(Security security) {
         if (areOn()) {
-            checkUser(security);
             if (!needToken() && !address().isLoopbackAddress()) {
                 throw new IllegalArgumentException(("admin-bind %s lets other machines see the admin pages. Set admin-token "
                         + "to a secret that they have to know, such as the output of: openssl rand -hex 16")
                                 .formatted(bind.value()));
             }
+            warnIfLocked(security);
+        }
+    }
+
+    /// Commands can lock the pages, and the server must start from the users that it then saves.
+    private void warnIfLocked(Security security) {
+        try {
+            checkUser(security);
+        } catch (IllegalArgumentException locked) {
+            Log.of(AdminSettings.class).warning("The admin pages are locked: {}", locked.getMessage());
         }
     }
 

@@ -24,12 +24,21 @@ final class RepeatedDirectives {
         for (Directive<?> directive : directives.stream().filter(Directive::isOnlyInFiles).toList()) {
             names.add(directive.name().split(" ", -1)[0]);
             for (Directive.Line line : directive.lines()) {
-                current.add(ConfigurationLine.ofText("", line.text()));
+                current.add(parse(directive, line));
                 if (line.needed() && !line.text().replace(" sanitize-payload", "").equals(implied)) {
                     missing.add(current.getLast());
                 }
             }
         }
+    }
+
+    /// The error does not quote the line, which may hold a secret.
+    private static ConfigurationLine parse(Directive<?> directive, Directive.Line line) {
+        ConfigurationLine parsed = ConfigurationLine.ofText("", line.text());
+        parsed.fault().ifPresent(fault -> {
+            throw new ConfigurationException("Rewriting config file: '%s': %s".formatted(directive.name(), fault));
+        });
+        return parsed;
     }
 
     /// The line that only restates `requirepass`. It is left out, because it would override a later edit of the password.

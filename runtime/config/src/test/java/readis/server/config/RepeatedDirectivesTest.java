@@ -1,8 +1,10 @@
 package readis.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import readis.protocol.command.Directive;
@@ -21,5 +23,13 @@ class RepeatedDirectivesTest {
                 .writtenAs(_ -> List.of(new Directive.Line("user default on " + rule + " ~* &* +@all", true)));
 
         assertThat(new RepeatedDirectives(List.of(requirepass, users)).missing()).hasSize(lines);
+    }
+
+    @Test
+    void anUnparsableLineFailsTheRewrite() {
+        Directive<String> users = Directive.text("user", "").onlyInFiles()
+                .writtenAs(_ -> List.of(new Directive.Line("user o'brien on", true)));
+
+        assertThatThrownBy(() -> new RepeatedDirectives(List.of(users))).hasMessageContaining("'user': Unbalanced quotes");
     }
 }
