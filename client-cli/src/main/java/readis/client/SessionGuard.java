@@ -19,8 +19,20 @@ final class SessionGuard {
     /// These touch no data, and most of them are how the user recovers.
     private static final Set<String> HARMLESS =
             Set.of("auth", "hello", "select", "nsuse", "reset", "unwatch", "ping", "command");
-    /// A server that is busy with a script refuses SELECT. These end the script, and use no database.
-    private static final Set<String> SERVER_WIDE = Set.of("script", "function", "shutdown");
+    /// These do the same whichever database is selected. An unknown command may not, so it is held back. So is MULTI, or
+    /// EXEC could run a transaction without the commands that were held back.
+    private static final Set<String> SERVER_WIDE = Set.of(
+            "publish", "spublish", "pubsub", "subscribe", "psubscribe", "ssubscribe",
+            "unsubscribe", "punsubscribe", "sunsubscribe",
+            "info", "monitor", "slowlog", "latency", "memory", "meminfo", "hotkeys", "time", "echo", "lolwut",
+            "config", "acl", "client", "module", "script", "function", "shutdown", "quit",
+            "save", "bgsave", "bgrewriteaof", "lastsave",
+            "role", "replicaof", "slaveof", "failover", "wait", "waitaof", "replconf", "sync", "psync", "sentinel",
+            "cluster", "asking", "readonly", "readwrite",
+            "namespaces", "nscreate", "nslimit", "nsinfo", "nskeys", "nsdel");
+    /// The exceptions among their subcommands.
+    private static final Set<String> SUBCOMMANDS_ON_KEYS =
+            Set.of("memory usage", "hotkeys frequency", "cluster countkeysinslot", "cluster getkeysinslot");
 
     private final boolean isInteractive;
     private final Set<Bytes> watched = new LinkedHashSet<>();
@@ -62,10 +74,16 @@ final class SessionGuard {
         if (!actual.user().equals(wanted.user())) {
             return Optional.of("the login has failed. Use AUTH, or RESET for the default user and database 0.");
         }
-        if (lacksDatabase() && !SERVER_WIDE.contains(name)) {
+        if (lacksDatabase() && mayUseDatabase(request)) {
             return Optional.of(wanted.selection() + " has failed. Use SELECT, or AUTH if the server needs a login.");
         }
         return transactionRefusal(name);
+    }
+
+    private static boolean mayUseDatabase(Request request) {
+        String name = nameOf(request);
+        String subcommand = request.size() > 1 ? request.word(1).toLowerCase().toLatin1() : "";
+        return !SERVER_WIDE.contains(name) || SUBCOMMANDS_ON_KEYS.contains(name + " " + subcommand);
     }
 
     private Optional<String> transactionRefusal(String name) {

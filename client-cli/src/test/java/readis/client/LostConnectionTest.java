@@ -35,7 +35,7 @@ class LostConnectionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"FLUSHDB", "MONITOR"})
+    @ValueSource(strings = {"FLUSHDB", "UNKNOWN"})
     void oneCommandIsNotSentAfterAFailedSelect(String command) throws IOException {
         List<Step> steps = List.of(new Step("SELECT", "-ERR refused\r\n"), new Step(command, "+OK\r\n"));
         Outcome outcome = CannedServer.run(steps, "", "-n", "99", command);

@@ -45,11 +45,31 @@ class SessionGuardTest {
     @ValueSource(strings = {"AUTH pw", "HELLO 2 AUTH ann pw"})
     @Law("CLI-8")
     void aRefusedSelectIsRepeatedAfterALogin(String login) {
+        loseTheDatabase();
+        assertThat(type("FLUSHDB", "SCRIPT KILL")).containsExactly("SELECT 3", "SCRIPT KILL");
+        assertThat(type(login, "FLUSHDB")).containsExactly(login, "SELECT 3", "FLUSHDB");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PUBLISH news hi", "info", "CONFIG GET databases", "CLUSTER KEYSLOT a", "NSCREATE shop",
+        "MEMORY STATS"})
+    void aCommandThatUsesNoDatabaseIsSentWithoutIt(String line) {
+        loseTheDatabase();
+        assertThat(type(line, "FLUSHDB")).containsExactly("SELECT 3", line);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"EVAL s 0", "FCALL f 0", "UNKNOWN", "MEMORY Usage k", "XRAY DEL k", "DEBUG POPULATE 1",
+        "MULTI;PUBLISH news hi;DEL k;EXEC"})
+    void aCommandThatMayUseTheDatabaseIsHeldBack(String lines) {
+        loseTheDatabase();
+        assertThat(type(lines.split(";", -1))).containsExactly("SELECT 3");
+    }
+
+    private void loseTheDatabase() {
         type("SELECT 3");
         loseTheConnection();
         nextReplies.put("SELECT 3", REFUSED);
-        assertThat(type("FLUSHDB", "MONITOR", "SCRIPT KILL")).containsExactly("SELECT 3", "SCRIPT KILL");
-        assertThat(type(login, "FLUSHDB")).containsExactly(login, "SELECT 3", "FLUSHDB");
     }
 
     @Test
@@ -58,7 +78,8 @@ class SessionGuardTest {
         type("AUTH ann old");
         loseTheConnection();
         nextReplies.put("AUTH ann old", REFUSED);
-        assertThat(type("DEL a", "AUTH ann new", "DEL b")).containsExactly("AUTH ann old", "AUTH ann new", "DEL b");
+        assertThat(type("DEL a", "MONITOR", "AUTH ann new", "DEL b"))
+                .containsExactly("AUTH ann old", "AUTH ann new", "DEL b");
     }
 
     @Test
@@ -97,8 +118,8 @@ class SessionGuardTest {
     void connectKeepsTheDatabaseUntilTheUserGivesItUp() {
         type("SELECT 3");
         nextReplies.putAll(Map.of("SELECT 3", REFUSED, "SELECT 0", REFUSED));
-        assertThat(type("connect localhost 26379", "INFO", "SELECT 0", "INFO"))
-                .containsExactly("SELECT 3", "SELECT 0", "INFO");
+        assertThat(type("connect localhost 26379", "DBSIZE", "SELECT 0", "DBSIZE"))
+                .containsExactly("SELECT 3", "SELECT 0", "DBSIZE");
     }
 
     @Test
