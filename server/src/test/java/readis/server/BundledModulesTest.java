@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -99,6 +100,15 @@ public class BundledModulesTest {
 
         assertThat(server.text("CLIENT GETNAME")).isEqualTo("ada");
         assertThat(restart(server).call("MODULE LIST").toString()).contains("namespaces").doesNotContain("tagging");
+    }
+
+    @Test
+    void aRuleThatNamesACommandOfAnUnloadedOneStopsTheStart() {
+        InMemoryServer server = start("enable-module-command yes");
+        server.call("ACL SETUSER ann +tags");
+        assertThat(server.call("MODULE UNLOAD tagging")).isEqualTo(Reply.OK);
+
+        assertThatThrownBy(() -> restart(server)).hasMessageContaining("Error in user declaration 'ann'");
     }
 
     @Test

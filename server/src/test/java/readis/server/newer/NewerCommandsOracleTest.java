@@ -46,6 +46,19 @@ class NewerCommandsOracleTest {
     }
 
     @Test
+    void entriesReadAndSortFollowRedis72() {
+        try (Oracle oracle = NewerServer.REDIS_8_8.start(); WireClient redis = oracle.connect()) {
+            for (WireClient client : List.of(redis, readis)) {
+                List.of("XADD s 1 f v", "XGROUP CREATE s g 0 ENTRIESREAD 5", "RPUSH list \"\"").forEach(client::call);
+            }
+            assertThat(ask(redis, "XINFO GROUPS s")).contains("entries-read 1");
+            assertThat(ask(readis, "XINFO GROUPS s")).contains("entries-read 5");
+            assertThat(ask(redis, "SORT list STORE sorted")).startsWith("ERR");
+            assertThat(ask(readis, "SORT list STORE sorted")).isEqualTo("1");
+        }
+    }
+
+    @Test
     void redis72ReplaysTheEffects() throws IOException {
         RandomWrites writes = new RandomWrites("strings", "streams");
         try (Oracle oracle = Oracle.start(); WireClient replica = oracle.connect()) {
