@@ -93,6 +93,12 @@ class SourceBrowserTest {
     }
 
     @Test
+    void theNameOfALawsTestMayWrapBetweenItsWords() throws IOException {
+        assertThat(book.page("laws.html").expectFirst("tr:has(#STO-1) a").textNodes()).map(Object::toString)
+                .containsExactly("Store", "Properties.", "a", "Put", "Counts");
+    }
+
+    @Test
     void aDeclarationListsItsUses() throws IOException {
         assertThat(uses(STORE, "Store.put(int)")).containsExactly("Used in", "Server.allows:15", "Store.put:17");
         assertThat(uses(STORE, "Store.size()")).containsExactly("Used in tests", "StoreProperties.aPutCounts:6");
