@@ -16,6 +16,21 @@ class DumpDifferencesOracleTest extends OnBothServers {
 
     private static final int FOOTER = 10;
 
+    DumpDifferencesOracleTest() {
+        super("--enable-debug-command", "yes");
+    }
+
+    @Test
+    void theLatestExpiryTimeLoadsOneMillisecondEarlier() {
+        differences.named("latest-expiry");
+        for (WireClient client : List.of(toRedis, toReadis)) {
+            client.call("SET k v PXAT " + Long.MAX_VALUE);
+            assertThat(client.call("DEBUG RELOAD")).isEqualTo(Reply.OK);
+        }
+        assertThat(toRedis.call("PEXPIRETIME k")).isEqualTo(Reply.integer(Long.MAX_VALUE));
+        assertThat(toReadis.call("PEXPIRETIME k")).isEqualTo(Reply.integer(Long.MAX_VALUE - 1));
+    }
+
     @Test
     void deadlinesOfFieldsNeedANewerVersion() {
         differences.named("dump-version");

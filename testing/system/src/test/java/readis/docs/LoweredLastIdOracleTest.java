@@ -65,6 +65,18 @@ class LoweredLastIdOracleTest extends OnBothServers {
         assertThat(toReadis.call("XLEN b")).isEqualTo(Reply.integer(1));
     }
 
+    @Test
+    void aStreamWithADuplicateIdIsRefused() {
+        differences.named("stream-duplicate-id");
+        List.of("XADD a 5 f v", "XADD a 6 f v", "XDEL a 6", "XTRIM a MINID 6", "XSETID a 6 MAXDELETEDID 0-1", "XSETID a 0-1",
+                "XADD a 1 f v", "XADD a 2 f " + "x".repeat(5000), "XSETID a 1", "XADD a 2 f v").forEach(toRedis::call);
+        Bytes payload = ((Reply.Bulk) toRedis.call("DUMP a")).value();
+        Request restore = Request.of(List.of(Bytes.of("RESTORE"), Bytes.of("b"), Bytes.of("0"), payload));
+        assertThat(toRedis.call(restore)).isEqualTo(Reply.OK);
+        assertThat(ids(toRedis, "b")).containsExactlyInAnyOrder("1-0", "2-0", "2-0");
+        assertThat(toReadis.call(restore)).isEqualTo(Reply.error("ERR Bad data format"));
+    }
+
     private void addAfterADeletedEntry() {
         both("XADD a 5 f v", "XADD a 9 f v", "XDEL a 9", "XSETID a 9 MAXDELETEDID 0-1", "XSETID a 5", "XADD a 6 f v");
     }
