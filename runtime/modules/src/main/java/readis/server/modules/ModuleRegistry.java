@@ -114,6 +114,10 @@ final class ModuleRegistry {
                 LOG.notice("Module '{}' loaded from {}", module.identity().name(), path);
             }
         } catch (RuntimeException | LinkageError | ServiceConfigurationError | StackOverflowError | AssertionError broken) {
+            // A refusal explains itself, but the author of a module that crashes needs the stack trace.
+            if (!(broken instanceof IllegalArgumentException)) {
+                LOG.warning("Module {} has failed", path, broken);
+            }
             defaults.forEach(this::loadByDefault);
             throw new IllegalArgumentException("Module %s failed to load: %s".formatted(path, reason(broken)), broken);
         }
