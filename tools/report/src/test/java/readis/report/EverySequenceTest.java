@@ -19,8 +19,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import readis.report.ClassRun.Marks;
 import readis.report.RegradeTable.Cell;
 import readis.report.RegradeTable.Roster;
@@ -34,6 +32,7 @@ class EverySequenceTest {
     /// By run. Ada's score never changes and Cy's always does. Ben's changes, stays and changes back.
     private static final Map<String, List<Integer>> SCORES =
             Map.of("ada", List.of(50, 50, 50, 50), "ben", List.of(10, 20, 20, 10), "cy", List.of(30, 40, 30, 40));
+    private static final Map<String, String> FIRST_CELLS = Map.of("ada", "0", "ben", "0", "cy", "");
     private static final String AFTER_PENALTY = "7";
 
     /// @param files the text of each file in the results folder, by its path there
@@ -54,20 +53,19 @@ class EverySequenceTest {
 
     @Test
     void upToThreeRuns() throws IOException {
-        explore(3, "0");
+        explore(3);
     }
 
     @Tag("ci")
     @Tag("slow")
-    @ParameterizedTest
-    @ValueSource(strings = {"", "0"})
-    void upToFourRuns(String defaultMark) throws IOException {
-        explore(4, defaultMark);
+    @Test
+    void upToFourRuns() throws IOException {
+        explore(4);
     }
 
     /// Breadth first, so that a failure shows a shortest sequence.
-    private void explore(int length, String defaultMark) throws IOException {
-        Set<State> states = Set.of(new State(List.of(), Map.of(), cells(_ -> defaultMark)));
+    private void explore(int length) throws IOException {
+        Set<State> states = Set.of(new State(List.of(), Map.of(), cells(FIRST_CELLS::get)));
         for (int index = 0; index < length; index++) {
             Set<State> next = new LinkedHashSet<>();
             for (State state : states) {
