@@ -45,4 +45,13 @@ class ClosingTest {
                 .isEqualTo(Railway.of(rest).drawing());
         assertThat(gone).hasSize(count);
     }
+
+    @Test
+    void theTallestMemberCanBeMoved() {
+        Stop low = Railway.stop("a", 1, 1);
+        Railway yours = Railway.of(List.of(low, Railway.stop("b", 2, 4)));
+        yours.list().move(yours.node("b"), 0);
+        assertThat(yours.drawing()).as("b, with 4 levels, is removed and inserted before a")
+                .isEqualTo(Railway.of(List.of(Railway.stop("b", 0, 4), low)).drawing());
+    }
 }

@@ -35,6 +35,16 @@ class OpeningTest {
         opens(Railway.PICTURE, Railway.stop("dd", 2, 4));
     }
 
+    @Test
+    void aMovedMemberMayNeedSeveralNewLevels() {
+        Stop low = Railway.stop("a", 1, 1);
+        Stop tall = Railway.stop("b", 2, 4);
+        Railway yours = Railway.of(List.of(low));
+        yours.reopen(tall);
+        assertThat(yours.drawing()).as("existing nodes on 4 levels are inserted into a list with 1 level")
+                .isEqualTo(Railway.of(List.of(low, tall)).drawing());
+    }
+
     @ParameterizedTest
     @CsvSource({"A, 0, 1", "A, 0, 2", "A, 0, 4", "z, 99, 1", "z, 99, 2", "z, 99, 3", "z, 99, 4"})
     void atBothEndsOfTheLine(String member, double score, int levels) {

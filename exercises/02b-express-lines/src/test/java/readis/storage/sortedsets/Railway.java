@@ -83,6 +83,13 @@ final class Railway {
         nodes.add(list.insert(Bytes.of(stop.name()), stop.score()));
     }
 
+    /// Calls your second `insert` with nodes that already exist, as `move` does.
+    void reopen(Stop stop) {
+        Node highest = highest(stop);
+        nodes.add(highest);
+        call(method(SkipList.class, "insert", Node.class), list, highest);
+    }
+
     /// Removes the member through your `unlink`.
     void close(String name) {
         list.remove(node(name));
@@ -95,11 +102,7 @@ final class Railway {
             top = above(top);
         }
         for (Stop stop : stops) {
-            Node highest = lowest(stop);
-            for (int level = 1; level < stop.levels(); level++) {
-                highest = above(highest);
-            }
-            nodes.add(highest);
+            nodes.add(highest(stop));
         }
         for (Node line = top; line != null; line = line.below()) {
             layLine(line);
@@ -211,6 +214,14 @@ final class Railway {
 
     private static AssertionError missing(ReflectiveOperationException missing) {
         return new AssertionError("the test needs this as it was in the starter: " + missing.getMessage());
+    }
+
+    private static Node highest(Stop stop) {
+        Node highest = lowest(stop);
+        for (int level = 1; level < stop.levels(); level++) {
+            highest = above(highest);
+        }
+        return highest;
     }
 
     private static Node lowest(Stop stop) {
