@@ -63,6 +63,15 @@ class RoundsTest {
         assertThat(other.call("CLIENT LIST")).contains("events=r cmd=ping");
     }
 
+    /// When that connection closes is left to task 5.
+    @Test
+    @Task(2)
+    void aConnectionIsReadOnlyWhileItsPipelineTakesInput() throws IOException {
+        client.send("GET big\nQUIT\n");
+        assertThat(other.call("CLIENT LIST")).as("after QUIT the pipeline takes no input, so the connection is not read")
+                .doesNotContainPattern("events=rw? cmd=quit");
+    }
+
     @Test
     @Task(2)
     void aClientOverItsOutputLimitIsClosedAtOnce() throws IOException {
@@ -144,8 +153,7 @@ class RoundsTest {
     @Task(5)
     void quitWaitsForEarlierReplies() throws IOException {
         client.send("GET big\nQUIT\nPING\n");
-        assertThat(other.call("CLIENT LIST")).as("a closing client is not read").contains("events=w cmd=quit");
-        assertThat(replies()).isEqualTo("BIG +OK EOF");
+        assertThat(replies()).as("all output is written before the connection closes").isEqualTo("BIG +OK EOF");
     }
 
     @Test
