@@ -2,20 +2,26 @@ package readis.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import readis.kit.Task;
 import readis.protocol.Bytes;
 import readis.protocol.Glob;
 import readis.protocol.Reply;
 
-/// Checks when compiled patterns are cached and dropped.
+/// Checks how PUBLISH uses compiled patterns, and when they are cached and dropped.
 @Task(4)
 class ReadOnceTest {
 
     private static final Bytes PATTERN = Bytes.of("n*");
+    private static final Bytes TOO_LONG = Bytes.of("x".repeat(64));
 
     @Test
     void aPatternIsReadWhenItIsFirstAskedAboutAndNeverAgain() {
@@ -27,8 +33,30 @@ class ReadOnceTest {
         for (int i = 0; i < 100; i++) {
             assertThat(patterns.match(PATTERN, Bytes.of("news" + i))).isTrue();
             assertThat(patterns.match(PATTERN, Bytes.of("olds" + i))).isFalse();
+            assertThat(patterns.match(TOO_LONG, TOO_LONG)).isTrue();
         }
-        assertThat(read).containsExactly(PATTERN);
+        assertThat(read).containsExactly(PATTERN, TOO_LONG);
+    }
+
+    @Test
+    void thePredicateDoesNotCompileAgain() {
+        Predicate<Bytes> matcher = ChannelPatterns.reading(PATTERN);
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        int calls = 10_000;
+        long before = threads.getCurrentThreadAllocatedBytes();
+        assertThat(Stream.generate(() -> Bytes.EMPTY).limit(calls).filter(matcher).count()).as("matches of n*").isZero();
+        assertThat((threads.getCurrentThreadAllocatedBytes() - before) / calls)
+                .as("bytes allocated per match; compiling the pattern allocates a table of 2048").isLessThan(2048);
+    }
+
+    @Test
+    void theChannelComesBeforeThePatterns() {
+        Studio studio = new Studio();
+        studio.ask(1, "PSUBSCRIBE n*");
+        studio.ask(1, "SUBSCRIBE news");
+        studio.ask(2, "PUBLISH news hi");
+        assertThat(studio.heard(1)).map(push -> ((Reply.Push) push).items().getFirst())
+                .containsExactly(Reply.bulk("message"), Reply.bulk("pmessage"));
     }
 
     @Test
@@ -54,13 +82,14 @@ class ReadOnceTest {
     }
 
     /// Both matchers give the same answers, so only the stack trace of an invalid call shows which one runs.
-    @Test
-    void aShortPatternIsNotLeftToGlob() {
-        Predicate<Bytes> matcher = ChannelPatterns.reading(PATTERN);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 63})
+    void aShortPatternIsNotLeftToGlob(int elements) {
+        Predicate<Bytes> matcher = ChannelPatterns.reading(Bytes.of("n*".repeat(elements)));
         try {
             matcher.test(null);
         } catch (NullPointerException thrown) {
-            assertThat(thrown.getStackTrace()).as("a short pattern must use ChannelPattern")
+            assertThat(thrown.getStackTrace()).as("a pattern of %d elements must use ChannelPattern", elements)
                     .noneMatch(frame -> frame.getClassName().startsWith(Glob.class.getName()));
         }
     }

@@ -22,7 +22,8 @@ class ReadingTest {
         "h*llo, heeeello, true", "h*llo, hllo, true", "*, ~~, true", "*, anything, true", "~~, ~~, true", "~~, x, false",
         "**a**, bab, true", "a*b*c, axbxbxc, true", "a*b*c, axcxb, false", "*a*a, aa, true", "*a*a, a, false",
         "h\\*llo, h*llo, true", "h\\*llo, hello, false", "a\\, a\\, true", "a\\, a, false", "a\\?, a?, true",
-        "a\\?, ab, false"})
+        "a\\?, ab, false", "\\n, n, true", "\\[a], [a], true", "\\\\*, \\x, true", "^a-c], ^a-c], true",
+        "news, News, false", "News, news, false", "a.c, abc, false", "*?, ~~, false"})
     void lettersQuestionMarksStarsAndEscapes(String pattern, String channel, boolean expected) {
         assertThat(matches(pattern, channel)).isEqualTo(expected);
     }
@@ -40,6 +41,7 @@ class ReadingTest {
     void aLetterMayBeBeyond127() {
         assertThat(matches("caf\u00e9", "caf\u00e9")).isTrue();
         assertThat(matches("caf\u00e9", "cafi")).isFalse();
+        assertThat(matches("caf\\\u00e9", "caf\u00e9")).as("after a backslash").isTrue();
     }
 
     @Task(2)
@@ -52,9 +54,39 @@ class ReadingTest {
 
     @Task(2)
     @Test
-    void sixtyFourHaveNone() {
-        assertThat(ChannelPattern.of(Bytes.of("x".repeat(64)))).isEmpty();
-        assertThat(ChannelPattern.of(Bytes.of("*?".repeat(64)))).isEmpty();
+    void aStarWorksInEveryState() {
+        for (int star = 0; star <= 63; star++) {
+            String pattern = "x".repeat(star) + "*" + "x".repeat(63 - star);
+            for (int gap = 0; gap <= 63; gap++) {
+                assertThat(matches(pattern, "x".repeat(gap) + "yy" + "x".repeat(63 - gap)))
+                        .as("63 x with a star after %d of them, against 63 x with yy after %d", star, gap)
+                        .isEqualTo(gap == star);
+            }
+        }
+    }
+
+    @Task(2)
+    @ParameterizedTest
+    @CsvSource({"x, x", "?, x", "*?, x", "\\*, *"})
+    void anElementWorksAtEveryIndexUpToTheLimit(String element, String letter) {
+        assertWorksAtEveryIndex(element, letter);
+    }
+
+    @Task(3)
+    @ParameterizedTest
+    @CsvSource({"[xz], x", "[w-y], x", "[^a], x", "[*], *"})
+    void aClassIsOneElement(String element, String letter) {
+        assertWorksAtEveryIndex(element, letter);
+    }
+
+    private static void assertWorksAtEveryIndex(String element, String letter) {
+        for (int index = 0; index < 63; index++) {
+            String before = "a".repeat(index);
+            String after = "a".repeat(62 - index);
+            assertThat(matches(before + element + after, before + letter + after))
+                    .as("%s as element %d, against %s", element, index, letter).isTrue();
+        }
+        assertThat(ChannelPattern.of(Bytes.of(element.repeat(64)))).as("%s, 64 times", element).isEmpty();
     }
 
     @Task(3)
@@ -64,7 +96,8 @@ class ReadingTest {
         "h[a-b]llo, hbllo, true", "h[b-a]llo, hallo, true", "[a-, -, true", "[a-, b, false", "[a, a, true", "[]a, a, false",
         "[\\]], ], true", "[a-]x], b], false", "[a-]x], x, true", "[a-]x], ax], false", "[^], x, true", "[, x, false",
         "[^a], ^, true", "[^a], [, true", "[\\a, \\, false", "[\\a, a, true", "[a-c, b, true", "[a-c, -, false",
-        "[a]*[b], axxb, true", "[\u00e0-\u00fc], \u00e9, true", "[\u00e0-\u00fc], e, false", "[z-\u00fc], \u00e9, true"})
+        "[a]*[b], axxb, true", "[\u00e0-\u00fc], \u00e9, true", "[\u00e0-\u00fc], e, false", "[z-\u00fc], \u00e9, true",
+        "[a-c-e], d, false", "[a-cx-z], y, true", "[^a][b], bb, true", "[a][b], aa, false", "[a]\\, a\\, true"})
     void classes(String pattern, String channel, boolean expected) {
         assertThat(matches(pattern, channel)).isEqualTo(expected);
     }

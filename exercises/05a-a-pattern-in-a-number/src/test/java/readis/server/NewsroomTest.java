@@ -2,6 +2,7 @@ package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
@@ -41,8 +42,8 @@ class NewsroomTest {
         reader.call("PSUBSCRIBE news.*");
         reader.call("PSUBSCRIBE *.sport");
         assertThat(writer.call("PUBLISH news.sport goal")).isEqualTo(Reply.integer(2));
-        assertThat(reader.reply()).isEqualTo(heard("news.*", "news.sport", "goal"));
-        assertThat(reader.reply()).isEqualTo(heard("*.sport", "news.sport", "goal"));
+        assertThat(List.of(reader.reply(), reader.reply()))
+                .containsExactlyInAnyOrder(heard("news.*", "news.sport", "goal"), heard("*.sport", "news.sport", "goal"));
     }
 
     @Test
