@@ -29,6 +29,19 @@ class YourTestsTest {
         Trial.of(RELATIVES).on("keeps-what-had-begun").assertFailsIn("aTransactionMayBeCutAnywhere");
     }
 
+    /// This bug shows at other cuts than the one above.
+    @Test
+    @Task(4)
+    void theyNoticeAReplicaThatResumesInsideACommand() {
+        Trial.of(RELATIVES).on("resumes-inside-a-command").assertFailsIn("aTransactionMayBeCutAnywhere");
+    }
+
+    @Test
+    @Task(4)
+    void theyNoticeAReplicaThatChangesTheOrder() {
+        Trial.of(RELATIVES).on("applies-backwards").assertFailsIn("aTransactionMayBeCutAnywhere");
+    }
+
     @Test
     @Task(4)
     void theyNoticeAMasterThatSendsOnlyWhatIsNew() {
