@@ -52,7 +52,7 @@ final class Cycles {
         }
     }
 
-    /// Starts a command that never ends, as if it had run out of memory.
+    /// Starts a command that never ends, as if it had thrown an unexpected exception.
     void fail() {
         bursts.starts();
     }

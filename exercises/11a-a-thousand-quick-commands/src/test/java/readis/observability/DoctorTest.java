@@ -35,6 +35,30 @@ class DoctorTest {
         cycles.end();
         cycles.end();
         assertThat(cycles.doctor()).endsWith(ADVICE.formatted("get", 12));
+        cycles.quick("set", 4);
+        cycles.quick("get", 6);
+        cycles.end();
+        assertThat(cycles.doctor()).as("the next burst, of exactly 10 ms").endsWith(ADVICE.formatted("get", 6));
+    }
+
+    @Test
+    void onlyTheCallsOfTheBurstCount() {
+        cycles.run("keys", 15_000);
+        cycles.run("get", 10_000);
+        cycles.run("exec", 4000, () -> cycles.quick("get", 3));
+        cycles.quick("get", 7);
+        cycles.end();
+        assertThat(cycles.doctor()).as("without slow and nested calls").endsWith(ADVICE.formatted("get", 7));
+    }
+
+    @Test
+    void callsOfLessThanAMillisecondAddUp() {
+        cycles.run("lrange", 9000);
+        for (int i = 0; i < 10_000; i++) {
+            cycles.run("hget", 300);
+        }
+        cycles.end();
+        assertThat(cycles.doctor()).endsWith(ADVICE.formatted("hget", 10_000));
     }
 
     @Test

@@ -33,8 +33,11 @@ class InsideTest {
         assertThat(cycles.bursts()).containsExactly(11L);
     }
 
+    /// An exception in a nested command leaves two commands unfinished.
     @Test
     void aCommandThatNeverEndsSpoilsOnlyItsOwnCycle() {
+        cycles.quick("get", 3);
+        cycles.fail();
         cycles.fail();
         cycles.end();
         cycles.quick("get", 12);

@@ -13,7 +13,8 @@ class OneCycleTest {
 
     @Test
     void twelveQuickCommandsAreOneEvent() {
-        cycles.quick("get", 12);
+        cycles.quick("get", 7);
+        cycles.quick("set", 5);
         assertThat(cycles.bursts()).as("before the cycle is over").isEmpty();
         cycles.end();
         assertThat(cycles.bursts()).containsExactly(12L);
@@ -49,5 +50,18 @@ class OneCycleTest {
         }
         cycles.end();
         assertThat(cycles.bursts()).containsExactly(12L);
+    }
+
+    @Test
+    void theThresholdMayChange() {
+        for (int millis : new int[] {10, 5000, 3}) {
+            cycles.threshold(millis);
+            cycles.end();
+            cycles.quick("get", millis - 1);
+            cycles.end();
+            cycles.quick("get", millis + 1);
+            cycles.end();
+        }
+        assertThat(cycles.bursts()).as("with thresholds of 10, 5000 and 3 ms").containsExactly(11L, 5001L, 4L);
     }
 }

@@ -59,6 +59,18 @@ class ToldOnceProperties {
         assertThat(cycles.bursts()).isEmpty();
     }
 
+    @Example
+    void aCycleThatEndsWithTheMonitorOffIsForgotten() {
+        Cycles cycles = new Cycles(THRESHOLD);
+        cycles.quick("get", 8);
+        cycles.threshold(0);
+        cycles.end();
+        cycles.threshold(THRESHOLD);
+        cycles.quick("get", 3);
+        cycles.end();
+        assertThat(cycles.bursts()).as("8 ms in a cycle that disabled the monitor, then 3 ms").isEmpty();
+    }
+
     @Property(tries = 500)
     void whatIsLeftIsToldAsItIs(@ForAll("days") List<List<Call>> day) {
         Cycles cycles = new Cycles(THRESHOLD);

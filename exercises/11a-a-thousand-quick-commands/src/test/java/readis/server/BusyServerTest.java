@@ -44,6 +44,12 @@ class BusyServerTest {
         assertThat(events()).contains("command").doesNotContain("command-burst");
     }
 
+    @Test
+    void commandsWorkWhileTheMonitorIsOff() {
+        client.call("CONFIG SET latency-monitor-threshold 0");
+        assertThat(client.call("SET k v")).as("a command for which only ended() is called").isEqualTo(Reply.OK);
+    }
+
     private List<String> events() {
         return ((Reply.Array) client.call("LATENCY LATEST")).items().stream()
                 .map(event -> ((Reply.Bulk) ((Reply.Array) event).items().getFirst()).value().toString()).toList();
