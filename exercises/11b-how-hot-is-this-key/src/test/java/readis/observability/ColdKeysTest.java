@@ -28,12 +28,13 @@ class ColdKeysTest extends SharedCounters {
                 .as("so many of %d cold keys look hot", COLD).isLessThanOrEqualTo(10);
     }
 
+    /// Expect about 18 such keys, and about 130 if only half of each row is used.
     @Test
     void aWideSketchUsesAllItsCounters() {
         AskedKeys keys = new AskedKeys(4, 65_536);
-        IntStream.range(0, 5000).forEach(key -> keys.ask(key, 1));
-        assertThat(IntStream.range(5000, 6000).filter(key -> keys.estimate(key) > 0).count())
-                .as("of 1000 new keys, those that look accessed after 5000 others in 4 rows of 65536 counters")
-                .isLessThanOrEqualTo(10);
+        IntStream.range(0, 30_000).forEach(key -> keys.ask(key, 1));
+        assertThat(IntStream.range(30_000, 31_000).filter(key -> keys.estimate(key) > 0).count())
+                .as("of 1000 new keys, those that look accessed after 30,000 others in 4 rows of 65536 counters")
+                .isLessThanOrEqualTo(50);
     }
 }

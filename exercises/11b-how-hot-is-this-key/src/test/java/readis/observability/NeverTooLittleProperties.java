@@ -22,11 +22,14 @@ class NeverTooLittleProperties extends SharedCounters {
         keys.ask(1, 3);
         assertThat(keys.estimate(1)).isEqualTo(3);
         assertThat(keys.estimate(2)).as("a key that nobody has asked for").isZero();
+        keys.ask(1, 70_000);
+        assertThat(keys.estimate(1)).isEqualTo(70_003);
     }
 
     @Property
-    void noKeyIsCountedTooLittle(@ForAll @Size(max = 100) List<@IntRange(max = KEYS) Integer> asked) {
-        AskedKeys keys = new AskedKeys(3, 8);
+    void noKeyIsCountedTooLittle(@ForAll @Size(max = 100) List<@IntRange(max = KEYS) Integer> asked,
+            @ForAll @IntRange(min = 1, max = 4) int rows) {
+        AskedKeys keys = new AskedKeys(rows, 8);
         asked.forEach(key -> keys.ask(key, 1));
         for (int key = 0; key <= KEYS; key++) {
             assertThat(keys.estimate(key)).as("key %d", key).isBetween(keys.exact(key), (double) asked.size());

@@ -3,6 +3,7 @@ package readis.observability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import readis.kit.Heap;
 
@@ -16,6 +17,14 @@ abstract class SharedCounters {
             keys.ask(key, 1);
         }
         assertThat(keys.estimate(-1)).as("a new key, after 5000 others have shared 4 rows of 64 counters").isPositive();
+    }
+
+    @Example
+    void thereAreNoMoreEstimatesThanCounters() {
+        AskedKeys keys = new AskedKeys(1, 8);
+        IntStream.range(0, 100).forEach(key -> keys.ask(key, key));
+        assertThat(IntStream.range(0, 100).mapToDouble(keys::estimate).distinct().count())
+                .as("different estimates from one row of 8 counters").isLessThanOrEqualTo(8);
     }
 
     @Example

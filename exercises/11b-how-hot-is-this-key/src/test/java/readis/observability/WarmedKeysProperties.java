@@ -22,9 +22,10 @@ class WarmedKeysProperties extends SharedCounters {
         for (int counted : asked) {
             double[] before = IntStream.rangeClosed(0, KEYS).mapToDouble(keys::estimate).toArray();
             keys.ask(counted, 1);
+            assertThat(keys.estimate(counted)).as("key %d, after one more access", counted).isEqualTo(before[counted] + 1);
             for (int key = 0; key <= KEYS; key++) {
                 assertThat(keys.estimate(key)).as("key %d, after key %d was asked for and has %s", key, counted,
-                        keys.estimate(counted)).isLessThanOrEqualTo(Math.max(before[key], keys.estimate(counted)));
+                        keys.estimate(counted)).isBetween(before[key], Math.max(before[key], keys.estimate(counted)));
             }
         }
     }
