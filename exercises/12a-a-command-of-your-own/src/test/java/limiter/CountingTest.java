@@ -25,7 +25,7 @@ class CountingTest {
     @Test
     void theServerKnowsTheCommand() {
         try (LimiterServer server = LimiterServer.start(folder)) {
-            assertThat(server.ask("LIMIT login:ann 3")).isEqualTo(
+            assertThat(server.ask("LIMIT login:ann 3")).as("the server's reply if row() declares the syntax").isEqualTo(
                     Reply.error("ERR wrong number of arguments for 'limit' command"));
             assertThat(server.ask("LIMIT login:ann 3 60 more")).isInstanceOf(Reply.Error.class);
             assertThat(server.ask("MODULE LIST").toString()).contains("limiter");
@@ -47,6 +47,17 @@ class CountingTest {
         try (LimiterServer server = LimiterServer.start(folder)) {
             assertThat(server.ask(2, "LIMIT \"a \\xff\" 5000000000 60")).containsExactly(4_999_999_999L, 4_999_999_998L);
             assertThat(server.ask("GET \"a \\xff\"")).isEqualTo(Reply.bulk("2"));
+        }
+    }
+
+    @Test
+    void everyNumberHas64Bits() {
+        try (LimiterServer server = LimiterServer.start(folder)) {
+            assertThat(server.ask("LIMIT login:ann 9223372036854775807 5000000000")).as("a large limit and a long window")
+                    .isEqualTo(Reply.integer(Long.MAX_VALUE - 1));
+            server.ask("SET login:ann 5000000000 KEEPTTL");
+            assertThat(server.ask(2, "LIMIT login:ann 5000000001 60")).as("after 5000000000 attempts")
+                    .containsExactly(0, -1);
         }
     }
 

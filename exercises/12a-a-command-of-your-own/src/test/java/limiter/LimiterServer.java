@@ -15,7 +15,7 @@ record LimiterServer(TestServer server, WireClient client) implements AutoClosea
     static LimiterServer start(Path folder) {
         Path jar = ModuleJars.naming(folder.resolve("limiter.jar"), Limiter.class);
         TestServer server = TestServer.start("--dir", folder.toString(), "--appendonly", "yes",
-                "--loadmodule", jar.toString());
+                "--appendfsync", "always", "--loadmodule", jar.toString());
         WireClient client = server.connect();
         await(() -> !(client.call("DBSIZE") instanceof Reply.Error));
         return new LimiterServer(server, client);
@@ -29,6 +29,12 @@ record LimiterServer(TestServer server, WireClient client) implements AutoClosea
     long[] ask(int times, String line) {
         return Stream.generate(() -> ask(line)).limit(times)
                 .mapToLong(reply -> reply instanceof Reply.Int(long left) ? left : Long.MIN_VALUE).toArray();
+    }
+
+    /// The line of INFO that gives the size of the append-only file.
+    String logSize() {
+        return ((Reply.Bulk) ask("INFO persistence")).value().toString().lines()
+                .filter(line -> line.startsWith("aof_current_size:")).findFirst().orElseThrow();
     }
 
     @Override

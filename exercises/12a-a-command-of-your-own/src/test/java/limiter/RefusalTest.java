@@ -12,6 +12,8 @@ import readis.protocol.Reply;
 @Task(2)
 class RefusalTest {
 
+    private static final List<String> NOT_POSITIVE_INTEGERS = List.of("many", "0", "-1", "1.5", "99999999999999999999");
+
     @TempDir
     private Path folder;
 
@@ -29,25 +31,50 @@ class RefusalTest {
     void refusedAttemptsAreNoChange() {
         try (LimiterServer server = LimiterServer.start(folder)) {
             server.ask(3, "LIMIT login:ann 3 60");
-            long before = server.server().server().keyspace().effects().changes();
+            String before = server.logSize();
             assertThat(server.ask(3, "LIMIT login:ann 3 60")).containsExactly(-1, -1, -1);
-            assertThat(server.server().server().keyspace().effects().changes()).isEqualTo(before);
+            assertThat(server.ask(1, "LIMIT login:ann 2 90")).containsExactly(-1);
+            assertThat(server.logSize()).as("the log after refused attempts").isEqualTo(before);
         }
     }
 
     @Test
     void wrongWordsAreRefused() {
         try (LimiterServer server = LimiterServer.start(folder)) {
-            for (String wrong : List.of("many 60", "3 soon", "0 60", "3 0", "3 -1", "3 9223372036854775807")) {
-                assertThat(server.ask("LIMIT login:ann " + wrong)).as(wrong).isInstanceOf(Reply.Error.class);
+            server.ask("LIMIT inside-a-window 3 60");
+            server.ask(3, "LIMIT at-the-limit 3 60");
+            for (String key : List.of("new", "inside-a-window", "at-the-limit")) {
+                for (String wrong : NOT_POSITIVE_INTEGERS) {
+                    assertRejected(server, "LIMIT " + key + " " + wrong + " 60");
+                    assertRejected(server, "LIMIT " + key + " 3 " + wrong);
+                }
             }
-            assertThat(server.ask("EXISTS login:ann")).isEqualTo(Reply.integer(0));
-            server.ask("LIMIT login:ann 3 60");
-            assertThat(server.ask("LIMIT login:ann 3 0")).as("3 0, inside a window").isInstanceOf(Reply.Error.class);
-            assertThat(server.ask("GET login:ann")).isEqualTo(Reply.bulk("1"));
+        }
+    }
+
+    /// In milliseconds, the first two overflow to -1000 and 384. The third overflows when the current time is added.
+    @Test
+    void aWindowMustFitIntoATtl() {
+        try (LimiterServer server = LimiterServer.start(folder)) {
+            for (String seconds : List.of("9223372036854775807", "18446744073709552", "9223372036854775")) {
+                assertRejected(server, "LIMIT login:ann 3 " + seconds);
+            }
+        }
+    }
+
+    @Test
+    void aKeyOfAnotherTypeIsLeftAlone() {
+        try (LimiterServer server = LimiterServer.start(folder)) {
             server.ask("RPUSH queue x");
+            assertRejected(server, "LIMIT queue 3 60");
             assertThat(server.ask("LIMIT queue 3 60").toString()).contains("WRONGTYPE");
         }
+    }
+
+    private static void assertRejected(LimiterServer server, String line) {
+        String before = server.logSize();
+        assertThat(server.ask(line)).as(line).isInstanceOf(Reply.Error.class);
+        assertThat(server.logSize()).as("the log after %s", line).isEqualTo(before);
     }
 
     @Test

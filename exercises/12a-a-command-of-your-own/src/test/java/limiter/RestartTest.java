@@ -3,6 +3,7 @@ package limiter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.kit.Task;
@@ -24,6 +25,8 @@ class RestartTest {
             assertThat(server.ask("EXISTS login:ann")).as("the key, from the log").isEqualTo(Reply.integer(1));
             assertThat(server.ask("TTL login:ann")).as("the TTL of the window").isNotEqualTo(Reply.integer(-1));
             assertThat(server.ask(2, "LIMIT login:ann 5 60")).containsExactly(2, 1);
+            server.server().clock().advance(Duration.ofSeconds(61));
+            assertThat(server.ask(1, "LIMIT login:ann 5 60")).as("after the window").containsExactly(4);
         }
     }
 }

@@ -30,7 +30,7 @@ class RightsTest {
         try (LimiterServer server = LimiterServer.start(folder)) {
             server.ask("SELECT 1");
             server.ask("LIMIT login:ann 2 60");
-            assertThat(server.ask("EXISTS login:ann")).isEqualTo(Reply.integer(1));
+            assertThat(server.ask("KEYS *")).as("the keys of database 1").isEqualTo(Reply.array(Reply.bulk("login:ann")));
             server.ask("SELECT 0");
             assertThat(server.ask(1, "LIMIT login:ann 2 60")).containsExactly(1);
         }
