@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import readis.protocol.Reply;
@@ -19,6 +20,10 @@ final class FlakyServer implements Dialogue.Connector, Dialogue.Listener {
 
     /// By port and request, as in `6379 GET k`.
     final Map<String, Reply> replies = new HashMap<>();
+    /// Breaks that begin when a request arrives, with the same keys as [#replies]. Each happens once.
+    final Map<String, Break> breaksAt = new HashMap<>();
+    /// Messages that arrive between the next request and its reply.
+    final List<Reply> beforeTheReply = new ArrayList<>();
     final List<String> received = new ArrayList<>();
     final Queue<Reply> outgoing = new ArrayDeque<>();
     final List<Reply> pushes = new ArrayList<>();
@@ -64,7 +69,10 @@ final class FlakyServer implements Dialogue.Connector, Dialogue.Listener {
         public void send(Request request) throws IOException {
             failIf(breaks == Break.WHILE_IDLE);
             received.add(request.toString());
+            breaks = Objects.requireNonNullElse(breaksAt.remove(port + " " + request), breaks);
             failIf(breaks == Break.WHILE_SENDING);
+            outgoing.addAll(beforeTheReply);
+            beforeTheReply.clear();
             outgoing.add(replies.getOrDefault(port + " " + request, Reply.OK));
         }
 

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import readis.kit.Task;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -14,12 +17,18 @@ import readis.server.TestServer;
 class ReconnectTest {
 
     private static final Reply MOVED = Reply.error("MOVED 7629 127.0.0.1:7001");
+    private static final Reply PUSH = new Reply.Push(List.of(Reply.bulk("invalidate")));
+    private static final String REOPENED = "Connection lost and opened again.";
 
     private final FlakyServer server = new FlakyServer();
     private Dialogue dialogue = new Dialogue(Target.DEFAULT, server, server, true);
 
     private Optional<Reply> ask(String line) {
         return dialogue.ask(Request.of(line.split(" ")));
+    }
+
+    private void assertTheLossWasReported() {
+        assertThat(server.notices).as("the notices, which must report the loss").isNotEmpty().doesNotContain(REOPENED);
     }
 
     @Test
@@ -30,6 +39,23 @@ class ReconnectTest {
         Target target = Target.DEFAULT.at("redis://ann:secret@localhost/2").after(Request.of("HELLO", "3"), Reply.OK);
         new Dialogue(target, server, server).connect();
         assertThat(server.received).containsExactly("AUTH ann secret", "SELECT 2", "HELLO 3");
+    }
+
+    @Task(1)
+    @ParameterizedTest
+    @CsvSource({"AUTH secret", "HELLO 3"})
+    void eachPartIsRestoredWithoutTheOthers(String line) {
+        new Dialogue(Target.DEFAULT.after(Request.of(line.split(" ")), Reply.OK), server, server).connect();
+        assertThat(server.received).containsExactly(line);
+    }
+
+    @Test
+    @Task(1)
+    void theVersionIsRestoredAfterAFailedSelect() {
+        server.replies.put("6379 SELECT 2", Reply.error("ERR DB index is out of range"));
+        Target target = Target.DEFAULT.at("redis://localhost/2").after(Request.of("HELLO", "3"), Reply.OK);
+        new Dialogue(target, server, server).connect();
+        assertThat(server.received).containsExactly("SELECT 2", "HELLO 3");
     }
 
     @Test
@@ -51,13 +77,38 @@ class ReconnectTest {
 
     @Test
     @Task(2)
-    void aLostReplyIsReportedAndTheNextCommandRestoresTheSession() {
+    void aPushIsNotTheReply() {
+        server.beforeTheReply.addAll(List.of(PUSH, PUSH));
+        assertThat(ask("SELECT 3")).as("the reply, which arrives after two push messages").contains(Reply.OK);
+        assertThat(server.pushes).containsExactly(PUSH, PUSH);
+    }
+
+    @Task(2)
+    @ParameterizedTest
+    @CsvSource({"INCR n, WHILE_SENDING", "INCR n, BEFORE_THE_REPLY", "GET k, WHILE_SENDING", "GET k, BEFORE_THE_REPLY"})
+    void aLostReplyIsReportedAndTheNextCommandRestoresTheSession(String line, FlakyServer.Break when) {
         ask("SELECT 3");
-        server.breaks = FlakyServer.Break.BEFORE_THE_REPLY;
-        assertThat(ask("INCR n")).isEmpty();
-        assertThat(server.notices).containsExactly("Error: no connection");
+        server.notices.clear();
+        server.breaks = when;
+        assertThat(ask(line)).isEmpty();
+        assertTheLossWasReported();
         ask("GET n");
-        assertThat(server.received).containsExactly("SELECT 3", "INCR n", "SELECT 3", "GET n");
+        assertThat(server.received).containsExactly("SELECT 3", line, "SELECT 3", "GET n");
+        assertThat(server.openConnections).as("open connections").isOne();
+    }
+
+    @Task(2)
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEarlierCtrlCDoesNotHideALoss(boolean wasConnected) {
+        if (wasConnected) {
+            dialogue.connect();
+        }
+        dialogue.interrupt();
+        server.breaksAt.put("6379 INCR n", FlakyServer.Break.BEFORE_THE_REPLY);
+        assertThat(ask("INCR n")).isEmpty();
+        assertThat(dialogue.wasInterrupted()).as("interrupted, by a Ctrl-C before the command").isFalse();
+        assertThat(server.notices).as("the notices, which must report the loss").isNotEmpty();
     }
 
     @Test
@@ -72,22 +123,39 @@ class ReconnectTest {
     @Test
     @Task(2)
     void shutdownIsAnsweredByTheEndOfTheConnection() {
-        dialogue.connect();
-        server.breaks = FlakyServer.Break.BEFORE_THE_REPLY;
-        assertThat(ask("shutdown nosave")).contains(Reply.NONE);
+        Reply refusal = Reply.error("ERR Errors trying to SHUTDOWN. Check logs.");
+        server.replies.put("6379 shutdown save", refusal);
+        assertThat(ask("shutdown save")).as("a SHUTDOWN that fails").contains(refusal);
+        for (String line : List.of("shutdown nosave", "SHUTDOWN")) {
+            server.breaksAt.put("6379 " + line, FlakyServer.Break.BEFORE_THE_REPLY);
+            assertThat(ask(line)).as(line).contains(Reply.NONE);
+        }
+        assertThat(server.notices).as("the notices after SHUTDOWN").isSubsetOf(REOPENED);
     }
 
     @Test
     @Task(3)
     void aBreakIsFoundBehindPushMessages() {
-        Reply push = new Reply.Push(List.of(Reply.bulk("invalidate")));
-        dialogue.connect();
-        server.outgoing.addAll(List.of(push, push));
+        ask("SELECT 3");
+        server.notices.clear();
+        server.outgoing.addAll(List.of(PUSH, PUSH));
         server.breaks = FlakyServer.Break.WHILE_IDLE;
         assertThat(ask("INCR n")).contains(Reply.OK);
-        assertThat(server.pushes).containsExactly(push, push);
-        assertThat(server.notices).containsExactly("Connection lost and opened again.");
+        assertThat(server.pushes).containsExactly(PUSH, PUSH);
+        assertThat(server.notices).containsOnlyOnce(REOPENED);
+        assertThat(server.received).containsExactly("SELECT 3", "SELECT 3", "INCR n");
         assertThat(server.openConnections).as("open connections").isOne();
+    }
+
+    @Test
+    @Task(3)
+    void aWorkingConnectionIsKept() {
+        ask("MULTI");
+        server.outgoing.add(PUSH);
+        ask("INCR n");
+        assertThat(server.received).containsExactly("MULTI", "INCR n");
+        assertThat(server.pushes).containsExactly(PUSH);
+        assertThat(server.notices).as("the notices, although nothing was lost").doesNotContain(REOPENED);
     }
 
     @Test
@@ -97,17 +165,22 @@ class ReconnectTest {
         server.breaks = FlakyServer.Break.WHILE_IDLE;
         server.isDown = true;
         assertThat(ask("INCR n")).isEmpty();
-        assertThat(server.notices).singleElement().asString().startsWith("Could not connect");
+        assertTheLossWasReported();
+        assertThat(server.openConnections).as("open connections").isZero();
     }
 
     @Test
     @Task(3)
     void aCommandNeverEscapesItsTransaction() {
         ask("MULTI");
+        server.outgoing.add(PUSH);
         server.breaks = FlakyServer.Break.WHILE_IDLE;
-        ask("INCR n");
+        assertThat(ask("INCR n")).isEmpty();
         assertThat(server.received).containsExactly("MULTI");
-        assertThat(server.notices).containsExactly("Error: no connection");
+        assertThat(server.pushes).containsExactly(PUSH);
+        assertTheLossWasReported();
+        ask("DISCARD");
+        assertThat(ask("GET n")).as("a command after the lost transaction was discarded").contains(Reply.OK);
     }
 
     @Test
@@ -122,9 +195,30 @@ class ReconnectTest {
     @Test
     @Task(4)
     void aCircleEndsAfterSixteenRedirections() {
-        server.replies.putAll(Map.of("6379 GET k", MOVED, "7001 GET k", MOVED));
-        assertThat(ask("GET k")).contains(MOVED);
+        Reply last = Reply.error("MOVED 7629 localhost:7001");
+        server.replies.putAll(Map.of("6379 GET k", MOVED, "7001 GET k", last));
+        assertThat(ask("GET k")).contains(last);
         assertThat(server.received).hasSize(17);
+        ask("GET k");
+        assertThat(server.received).as("the next request gets 16 redirections of its own").hasSize(34);
+    }
+
+    @Test
+    @Task(4)
+    void anotherErrorIsNotRetried() {
+        Reply error = Reply.error("ERR value is not an integer or out of range");
+        server.replies.putAll(Map.of("6379 INCR k", MOVED, "7001 INCR k", error));
+        assertThat(ask("INCR k")).contains(error);
+        assertThat(server.received).containsExactly("INCR k", "INCR k");
+    }
+
+    @Test
+    @Task(4)
+    void aLossAtTheSecondNodeEndsTheRequest() {
+        server.replies.put("6379 INCR k", MOVED);
+        server.breaksAt.put("7001 INCR k", FlakyServer.Break.BEFORE_THE_REPLY);
+        assertThat(ask("INCR k")).isEmpty();
+        assertThat(server.received).containsExactly("INCR k", "INCR k");
     }
 
     @Test
