@@ -4,7 +4,8 @@ name: grade
 
 on:
   push:
-    paths: ['tiny/**', 'exercises/*/src/**', '[Ww][Ee][Ee][Kk]*']
+    # The work may be in any folder or zip.
+    paths: ['tiny/**', 'exercises/*/src/**', '**.[Jj][Aa][Vv][Aa]', '**.[Zz][Ii][Pp]', '[Ww][Ee][Ee][Kk]*']
   workflow_dispatch:
 
 permissions:
