@@ -1,6 +1,8 @@
 package readis.kit;
 
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,16 +13,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Where a student writes one exercise, in a submission that has the course's layout: a clone, a handout, or an exercise's
-/// folder. The rest of such a copy has reference solutions, and other work with classes of the same names.
+/// Recognizes the course's folders in a submission, from the names of its files. A clone or a handout has reference
+/// solutions, and other work with classes of the same names. [Places] ranks what is the student's.
 ///
-///     readis/                     a course folder: only its loose files are read
-///       exercises/02a-growing/    the exercise's folder: `src` and its loose files are read
-///       exercises/03a-lazy/       another exercise's: nothing is read
-///       tiny/                     TinyRedis: read only for the exercises on it
+///     readis/                     a course folder
+///       exercises/02a-growing/    this exercise's folder
+///       exercises/03a-lazy/       another exercise's
+///       tiny/                     TinyRedis
 ///
-/// The innermost of these folders decides, and a file outside of them is read. What the student has added [#isElsewhere]
-/// counts only if these places are untouched. All paths start with a slash.
+/// A file belongs to the innermost of these folders. All paths start with a slash.
 final class CourseCopy {
 
     /// The folder in which the book has students write TinyRedis.
@@ -30,6 +31,7 @@ final class CourseCopy {
     private static final String PACKAGE_INFO = "package-info.java";
     /// Limits the work for a zip whose entries have thousands of folder levels.
     private static final int MAX_DEPTH = 32;
+    private static final Pattern HIDDEN = Pattern.compile("(^|/)(\\.[^./]|target/)");
     private static final Pattern NAMED_EXERCISE = Pattern.compile("(?s).*/(\\d\\d[a-z])-[^/]*/");
     /// A file directly in a folder, or in a zip that is. The course has no Java files and no zips there.
     private static final Pattern LOOSE = Pattern.compile("(?is)[^/]*(\\.zip/.*)?");
@@ -46,16 +48,24 @@ final class CourseCopy {
     private static final Pattern EXERCISE_ID =
             Pattern.compile("(^|/)((?i:ex|exercise|lab|solution)[-_ ]?)?\\d\\d[a-z][-_ ./]");
 
-    private enum Kind { COURSE, THIS_EXERCISE, OTHER_EXERCISE, TINY_REDIS }
+    enum Kind { COURSE, THIS_EXERCISE, OTHER_EXERCISE, TINY_REDIS }
 
-    private record Folder(String path, Kind kind) {
+    record Folder(String path, Kind kind) {
 
         String relative(String name) {
             return name.substring(path.length());
         }
 
         boolean hasLoose(String name) {
-            return LOOSE.matcher(relative(name)).matches();
+            return (kind == Kind.COURSE || kind == Kind.THIS_EXERCISE) && LOOSE.matcher(relative(name)).matches();
+        }
+
+        boolean hasInSrc(String name) {
+            return kind == Kind.THIS_EXERCISE && relative(name).startsWith("src/");
+        }
+
+        boolean isTinyRedis() {
+            return kind == Kind.TINY_REDIS;
         }
     }
 
@@ -65,7 +75,7 @@ final class CourseCopy {
     private final Map<String, Kind> layout = new HashMap<>();
     /// The Maven projects that have a `package-info.java`, as the course's modules do, and no starter does.
     private final Set<String> modules;
-    private final boolean hasTiny;
+    private final Set<String> originals = new HashSet<>();
 
     CourseCopy(Exercise exercise, List<String> names) {
         this.exercise = exercise;
@@ -80,7 +90,21 @@ final class CourseCopy {
         } else {
             folders.stream().filter(this::isTinyRedis).forEach(folder -> layout.putIfAbsent(folder, Kind.TINY_REDIS));
         }
-        hasTiny = layout.keySet().stream().anyMatch(CourseCopy::isCalledTiny);
+        String name = "/" + exercise.folder().getFileName() + "/";
+        addOriginals(Kind.THIS_EXERCISE, Comparator.comparing((String folder) -> !folder.endsWith("/exercises" + name))
+                .thenComparing(this::isInsideExercise).thenComparing(folder -> !folder.endsWith(name)));
+        addOriginals(Kind.TINY_REDIS, Comparator.comparing(folder -> !isCalledTiny(folder)));
+    }
+
+    /// Of several folders of one kind, the original has the course's name for it, and is the outermost. There may be a tie.
+    private void addOriginals(Kind kind, Comparator<String> byName) {
+        Comparator<String> order = byName.thenComparingInt(folder -> foldersAbove(folder).size());
+        List<String> sorted = layout.keySet().stream().filter(folder -> layout.get(folder) == kind).sorted(order).toList();
+        sorted.stream().filter(folder -> order.compare(folder, sorted.getFirst()) == 0).forEach(originals::add);
+    }
+
+    private boolean isInsideExercise(String folder) {
+        return foldersAbove(parent(folder)).stream().anyMatch(outer -> layout.get(outer) == Kind.THIS_EXERCISE);
     }
 
     private void recognize(String folder) {
@@ -125,19 +149,18 @@ final class CourseCopy {
         return layout.containsValue(Kind.COURSE);
     }
 
-    /// Whether a file is in a place where students write this exercise, other than TinyRedis.
-    boolean isRead(String name) {
-        return innermost(name).map(folder -> switch (folder.kind()) {
-            case COURSE -> folder.hasLoose(name);
-            case THIS_EXERCISE -> folder.hasLoose(name) || folder.relative(name).startsWith("src/");
-            case OTHER_EXERCISE, TINY_REDIS -> false;
-        }).orElse(true);
+    boolean hasExercise() {
+        return layout.containsValue(Kind.THIS_EXERCISE);
     }
 
-    /// Whether a file is part of the student's TinyRedis. Beside `tiny`, a folder such as `tiny-03` is only a copy.
-    boolean isInTinyRedis(String name) {
-        return innermost(name).filter(folder -> folder.kind() == Kind.TINY_REDIS)
-                .filter(folder -> isCalledTiny(folder.path()) || !hasTiny).isPresent();
+    /// False for a copy, such as `01a-ping-old` beside `01a-ping`, or `backup/tiny` beside `tiny`.
+    boolean isOriginal(Folder folder) {
+        return originals.contains(folder.path());
+    }
+
+    /// Whether this is a hidden file or build output.
+    static boolean isHidden(String name) {
+        return HIDDEN.matcher(name).find();
     }
 
     /// @param path relative to a clone or a handout; a folder's ends with a slash
@@ -145,7 +168,7 @@ final class CourseCopy {
         return OWN_SOURCES.matcher(path).lookingAt();
     }
 
-    /// Whether a file that is not read is outside TinyRedis, and where the course has no sources of its own.
+    /// Whether a file is outside TinyRedis, and where the course has no sources of its own.
     boolean isMisplaced(String name) {
         return innermost(name).filter(folder -> switch (folder.kind()) {
             case COURSE -> !isOwnSource(folder.relative(name)) && !isForAnotherExercise(folder.relative(name));
@@ -159,16 +182,7 @@ final class CourseCopy {
         return EXERCISE_ID.matcher(path).find() && !path.contains(exercise.id());
     }
 
-    /// Whether a file is the student's, but not in a place for this exercise.
-    boolean isElsewhere(String name) {
-        if (isRead(name) || (exercise.isOnTinyRedis() && isInTinyRedis(name))) {
-            return false;
-        }
-        Folder folder = innermost(name).orElseThrow();
-        return (folder.kind() == Kind.TINY_REDIS || isMisplaced(name)) && !isInCopyOfModule(name, folder);
-    }
-
-    /// The folder that the student has added around a file that [#isElsewhere], such as `solution` or `tiny-09`.
+    /// The folder that the student has added around a file, such as `solution` or `tiny-09`.
     String addedFolder(String name) {
         Folder folder = innermost(name).orElseThrow();
         return folder.kind() == Kind.TINY_REDIS ? folder.path()
@@ -176,12 +190,13 @@ final class CourseCopy {
     }
 
     /// A copy of only a module's sources has no `pom.xml`.
-    private boolean isInCopyOfModule(String name, Folder outer) {
-        return files.contains(parent(name) + PACKAGE_INFO) || foldersAbove(name).stream()
+    boolean isInCopyOfModule(String name, Folder outer) {
+        boolean isInPackage = !parent(name).equals(outer.path()) && files.contains(parent(name) + PACKAGE_INFO);
+        return isInPackage || foldersAbove(name).stream()
                 .takeWhile(folder -> !folder.equals(outer.path())).anyMatch(modules::contains);
     }
 
-    private Optional<Folder> innermost(String name) {
+    Optional<Folder> innermost(String name) {
         return foldersAbove(name).stream().filter(layout::containsKey).findFirst()
                 .map(path -> new Folder(path, layout.get(path)));
     }

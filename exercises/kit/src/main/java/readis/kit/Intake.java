@@ -11,10 +11,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import readis.kit.Places.Place;
 import readis.report.Student;
 import readis.report.SubmittedFiles;
 
-/// Decides which submitted files are graded, and copies them into the workspace.
+/// Decides which of the files that [Places] has found are graded, and copies them into the workspace.
 ///
 /// A student may replace the classes of the starter, and add classes that those use. Every other file is ignored, so a
 /// submission cannot replace a graded test or another part of the server, and a scratch file cannot break the build.
@@ -131,16 +132,10 @@ final class Intake {
         List<StudentFile> listings = Starter.listings(course, exercise).stream()
                 .map(file -> StudentFile.parse("", Sources.read(file))).toList();
         try {
-            return Upload.read(student, exercise, file -> starters.stream()
-                    .anyMatch(starter -> !versions(starter, List.of(file)).changed().isEmpty()), listings);
+            return Upload.read(student, new Changes(exercise, starters, listings));
         } catch (IOException failure) {
             throw new Rejected("it cannot be read (%s). Submit a folder or a zip".formatted(failure.getMessage()));
         }
-    }
-
-    private Versions versions(StudentFile starter, List<StudentFile> files) {
-        String type = starter.name().replaceAll("^src/\\w+/java/|\\.java$", "").replace('/', '.');
-        return Versions.of(type, starter, files, exercise);
     }
 
     /// Notes about files that every student hands in would hide the important ones.
@@ -160,7 +155,7 @@ final class Intake {
 
     /// A missing file is replaced by a fresh starter, never by the working copy, which the instructor may have solved.
     private void acceptStarterClass(StudentFile starter, Upload upload) throws Rejected {
-        Versions versions = versions(starter, unused);
+        Versions versions = Versions.of(starter, unused, exercise);
         String type = versions.type();
         unused.removeAll(versions.all());
         accepted.put(starter.name(), starter.text());
@@ -172,7 +167,7 @@ final class Intake {
         hasWork = hasWork || !versions.changed().isEmpty();
         Optional<StudentFile> file = versions.graded();
         if (!versions.changed().isEmpty()) {
-            file.map(StudentFile::name).filter(name -> upload.isElsewhere(name) && versions.unchanged().isEmpty())
+            file.map(StudentFile::name).filter(name -> upload.isIn(name, Place.ADDED) && versions.unchanged().isEmpty())
                     .ifPresent(name -> notes.add("Graded %s, which belongs in %s.".formatted(name, exercise.workFolder())));
             notes.addAll(versions.notes());
         } else if (!exercise.optional().contains(type)) {

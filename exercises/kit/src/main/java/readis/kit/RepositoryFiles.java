@@ -10,8 +10,8 @@ import readis.report.FileNames;
 import readis.report.Student;
 import readis.report.Student.Part;
 
-/// A student's repository as a submission of one exercise. It has the course's layout, so it is read as an instructor's
-/// command would read the whole repository. Build output, data and the course's own sources are left out.
+/// A student's repository as a submission of one exercise, for [Places] to search as it does a class's. Build output, data
+/// and the course's own sources are left out, because they hold no work and could exceed a submission's limits.
 record RepositoryFiles(List<Part> parts) {
 
     /// The files by which [CourseCopy] recognizes a folder.
@@ -32,7 +32,7 @@ record RepositoryFiles(List<Part> parts) {
     private static void addOtherPlaces(Path folder, String prefix, List<Part> parts) {
         for (Path child : Sources.children(folder)) {
             String name = Part.of(child).name();
-            if (name.startsWith(".") || name.equals("target") || CourseCopy.isOwnSource(prefix + name + "/")
+            if (CourseCopy.isHidden(name + "/") || CourseCopy.isOwnSource(prefix + name + "/")
                     || Files.isSymbolicLink(child) || !Files.isReadable(child)) {
                 continue;
             }

@@ -40,7 +40,7 @@ record SourceFile(String text, List<Declared> methods) {
             }
         };
         JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
-                .getTask(null, null, _ -> { }, List.of("-proc:none"), null, List.of(file));
+                .getTask(null, null, _ -> { }, StudentFile.PARSER_OPTIONS, null, List.of(file));
         try {
             Reader reader = new Reader(Trees.instance(task).getSourcePositions());
             task.parse().forEach(unit -> reader.read(unit));

@@ -29,13 +29,16 @@ import javax.tools.ToolProvider;
 record StudentFile(String name, String text, List<String> types, Set<String> identifiers, List<String> imports,
         String classes) {
 
+    /// Without a processor path, javac searches every jar of the class path for plugins, for each file.
+    static final List<String> PARSER_OPTIONS = List.of("-proc:none", "--processor-path", "");
+
     private static final Pattern PACKAGE_LINE = Pattern.compile("\\s*package\\s.*");
 
     /// Syntax errors are left for the compilation to report.
     static StudentFile parse(String name, String text) {
         JavaFileObject source = SimpleJavaFileObject.forSource(URI.create("string:///Source.java"), text);
         JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
-                .getTask(null, null, _ -> { }, List.of("-proc:none"), null, List.of(source));
+                .getTask(null, null, _ -> { }, PARSER_OPTIONS, null, List.of(source));
         try {
             CompilationUnitTree unit = task.parse().iterator().next();
             String prefix = unit.getPackageName() == null ? "" : unit.getPackageName() + ".";
@@ -58,8 +61,19 @@ record StudentFile(String name, String text, List<String> types, Set<String> ide
         return type.substring(0, Math.max(0, type.lastIndexOf('.')));
     }
 
-    boolean hasPackage() {
-        return types.stream().anyMatch(type -> !packageOf(type).isEmpty());
+    boolean refersToPackage(String packageName) {
+        return !packageName.isEmpty() && (imports + classes).contains(packageName + ".");
+    }
+
+    /// Whether the name of a class of `other` means something else here: this file's own class, a nested one, or an import.
+    boolean hides(StudentFile other) {
+        return other.types.stream().anyMatch(type -> isNamedAfter(type) || declares(simpleName(type))
+                || imports.stream().anyMatch(line -> line.contains("." + simpleName(type) + ";") && !line.contains(type)));
+    }
+
+    private boolean declares(String simpleName) {
+        return Pattern.compile("\\b(class|interface|enum|record) " + Pattern.quote(simpleName) + "\\b").matcher(classes)
+                .find();
     }
 
     boolean hasSameClasses(StudentFile other) {

@@ -16,7 +16,8 @@ import readis.report.SubmittedFiles;
 record Versions(String type, List<StudentFile> unchanged, List<StudentFile> changed) {
 
     /// A file that has the class in another package, or only its name, is a last resort: the card says what is wrong.
-    static Versions of(String type, StudentFile starter, List<StudentFile> files, Exercise exercise) {
+    static Versions of(StudentFile starter, List<StudentFile> files, Exercise exercise) {
+        String type = starter.name().replaceAll("^src/\\w+/java/|\\.java$", "").replace('/', '.');
         // The classes of the starter may share a simple name.
         List<String> others = exercise.stub();
         Predicate<StudentFile> isStarter =

@@ -38,7 +38,8 @@ record WeekCommand(WeekGrading grading, PrintStream out) {
         if (!Files.isDirectory(repository.resolve("exercises")) && !Files.isDirectory(repository.resolve(CourseCopy.TINY))) {
             throw new KitException("with --week, --submission names the folder that has 'exercises' and 'tiny' in it");
         }
-        Optional<WeekName> name = week.isEmpty() ? WeekName.read(repository) : Optional.of(WeekName.parse(week, "--week"));
+        Optional<WeekName> name = week.isEmpty() ? WeekName.read(repository, Weeks.read(grading.course()))
+                : Optional.of(WeekName.parse(week, "--week"));
         return name.isPresent() ? grading.grade(name.get()) : grading.gradeBegunWork();
     }
 }

@@ -37,7 +37,8 @@ record WeekExercise(Grading grading, Path repository, Path results) {
     }
 
     /// Students keep their handouts and packs in the repository. Beside their work, those would get a note in every row.
-    private Student student() {
+    /// Leaving them out changes no mark, because [Places] ranks zips last.
+    Student student() {
         RepositoryFiles files = RepositoryFiles.of(exercise(), repository);
         return files.all().equals(files.withoutZips()) || hasWork(files.withoutZips()) ? files.withoutZips() : files.all();
     }

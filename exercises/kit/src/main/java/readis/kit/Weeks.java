@@ -92,6 +92,10 @@ record Weeks(List<Row> rows) {
         return chosen;
     }
 
+    boolean hasSyllabus(String word) {
+        return rows.stream().anyMatch(row -> row.syllabus().toLowerCase(Locale.ROOT).contains(word));
+    }
+
     private String syllabus(String word) {
         List<String> headings = rows.stream().map(Row::syllabus).distinct().toList();
         return headings.stream().filter(heading -> heading.toLowerCase(Locale.ROOT).contains(word)).findFirst()

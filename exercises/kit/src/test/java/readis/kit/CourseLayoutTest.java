@@ -117,6 +117,20 @@ class CourseLayoutTest {
         assertThat(accept(COURSE, exercise)).isEqualTo(new Accepted(Starter.files(COURSE, exercise), List.of()));
     }
 
+    /// The student has reset one of two classes, and kept its draft.
+    @Test
+    void aDraftDoesNotReplaceAnUnchangedClassOfTheGradedPlace() throws Exception {
+        Exercise exercise = COURSE.exercise("01a");
+        String encoder = "src/main/java/readis/protocol/ReplyEncoder.java";
+        Map<String, String> files = new TreeMap<>(Starter.files(COURSE, exercise));
+        files.put(encoder, Starter.solution(COURSE, exercise).get(encoder));
+        files.forEach((name, text) -> Sources.write(submitted.resolve("exercises/01a-ping").resolve(name), text));
+        Sources.write(submitted.resolve("ConnectionCommands.java"), "package readis.server; class ConnectionCommands { x }");
+        Accepted accepted = accept(COURSE, exercise);
+        assertThat(accepted.files()).isEqualTo(files);
+        assertThat(accepted.notes()).last().asString().startsWith("Ignored ConnectionCommands.java: the changed files");
+    }
+
     @Test
     void workInBothPlacesIsNamed() throws Exception {
         Exercise exercise = COURSE.exercise("16d");

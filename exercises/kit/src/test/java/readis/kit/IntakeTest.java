@@ -222,6 +222,30 @@ class IntakeTest {
     }
 
     @Test
+    void onlyAClassThatSrcLacksComesFromAnotherPlace() throws Exception {
+        String old = "exercises/99z-counting-old/src/main/java/toy/";
+        submit("exercises/99z-counting/" + COUNTER,
+                "package toy; import java.util.List; class Counter { record Role() { } List<Role> roles; Helper helper; }");
+        submit(old + "Role.java", "package toy; class Role { Missing missing; }");
+        submit(old + "List.java", "package toy; class List { Missing missing; }");
+        submit("Helper.java", "package toy; class Helper { }");
+        assertThat(accept().files()).containsOnlyKeys(COUNTER, TEST, "src/main/java/toy/Helper.java");
+    }
+
+    @Test
+    void aDamagedZipIsRejectedOnlyIfThereIsNothingElse() throws Exception {
+        submit("work.zip", "PK");
+        assertThatThrownBy(this::accept).hasMessageContaining("work.zip cannot be unpacked");
+
+        submitStarter("exercises/99z-counting/");
+        submit("solution/Counter.java", ANSWER.replace("package toy;", ""));
+        accept();
+        assertThat(intake.notes()).containsExactly(
+                "Ignored solution/Counter.java: its package or class name is not the starter's.",
+                "Ignored work.zip: the zip is damaged or too large.");
+    }
+
+    @Test
     void severalVersionsElsewhereAreNamed() throws Exception {
         submitStarter("exercises/99z-counting/");
         Files.write(upload.resolve("exercises/work.zip"), zip("Counter.java", ANSWER.getBytes(UTF_8)));

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -75,14 +76,14 @@ class WeeksTest {
     @Test
     void theFileIsReadAsPowerShellSavesIt() throws IOException {
         Files.writeString(root.resolve(WeekName.FILE), "\uFEFFWeek 03 \r\n", UTF_16LE);
-        assertThat(WeekName.read(root)).contains(new WeekName("", 3));
+        assertThat(chosenWeek()).contains(new WeekName("", 3));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-1", "3\n4", "three", "3.5"})
     void aFileWithoutOneWeekIsAnError(String text) {
         Sources.write(root.resolve(WeekName.FILE), text);
-        assertThatThrownBy(() -> WeekName.read(root)).hasMessageStartingWith("week.txt must name one week");
+        assertThatThrownBy(this::chosenWeek).hasMessageStartingWith("week.txt must name one week");
     }
 
     @ParameterizedTest
@@ -95,9 +96,28 @@ class WeeksTest {
     @ValueSource(strings = {"week.txt.txt", "WEEK", "Week.txt.rtf", "weeks.txt", "tiny/Week.txt", "exercises/week.txt"})
     void aMisnamedFileIsAnError(String name) {
         Sources.write(root.resolve("week3.txt"), "my notes");
-        assertThat(WeekName.read(root)).isEmpty();
+        assertThat(chosenWeek()).isEmpty();
         Sources.write(root.resolve(name), "3");
-        assertThatThrownBy(() -> WeekName.read(root)).hasMessageStartingWith("'" + name + "' is not read");
+        assertThatThrownBy(this::chosenWeek).hasMessageStartingWith("'" + name + "' is not read");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"distributed-6\n", "# Week 3", "99",
+        "{\\rtf1\\ansi{\\fonttbl{\\f0\\fswiss Helvetica;}}\n{\\*\\expandedcolortbl;;}\n\\f0\\fs24 \\cf0 3\\\n}"})
+    void aMisnamedFileMayHoldItsWeekInAnyForm(String text) {
+        Sources.write(root.resolve("week.md"), text);
+        assertThatThrownBy(this::chosenWeek).hasMessageStartingWith("'week.md' is not read");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Read chapter 3", "# Week 3\n\n- ask about task 2", "{\\rtf1\\ansi\\fs24 my notes}"})
+    void notesAreNoMisnamedFile(String text) {
+        Sources.write(root.resolve("week.md"), text);
+        assertThat(chosenWeek()).isEmpty();
+    }
+
+    private Optional<WeekName> chosenWeek() {
+        return WeekName.read(root, Weeks.read(Course.here()));
     }
 
     @ParameterizedTest
