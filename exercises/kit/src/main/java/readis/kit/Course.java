@@ -41,8 +41,12 @@ public record Course(Path root) {
 
     /// All exercises, in order.
     List<Exercise> exercises() {
-        return Sources.children(folder()).stream().filter(child -> Files.exists(child.resolve(Manifest.FILE)))
-                .map(Manifest::read).toList();
+        return new ExerciseFolders(this).originals().stream().map(Manifest::read).toList();
+    }
+
+    private Stream<Exercise> exercisesThenBackups() {
+        ExerciseFolders folders = new ExerciseFolders(this);
+        return Stream.concat(folders.originals().stream(), folders.all().stream()).distinct().map(Manifest::read);
     }
 
     /// The exercise of that short name, or of that folder.
@@ -52,12 +56,12 @@ public record Course(Path root) {
     }
 
     Optional<Exercise> find(String name) {
-        return exercises().stream().filter(exercise -> isCalled(exercise, name)).findFirst();
+        return exercisesThenBackups().filter(exercise -> isCalled(exercise, name)).findFirst();
     }
 
     /// The exercise whose folder this is.
     Exercise exerciseIn(Path folder) {
-        return exercises().stream().filter(exercise -> folder.startsWith(exercise.folder())).findFirst().orElseThrow(
+        return exercisesThenBackups().filter(exercise -> folder.startsWith(exercise.folder())).findFirst().orElseThrow(
                 () -> new KitException("name an exercise, as in ./readis grade 01a, or use --week 1 or --all"));
     }
 
