@@ -131,7 +131,7 @@ final class FunctionCommands {
             throw new CommandException(Errors.badSubcommandCall(NAME, request));
         }
         LibraryPolicy policy = request.size() == 3 ? LibraryPolicy.APPEND : policy(request.word(3));
-        libraries.restore(codec.unpack(request.word(2)), policy);
+        libraries.restore(codec.unpack(request.word(2)), policy, session.isReplay());
         effects.changed(1);
         return Reply.OK;
     }

@@ -52,26 +52,28 @@ final class Libraries {
     /// Loads the library of this text and gives its name.
     ///
     /// @param replaces whether it may take the place of another one of its name
-    /// @param isReplay lifts the time limit: the library has already been accepted by the master, or before a restart
+    /// @param isReplay lifts the time and memory limits: the library was accepted by the master, or before a restart
     /// @throws CommandException when it is refused
     Bytes load(Bytes source, boolean replaces, boolean isReplay) {
         LibraryText text = LibraryText.of(source);
         if (!replaces && current.library(text.name()).isPresent()) {
             throw LibraryText.refused("Library '" + text.name() + "' already exists");
         }
-        take(List.of(source), LibraryPolicy.REPLACE, isReplay ? OptionalLong.empty() : OptionalLong.of(PATIENCE));
+        take(List.of(source), LibraryPolicy.REPLACE, isReplay ? OptionalLong.empty() : OptionalLong.of(PATIENCE), isReplay);
         return text.name();
     }
 
     /// Loads libraries that have been loaded somewhere before, all of them or none.
     ///
+    /// @param isReplay lifts the memory limit, as for [#load]
     /// @throws CommandException when one is refused
-    void restore(List<Bytes> sources, LibraryPolicy policy) {
-        take(sources, policy, OptionalLong.empty());
+    void restore(List<Bytes> sources, LibraryPolicy policy, boolean isReplay) {
+        take(sources, policy, OptionalLong.empty(), isReplay);
     }
 
-    private void take(List<Bytes> sources, LibraryPolicy policy, OptionalLong patience) {
+    private void take(List<Bytes> sources, LibraryPolicy policy, OptionalLong patience, boolean isReplay) {
         LibrarySet fresh = new LibrarySet();
+        stage.liftMemoryLimit(isReplay);
         try {
             for (Bytes source : sources) {
                 fresh.add(loaded(source, fresh, patience));
@@ -80,6 +82,8 @@ final class Libraries {
         } catch (CommandException refused) {
             forget(fresh.libraries());
             throw refused;
+        } finally {
+            stage.liftMemoryLimit(false);
         }
     }
 

@@ -52,7 +52,7 @@ public final class Scripting implements Subsystem {
         stage = new Stage(keyspace.effects(), nanos, pump, outOfMemory);
         Registration registration = new Registration();
         Interpreter.Natives natives = new Interpreter.Natives(
-                version, stage::tick, registration::register, log::bug, stage.memory()::value);
+                version, stage::tick, registration::register, log::bug, stage::memoryLimit);
         Supplier<Interpreter> interpreters = interpreters(natives, new RedisLibrary(stage, table, door, log));
         cache = new ScriptCache(interpreters);
         libraries = new Libraries(interpreters, stage, registration);
@@ -65,7 +65,7 @@ public final class Scripting implements Subsystem {
     private Upcalls upcalls() {
         if (upcalls.isEmpty()) {
             LuaAvailability.require();
-            upcalls = Optional.of(new Upcalls(stage.memory()::value));
+            upcalls = Optional.of(new Upcalls(stage::memoryLimit));
         }
         return upcalls.get();
     }
@@ -143,7 +143,7 @@ public final class Scripting implements Subsystem {
     ///
     /// @throws CommandException when one of them is refused; then nothing has changed
     public void restoreLibraries(List<Bytes> sources, LibraryPolicy policy) {
-        libraries.restore(sources, policy);
+        libraries.restore(sources, policy, true);
     }
 
     /// What all but a few commands are answered now: empty unless a script takes too long. May be called from any thread.

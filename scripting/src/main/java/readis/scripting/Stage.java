@@ -49,6 +49,7 @@ final class Stage {
     private boolean allowsEveryCommand;
     private boolean isInCluster;
     private boolean crossesSlots;
+    private boolean isMemoryLimitLifted;
 
     /// @param nanos a clock that goes on while a script runs
     /// @param pump serves clients while a script is busy; true when the server must end
@@ -68,6 +69,15 @@ final class Stage {
     /// How many bytes scripts may make Lua take, and functions again; 0 for no limit. Redis has no such limit.
     Directive<Long> memory() {
         return memory;
+    }
+
+    /// The limit that applies now, in bytes; 0 for none.
+    long memoryLimit() {
+        return isMemoryLimitLifted ? 0 : memory.value();
+    }
+
+    void liftMemoryLimit(boolean wanted) {
+        isMemoryLimitLifted = wanted;
     }
 
     /// How the running script wants its JSON.

@@ -322,6 +322,9 @@ local redis = {
   LOG_DEBUG = 0, LOG_VERBOSE = 1, LOG_NOTICE = 2, LOG_WARNING = 3,
 }
 
+-- Valkey's constants, with the name and version that HELLO reports. Valkey's versions continue from Redis 7.2.
+redis.SERVER_NAME, redis.VALKEY_VERSION, redis.VALKEY_VERSION_NUM = "redis", version, redis.REDIS_VERSION_NUM
+
 -- All that a library sees of the table `redis` while it is loaded.
 local redis_of_libraries = copy(redis)
 

@@ -37,6 +37,17 @@ class LibraryWorldProperties {
     }
 
     @Example
+    void valkeysConstantsAreVisibleWhileLoadingAndAfterwards() {
+        Workshop workshop = new Workshop();
+        String constants = "{server.SERVER_NAME, server.VALKEY_VERSION, server.VALKEY_VERSION_NUM}";
+        Reply expected = Reply.array(Reply.bulk("redis"), Reply.bulk("7.2.4"), Reply.integer(0x070204));
+        workshop.ask("FUNCTION", "LOAD",
+                "#!lua name=l\nlocal seen = " + constants + " server.register_function('f', function() return seen end)");
+        assertThat(workshop.ask("FCALL", "f", "0")).isEqualTo(expected);
+        assertThat(workshop.eval("return " + constants)).isEqualTo(expected);
+    }
+
+    @Example
     @Law("SCR-10")
     void aLibraryThatDoesNotEndIsEnded() {
         Workshop workshop = new Workshop();

@@ -11,7 +11,11 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
+import readis.protocol.ReplyText;
+import readis.protocol.Request;
+import readis.protocol.command.Session;
 
 /// Law SCR-12: no script takes more memory than is allowed, and the one that tries does no harm to those after it.
 class MemoryProperties {
@@ -88,6 +92,23 @@ class MemoryProperties {
         String library = "#!lua name=l\nlocal s = 'x' for i = 1, 26 do s = s .. s end";
         assertThat(workshop.ask("FUNCTION", "LOAD", library).toString())
                 .contains("Error registering functions: ", "not enough memory");
+    }
+
+    @Example
+    void aLoweredLimitRefusesOnlyTheLibrariesOfClients() {
+        String library = "#!lua name=l\nlocal t = {} for i = 1, 1e5 do t[i] = i end "
+                + "redis.register_function('f', function() return #t end)";
+        Workshop workshop = new Workshop();
+        limit(workshop, 1);
+        workshop.scripting().restoreLibraries(List.of(Bytes.of(library)), LibraryPolicy.APPEND);
+        String payload = ReplyText.of(workshop.ask("FUNCTION", "DUMP"));
+        for (Request load : List.of(Request.of("FUNCTION", "LOAD", library), Request.of("FUNCTION", "RESTORE", payload))) {
+            workshop.ask("FUNCTION", "FLUSH");
+            assertThat(workshop.ask(workshop.session(), load).toString()).contains("not enough memory");
+            workshop.ask(Session.forReplay(), load);
+            assertThat(workshop.ask("FCALL", "f", "0")).isEqualTo(Reply.integer(100_000));
+            assertThat(workshop.eval("return #('x'):rep(2e6)").toString()).contains("not enough memory");
+        }
     }
 
     @Example

@@ -83,7 +83,7 @@ class ScriptingPlantedBugsTest {
     @Test
     @Rejects("SCR-10")
     void aClientLoadsALibraryWithoutATimeLimit() {
-        PlantedBug.in(FunctionCommands.class).replace("session.isReplay()", "true")
+        PlantedBug.in(FunctionCommands.class).replace("last > 2, session.isReplay()", "last > 2, true")
                 .assertCaughtBy(LibraryWorldProperties.class, "aReplayedLibraryHasNoTimeLimit");
     }
 
