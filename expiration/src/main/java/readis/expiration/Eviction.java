@@ -164,6 +164,8 @@ public final class Eviction implements Subsystem {
                 return Outcome.NOBODY_LEFT;
             }
             tooMuch -= evict(next.get());
+            // A key may free more than its own weight, such as its tags. Growth is ignored: eviction's own DELs cause it.
+            tooMuch = Math.min(tooMuch, usedMemory() - limit.value());
             boolean mayPause = tooMuch > 0 && tooMuch <= excessLeft;
             if (keys % KEYS_A_LOOK == 0 && mayPause && stopwatch.getAsLong() - start > patience()) {
                 return Outcome.GOES_ON;
