@@ -46,6 +46,10 @@ class CommandClockProperties {
                 .runs((session, request) -> new Reply.Array(request.words().stream().skip(1)
                         .map(micros -> Request.of("WORK", micros.toString()))
                         .map(work -> server.run(CommandOrigin.SCRIPT, session.forScript(), work)).toList())));
+        server.add(Command.named("event").arity(1).runs((_, _) -> {
+            server.services.clock().refresh();
+            return Reply.OK;
+        }));
         client = server.connect();
     }
 
@@ -93,6 +97,16 @@ class CommandClockProperties {
         Stream.of("SET k v PX 1", "MULTI", "WORK 5000", "GET k", "PTTL k").forEach(client::send);
         assertThat(client.ask("EXEC")).endsWith(" v 1]");
         assertThat(client.ask("EXISTS k")).isEqualTo("0");
+    }
+
+    /// CLIENT KILL TYPE master and DEBUG RELOAD reach code that refreshes the clock, as EVENT does here.
+    @Example
+    @Law("SRV-3")
+    void anEventInsideExecDoesNotMoveTheClock() {
+        Stream.of("SET k v PX 1", "MULTI", "WORK 5000", "GET k", "EVENT", "GET k").forEach(client::send);
+        assertThat(client.ask("EXEC")).endsWith(" v OK v]");
+        Reply nextInBatch = server.services.requests().handle(client.session(), Request.of("GET", "k"));
+        assertThat(nextInBatch).isEqualTo(Reply.NULL);
     }
 
     @Example

@@ -85,10 +85,16 @@ public final class CommandExecutor {
         }
         boolean wasReplaying = isReplaying;
         isReplaying = session.isReplay() || wasReplaying && origin.isNested();
+        if (runsOthers(command) && outerCommands++ == 0) {
+            clock.holdInstant();
+        }
         try {
             return call(origin, session, command, request);
         } finally {
             isReplaying = wasReplaying;
+            if (runsOthers(command) && --outerCommands == 0) {
+                clock.releaseInstant();
+            }
         }
     }
 
@@ -150,9 +156,6 @@ public final class CommandExecutor {
         if (mayEnableFeatures(command)) {
             chooseGates();
         }
-        if (runsOthers(command) && outerCommands++ == 0) {
-            clock.holdInstant();
-        }
         ClientState client = ClientState.of(session);
         client.runsCommand(true);
         keyspace.leaveUntouched(client.isTouchless() && !command.name().equals("touch"));
@@ -172,9 +175,6 @@ public final class CommandExecutor {
             hooks.after(session, command, request);
         }
         keyspace.effects().end(database, request);
-        if (runsOthers(command) && --outerCommands == 0) {
-            clock.releaseInstant();
-        }
     }
 
     /// CONFIG SET, REPLICAOF, MODULE LOAD, SUBSCRIBE, CLIENT TRACKING and so on: the commands that scripts may not call.

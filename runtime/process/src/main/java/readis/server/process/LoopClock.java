@@ -28,9 +28,9 @@ public final class LoopClock implements TimeSource {
         refresh();
     }
 
-    /// Reads the wall clock again, unless the time is held.
+    /// Reads the wall clock again, unless the time is held, or a script or transaction is running.
     public void refresh() {
-        if (!held) {
+        if (!held && heldInstant.isEmpty()) {
             millis = source.millis();
             nanosSince = 0;
         }
@@ -62,7 +62,7 @@ public final class LoopClock implements TimeSource {
         return heldInstant.orElseGet(this::now);
     }
 
-    /// Freezes [#reported] at the start of a script or transaction. Returns false if it is frozen already.
+    /// Freezes [#millis] and [#reported] at the start of a script or transaction. Returns false if they are frozen already.
     public boolean holdInstant() {
         boolean isOutermost = heldInstant.isEmpty();
         if (isOutermost) {
@@ -71,9 +71,10 @@ public final class LoopClock implements TimeSource {
         return isOutermost;
     }
 
-    /// Undoes [#holdInstant].
+    /// Undoes [#holdInstant], and reads the wall clock if that [became due][#advance] meanwhile.
     public void releaseInstant() {
         heldInstant = Optional.empty();
+        advance(0);
     }
 
     /// Unlike the wall clock, this one is not cached.

@@ -19,7 +19,7 @@ class ClockPlantedBugsTest {
     @Test
     @Rejects("SRV-3")
     void theClockIsNeverRefreshed() {
-        PlantedBug.in(LoopClock.class).replace("if (!held) {", "if (held) {")
+        PlantedBug.in(LoopClock.class).replace("if (!held &&", "if (held &&")
                 .assertCaughtBy(InstantProperties.class, "timeStandsStillWhileACommandRuns");
     }
 }
