@@ -51,7 +51,7 @@ class MemoryReportTest {
         house.clientServices().clients().weigh(reader, new ClientBuffers(0, 0, 0, 0, 0, 0, 6 * MEGABYTE, 0));
         assertThat(figure("total.allocated") - before).isEqualTo(figure("clients.normal")).isEqualTo(6 * MEGABYTE);
         ask("CONFIG SET maxmemory 1000gb");
-        assertThat(ask("MEMORY DOCTOR").toString()).contains(" * Big client buffers:", " * Limit without effect:");
+        assertThat(ask("MEMORY DOCTOR").toString()).contains(" * Big client buffers:", " * High limit:");
         house.clientServices().lifecycle().disconnect(reader);
         assertThat(figure("total.allocated")).isEqualTo(before);
     }

@@ -27,10 +27,15 @@ public final class MaxmemoryWarning implements Subsystem {
         this.heapLimit = heapLimit;
     }
 
+    /// The highest `maxmemory` that causes no warning, in bytes.
+    static long highestAdvised(long heapLimit) {
+        return heapLimit / HEAP_PER_MAXMEMORY;
+    }
+
     @Override
     public void tick() {
         long limit = maxmemory.getAsLong();
-        long advised = heapLimit / HEAP_PER_MAXMEMORY;
+        long advised = highestAdvised(heapLimit);
         if (limit != lastChecked && limit > advised) {
             LOG.warning("maxmemory is more than a third of the Java heap of {} MB. Large values can fill the heap first, "
                     + "and the server then exits without saving. Lower maxmemory to {}mb, or provide the memory for "

@@ -60,9 +60,9 @@ record MemoryDoctor(long used, long peak, long buffers, long clients, long limit
                     + "collector will be busy, and soon there will be no room. Give the server a larger heap, with "
                     + "-Xmx in READIS_JAVA_OPTS.\n\n");
         }
-        if (limit > CROWDED * heapLimit) {
-            issues.add(" * Limit without effect: 'maxmemory' is more than 80% of what the Java heap can ever have. "
-                    + "Keys will not be evicted before the heap is full. Lower 'maxmemory', or give the server a "
+        if (limit > MaxmemoryWarning.highestAdvised(heapLimit)) {
+            issues.add(" * High limit: 'maxmemory' is more than a third of the Java heap. Large values can fill the "
+                    + "heap first, and the server then exits without saving. Lower 'maxmemory', or give the server a "
                     + "larger heap.\n\n");
         }
         if (clients > 0 && buffers / clients > LARGE_CLIENT_BUFFER) {

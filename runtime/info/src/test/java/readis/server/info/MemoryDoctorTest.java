@@ -15,7 +15,7 @@ class MemoryDoctorTest {
         assertThat(diagnosis(100 * MEGABYTE, 151 * MEGABYTE, 0, 0))
                 .contains(" * Peak memory:").doesNotContain(" * Garbage:");
         assertThat(diagnosis(100 * MEGABYTE, 100 * MEGABYTE, 50 * MEGABYTE, 0)).contains(" * Big client buffers:");
-        assertThat(diagnosis(100 * MEGABYTE, 100 * MEGABYTE, 0, 900 * MEGABYTE)).contains(" * Limit without effect:");
+        assertThat(diagnosis(100 * MEGABYTE, 100 * MEGABYTE, 0, 900 * MEGABYTE)).contains(" * High limit:");
         assertThat(diagnosis(900 * MEGABYTE, 900 * MEGABYTE, 0, 0)).contains(" * Crowded heap:");
         assertThat(new MemoryDoctor(100 * MEGABYTE, 100 * MEGABYTE, 0, 1, 0, 201 * MEGABYTE, 1000 * MEGABYTE).diagnosis())
                 .contains(" * Garbage:");

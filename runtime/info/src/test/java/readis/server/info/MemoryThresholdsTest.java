@@ -24,10 +24,13 @@ class MemoryThresholdsTest {
     }
 
     @Test
-    void useOrMaxmemoryAboveFourFifthsOfTheHeap() {
+    void useAboveFourFifthsOfTheHeap() {
         assertReportedAbove(800 * MB, "Crowded heap", used -> new MemoryDoctor(used, used, 0, 1, 0, used, HEAP));
-        assertReportedAbove(800 * MB, "Limit without effect",
-                limit -> new MemoryDoctor(USED, USED, 0, 1, limit, USED, HEAP));
+    }
+
+    @Test
+    void maxmemoryAboveAThirdOfTheHeapAsInTheLog() {
+        assertReportedAbove(HEAP / 3, "High limit", limit -> new MemoryDoctor(USED, USED, 0, 1, limit, USED, HEAP));
     }
 
     @Test
