@@ -10,6 +10,7 @@
 ///    `Line` and `Payload` are its two halves; [InlineWords] reads what a person types.
 /// 4. [ReplyEncoder] writes replies into a [WireBuffer], in the dialect ([RespVersion]) that the client speaks.
 /// 5. [RequestEncoder] and [ReplyDecoder] are the other end of the wire: the REPL, a replica, a test.
+///    [TransactionWords] saves memory while a replica or the AOF loader reads a long transaction.
 ///
 /// 6. A [Glob] is a pattern such as `user:*`, which several rooms need. [SurrogateEscape] lets any bytes pass a Java text.
 ///

@@ -186,8 +186,12 @@ final class MasterRole {
         append(encoded);
     }
 
-    /// Moves `bytes` to the end of the stream.
+    /// Moves `bytes` to the end of the stream, in pieces, so that a large transaction is not in memory twice.
     void append(WireBuffer bytes) {
+        while (bytes.length() > LARGEST_PIECE) {
+            bytes.first(LARGEST_PIECE).forEach(chunk -> history.append(chunk, needed()));
+            bytes.skip(LARGEST_PIECE);
+        }
         bytes.last(bytes.length()).forEach(chunk -> history.append(chunk, needed()));
         bytes.clear();
     }

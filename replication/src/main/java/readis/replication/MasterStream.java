@@ -9,6 +9,7 @@ import readis.protocol.Request;
 import readis.protocol.RequestDecoder;
 import readis.protocol.RequestEncoder;
 import readis.protocol.RequestLimits;
+import readis.protocol.TransactionWords;
 import readis.protocol.WireBuffer;
 
 /// Splits the master's stream into units that are applied atomically: one command, or everything from MULTI to EXEC.
@@ -29,6 +30,7 @@ final class MasterStream {
     }
 
     private final RequestDecoder decoder = new RequestDecoder();
+    private final TransactionWords words = new TransactionWords();
     private final WireBuffer encoded = new WireBuffer();
     private final WireBuffer postponed = new WireBuffer();
     private List<Request> requests = new ArrayList<>();
@@ -107,7 +109,7 @@ final class MasterStream {
         Decoded<Request> decoded = decoder.decode(bytes, NO_LIMITS);
         incomplete += bytes.position() - start;
         switch (decoded) {
-            case Decoded.Complete<Request>(Request request) -> add(request);
+            case Decoded.Complete<Request>(Request request) -> add(words.share(request));
             case Decoded.Incomplete<Request>() -> { }
             case Decoded.Malformed<Request>(_) -> isBroken = true;
         }

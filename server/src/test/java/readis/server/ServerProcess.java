@@ -38,7 +38,10 @@ public final class ServerProcess implements AutoCloseable {
             throw new UncheckedIOException(failed);
         }
         command = new ArrayList<>(program(kind));
-        command.addAll(1, jvmOptions);
+        if (kind == Kind.READIS) {
+            // After the default options, because the last -Xmx wins.
+            command.addAll(command.indexOf("-cp"), jvmOptions);
+        }
         command.addAll(List.of("--port", String.valueOf(port), "--dir", directory.toString(), "--save", "",
                 "--enable-debug-command", "yes", "--repl-diskless-sync-delay", "0"));
         command.addAll(List.of(directives));

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import readis.persistence.aof.ReplayDoor;
 import readis.protocol.Request;
+import readis.protocol.TransactionWords;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandTable;
 import readis.protocol.command.Door;
@@ -13,6 +14,8 @@ import readis.protocol.command.Session;
 ///
 /// Owned by the command thread.
 public final class AofReplay implements ReplayDoor {
+
+    private static final Session.Attachment<TransactionWords> WORDS = new Session.Attachment<>(TransactionWords::new);
 
     private final Supplier<CommandTable> table;
     private final Door runner;
@@ -26,7 +29,8 @@ public final class AofReplay implements ReplayDoor {
     }
 
     @Override
-    public boolean replay(Session session, Request request) {
+    public boolean replay(Session session, Request logged) {
+        Request request = session.attached(WORDS).share(logged);
         Optional<Command> found = table.get().findReplayable(request);
         found.ifPresent(command ->
                 errors.check(PropagationErrors.Source.AOF, found, request, runner.run(session, command, request), false));

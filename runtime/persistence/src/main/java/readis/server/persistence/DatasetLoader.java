@@ -87,7 +87,8 @@ public final class DatasetLoader {
         whenLoaded = whenDone;
         aof.readManifest();
         if (aof.isWanted()) {
-            next = aof.load().map(found -> found::step);
+            // Effects would be a second copy of each transaction, and would advance the replication offset.
+            next = aof.load().map(found -> () -> keyspace.effects().muted(found::step));
         } else if (saves.hasFileName() && disk.exists(saves.file())) {
             SnapshotLoading snapshot = snapshot(saves, isReplica, false);
             snapshot.reader().tellExpired(this::noteExpired);

@@ -23,12 +23,19 @@ import readis.storage.KeyspaceEvent.Kind;
 /// @param key of the stream
 /// @param name of the group
 /// @param now Unix time in ms
+/// @param nowText its digits
 record GroupWork(Database database, Effects effects, Bytes key, StreamValue stream, Bytes name, ConsumerGroup group,
-        long now) {
+        long now, Bytes nowText) {
 
     private static final Bytes XCLAIM = Bytes.of("XCLAIM");
     private static final Bytes XGROUP = Bytes.of("XGROUP");
     private static final Bytes ZERO = Bytes.of("0");
+    private static final Bytes ONE = Bytes.of("1");
+    private static final Bytes TIME = Bytes.of("TIME");
+    private static final Bytes RETRYCOUNT = Bytes.of("RETRYCOUNT");
+    private static final Bytes FORCE = Bytes.of("FORCE");
+    private static final Bytes JUSTID = Bytes.of("JUSTID");
+    private static final Bytes LASTID = Bytes.of("LASTID");
 
     /// Begins to work on the group of that name, if there is such a stream and such a group.
     ///
@@ -36,7 +43,7 @@ record GroupWork(Database database, Effects effects, Bytes key, StreamValue stre
     static Optional<GroupWork> find(Keyspace keyspace, Database database, Bytes key, Bytes name, long now) {
         database.beforeChange(key);
         return database.read(key, StreamValue.class).flatMap(stream -> stream.group(name).map(
-                group -> new GroupWork(database, keyspace.effects(), key, stream, name, group, now)));
+                group -> new GroupWork(database, keyspace.effects(), key, stream, name, group, now, Bytes.of(now))));
     }
 
     /// Begins to work on the group that the words 1 and 2 of `request` name.
@@ -62,11 +69,16 @@ record GroupWork(Database database, Effects effects, Bytes key, StreamValue stre
     }
 
     /// The entry `id` is, or was until now, pending as `entry` says.
+    ///
+    /// A command holds one such effect per entry until it ends, so the effects share the words that usually repeat.
     void claimed(StreamId id, PendingEntry entry) {
         database.changedQuietly();
-        replayed(XCLAIM, key, name, entry.consumer().name(), ZERO, id.bytes(),
-                Bytes.of("TIME"), Bytes.of(entry.deliveredAt()), Bytes.of("RETRYCOUNT"), Bytes.of(entry.deliveries()),
-                Bytes.of("FORCE"), Bytes.of("JUSTID"), Bytes.of("LASTID"), group.lastDelivered().bytes());
+        Bytes idText = id.bytes();
+        Bytes time = entry.deliveredAt() == now ? nowText : Bytes.of(entry.deliveredAt());
+        Bytes deliveries = entry.deliveries() == 1 ? ONE : Bytes.of(entry.deliveries());
+        Bytes lastId = group.lastDelivered().equals(id) ? idText : group.lastDelivered().bytes();
+        replayed(XCLAIM, key, name, entry.consumer().name(), ZERO, idText, TIME, time, RETRYCOUNT, deliveries, FORCE, JUSTID,
+                LASTID, lastId);
     }
 
     /// An entry that is pending but no more in the stream: nobody can work on it.

@@ -14,7 +14,7 @@ class StreamPlantedBugsTest {
     @Test
     @Rejects("STO-7")
     void aDeliveryIsReplayedWithoutItsTime() {
-        PlantedBug.in(GroupWork.class).replace("Bytes.of(entry.deliveredAt())", "ZERO")
+        PlantedBug.in(GroupWork.class).replace("TIME, time,", "TIME, ZERO,")
                 .assertCaughtBy(StreamReplayProperties.class, "replayLeadsToTheSameGroups");
     }
 
