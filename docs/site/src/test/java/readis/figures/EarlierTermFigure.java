@@ -4,8 +4,8 @@ import java.util.List;
 
 /// The logs in the run of `docs/examples/consensus/earlier-term.txt`: an entry on a majority is overwritten.
 ///
-/// The answer of exercise 16b is on no module's class path, so this figure states the logs instead of computing them. Compare
-/// them with the run's `--trace` when the script or the answer changes.
+/// The answer of exercise 16b is on no module's class path, so this figure states the logs instead of computing them.
+/// Compare them with the run's `--trace` when the script or the answer changes.
 final class EarlierTermFigure {
 
     /// One entry, or several consecutive ones of the same term.
@@ -48,7 +48,8 @@ final class EarlierTermFigure {
                 new Node(N0_IN_TERM_3, "leader of term 3; the mutant acknowledges w1 to w32"),
                 new Node(FIRST_BATCH, "has voted for n0"),
                 new Node(N2_IN_TERM_2, "cut off")),
-                "n0 is elected again, and sends n1 the first 32 entries that it lacks. They keep their term, 1. Is w1 safe?");
+                "n0 is elected again, and sends n1 the first 32 entries that it lacks. They keep their term, 1. "
+                        + "Is w1 safe?");
         figure.step("Term 4: n2 overwrites w1", logs(
                 new Node(N0_IN_TERM_3, "cut off"),
                 new Node(N2_IN_TERM_4, "has voted for n2"),
