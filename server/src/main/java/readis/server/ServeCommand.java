@@ -121,7 +121,7 @@ class ServeCommand implements Callable<Integer> {
         if (nodes.isPresent()) {
             return serveAll(nodes.get(), arguments);
         }
-        return arguments.has(Flag.CHECK_CONFIG) ? check(arguments.lines(System.in)) : serve(configured(arguments));
+        return arguments.has(Flag.CHECK_CONFIG) ? check(arguments) : serve(configured(arguments));
     }
 
     /// Every node is checked before the first one starts.
@@ -131,7 +131,7 @@ class ServeCommand implements Callable<Integer> {
         }
         List<ConfigurationLine> overrides = arguments.overrides(System.in);
         List<NodeSettings> complete = nodes.stream().map(node -> node.with(overrides)).toList();
-        complete.forEach(node -> load(newServer(), node.resolvedLines()));
+        complete.forEach(node -> load(newServer(), node.resolvedLines(), arguments));
         if (arguments.has(Flag.CHECK_CONFIG)) {
             System.out.printf("All settings of %s servers can be used.%n", complete.size());
             return CommandLine.ExitCode.OK;
@@ -139,8 +139,9 @@ class ServeCommand implements Callable<Integer> {
         return NodeGroup.serve(complete);
     }
 
-    private int check(List<ConfigurationLine> lines) {
-        load(newServer(), lines);
+    private int check(ServerArguments arguments) {
+        List<ConfigurationLine> lines = arguments.lines(System.in);
+        load(newServer(), lines, arguments);
         System.out.printf("All %s settings can be used.%n", lines.size());
         return CommandLine.ExitCode.OK;
     }
@@ -162,9 +163,11 @@ class ServeCommand implements Callable<Integer> {
         }
     }
 
-    private static void load(Server server, List<ConfigurationLine> lines) {
+    private static void load(Server server, List<ConfigurationLine> lines, ServerArguments arguments) {
         server.configuration().load(lines);
-        loadUsers(server);
+        boolean canSaveUsers = server.configuration().file().isPresent()
+                || lines.stream().anyMatch(line -> line.sets("aclfile"));
+        loadUsers(server, canSaveUsers && !arguments.has(Flag.CHECK_CONFIG));
         server.tls().start();
     }
 
@@ -175,7 +178,7 @@ class ServeCommand implements Callable<Integer> {
         Server server = newServer();
         LogOutput.useRole(() -> role(server));
         arguments.file().ifPresent(server.configuration()::readFrom);
-        load(server, lines);
+        load(server, lines, arguments);
         if (ParentProcess.isGroup()) {
             server.replication().module().onRoleChange(() -> saveRole(server));
         }
@@ -199,9 +202,13 @@ class ServeCommand implements Callable<Integer> {
         return server.replication().module().isMaster() ? LogFormat.Role.PRIMARY : LogFormat.Role.REPLICA;
     }
 
-    private static void loadUsers(Server server) {
+    /// Locked admin pages are a mistake in the settings, unless the server may have saved those users itself.
+    private static void loadUsers(Server server, boolean acceptsLockedPages) {
         try {
             server.security().start();
+            if (server.settings().admin().areOn() && !acceptsLockedPages) {
+                server.settings().admin().checkUser(server.security());
+            }
             server.settings().admin().check(server.security());
         } catch (IllegalArgumentException refused) {
             throw new ConfigurationException(refused.getMessage());

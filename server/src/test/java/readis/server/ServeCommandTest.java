@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.protocol.Reply;
 import readis.protocol.Request;
+import readis.server.nodes.FreePorts;
 
 /// `readis server` as a process of its own: what it prints, how it ends.
 @Tag("ci")
@@ -188,6 +189,21 @@ class ServeCommandTest {
         }
         assertThat(log).doesNotExist();
         assertRefused(start(file.toString(), "--check-config", "--hz", "x"), ">>> 'hz \"x\"'");
+    }
+
+    @Test
+    void lockedAdminPagesAreAcceptedOnlyAtAStartFromAFile() throws Exception {
+        String port = String.valueOf(FreePorts.next());
+        Path file = Files.writeString(directory.resolve("redis.conf"), "port 0\nrequirepass pw\nadmin-port " + port + "\n");
+        assertRefused(start(file.toString(), "--check-config"), "Set admin-token");
+        assertRefused(start("--port", "0", "--admin-port", port, "--admin-user", "typo"), "there is no user 'typo'");
+
+        Process server = start(file.toString());
+        try (BufferedReader output = server.inputReader(); WireClient client = WireClient.to(portIn(output))) {
+            assertThat(client.call("AUTH pw")).isEqualTo(Reply.OK);
+        } finally {
+            server.destroyForcibly();
+        }
     }
 
     @Test
