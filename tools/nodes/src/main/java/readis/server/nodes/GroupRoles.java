@@ -37,7 +37,7 @@ final class GroupRoles {
                 By the saved roles, node %s is the master. It may start without the data of its last run, and overwrite \
                 the data stored by %s. No file was changed.
                 To choose a master, make sure that the YAML file declares the node whose data you want to keep as the \
-                master, and remove these files, which hold the saved roles:
+                master, with the same 'appendonly' as in its last run. Then remove these files, which hold the saved roles:
                   %s""".formatted(master.node().port(), ports(overwritten), files);
     }
 
@@ -61,8 +61,9 @@ final class GroupRoles {
                     + "send the others REPLICAOF with its address.");
         }
         if (!strays.isEmpty()) {
-            return Optional.of(("the saved master of %s is not a node of this group. If it is gone, send REPLICAOF with "
-                    + "the address of the current master.").formatted(ports(strays)));
+            return Optional.of(("the saved master of %s is not a node of this group. If it is gone, send REPLICAOF NO "
+                    + "ONE to the node whose data you want to keep, and send the others REPLICAOF with its address.")
+                    .formatted(ports(strays)));
         }
         return Optional.empty();
     }

@@ -62,6 +62,13 @@ class GroupRolesTest {
     }
 
     @Test
+    void theAdviceCoversASnapshotThatWouldNoLongerBeLoaded() throws IOException {
+        run(nodes(SNAPSHOTS, SNAPSHOTS));
+        failOver();
+        assertThatThrownBy(() -> check(nodes(AOF, AOF))).hasMessageContaining("the same 'appendonly' as in its last run");
+    }
+
+    @Test
     void aMasterWhoseSnapshotIsMissingHasNoData() throws IOException {
         String nodes = nodes(SNAPSHOTS, SNAPSHOTS);
         run(nodes);
@@ -107,7 +114,8 @@ class GroupRolesTest {
         saveRole(7001, "no one");
         assertThat(check(nodes)).singleElement().asString().startsWith("several nodes are masters");
         saveRole(7000, "127.0.0.1 7002");
-        assertThat(check(nodes)).singleElement().asString().startsWith("the saved master of 7000 is not a node");
+        assertThat(check(nodes)).singleElement().asString().startsWith("the saved master of 7000 is not a node")
+                .as("the remaining master may be empty").contains("whose data you want to keep");
         saveRole(7000, "127.0.0.1 7001");
         saveRole(7001, "127.0.0.1 7000");
         assertThat(check(nodes)).singleElement().asString().startsWith("no node is a master");
