@@ -143,6 +143,7 @@ final class Bundle {
         });
         Starter.listings(course, exercise).forEach(file ->
                 copy(Starter.PACKAGED_LISTINGS + exercise.id() + "/" + file.getFileName(), file));
+        add(ExerciseFolders.PACKAGED + folder(exercise), "");
         add(folder + "pom.xml", HandoutPom.text(exercise, jars));
         course.mutants(exercise).stream().filter(mutant -> !mutant.isSolution())
                 // Only a Repair's tests run its plant. Elsewhere it is just the starter.
