@@ -20,10 +20,10 @@ final class Places {
     enum Place {
         /// The exercise's own `src`. In a submission without the course's folders, everything but TinyRedis.
         SRC,
-        /// The student's TinyRedis, for the exercises on it. It follows `src` because it also changes for other reasons.
-        TINY,
         /// Files beside `src`, at the top of the course or outside it, and copies of the exercise's folder.
         NEARBY,
+        /// The student's TinyRedis, for the exercises on it. It follows those because it also changes for other reasons.
+        TINY,
         /// Any other folder that the student has added, such as `solution` or `tiny-09`.
         ADDED
     }

@@ -24,12 +24,12 @@ record Layout(boolean isClone, boolean isOnTiny, Set<Spot> versions, Set<Clutter
     /// A folder in which a student may keep a solution or a draft.
     enum Spot {
         SRC(1, EXERCISE + PACKAGE),
-        TINY(2, "tiny/"),
-        TOP(3, ""),
-        BESIDE_SRC(3, EXERCISE),
-        RENAMED_EXERCISE(3, "exercises/99z-counting-old/" + PACKAGE),
-        EXERCISE_AT_TOP(3, "99z-counting/" + PACKAGE),
-        COPY_OF_COURSE(3, "backup/" + EXERCISE + PACKAGE),
+        TOP(2, ""),
+        BESIDE_SRC(2, EXERCISE),
+        RENAMED_EXERCISE(2, "exercises/99z-counting-old/" + PACKAGE),
+        EXERCISE_AT_TOP(2, "99z-counting/" + PACKAGE),
+        COPY_OF_COURSE(2, "backup/" + EXERCISE + PACKAGE),
+        TINY(3, "tiny/"),
         SOLUTION(4, "solution/"),
         PROJECT(4, "mine/" + PACKAGE),
         COPY_OF_SRC(4, EXERCISE + "src copy/main/java/toy/"),
