@@ -2,6 +2,8 @@ package readis.kit;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Compares a submitted file with what the course has handed out.
@@ -38,8 +40,10 @@ record Changes(Exercise exercise, Collection<StudentFile> starters, List<Student
     /// @param chosen the files that are known to belong to the solution
     List<StudentFile> related(List<StudentFile> files, List<StudentFile> chosen) {
         List<StudentFile> users = Stream.concat(chosen.stream(), files.stream()).toList();
+        Set<String> visible = files.stream().flatMap(file -> file.types().stream()).map(StudentFile::packageOf).distinct()
+                .filter(name -> isVisible(name, users)).collect(Collectors.toSet());
         return files.stream().filter(file -> differsFromStarter(file) ? isCertainlyWork(file)
-                : file.types().stream().map(StudentFile::packageOf).anyMatch(name -> isVisible(name, users))).toList();
+                : file.types().stream().map(StudentFile::packageOf).anyMatch(visible::contains)).toList();
     }
 
     private boolean isVisible(String packageName, List<StudentFile> users) {

@@ -128,7 +128,8 @@ final class Places {
     /// in `src` is included so that the card can say that it was not graded.
     private List<StudentFile> completed(List<StudentFile> graded) {
         List<StudentFile> files = new ArrayList<>(graded);
-        Predicate<StudentFile> isAbsent = file -> files.stream().noneMatch(present -> present.hides(file));
+        Predicate<StudentFile> isAbsent = file -> !files.contains(file)
+                && files.stream().noneMatch(present -> present.hides(file));
         files.addAll(javaFiles(Place.SRC).filter(isAbsent.or(changes::declaresStarter)).toList());
         files.addAll(changes.related(javaFiles(Place.NEARBY).filter(isAbsent).toList(), files));
         return files.stream().distinct().toList();

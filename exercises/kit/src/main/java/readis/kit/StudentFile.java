@@ -72,8 +72,9 @@ record StudentFile(String name, String text, List<String> types, Set<String> ide
     }
 
     private boolean declares(String simpleName) {
-        return Pattern.compile("\\b(class|interface|enum|record) " + Pattern.quote(simpleName) + "\\b").matcher(classes)
-                .find();
+        return classes.contains(simpleName)
+                && Pattern.compile("\\b(class|interface|enum|record) " + Pattern.quote(simpleName) + "\\b").matcher(classes)
+                        .find();
     }
 
     boolean hasSameClasses(StudentFile other) {
