@@ -90,6 +90,7 @@ final class Bundle {
         add("exercises/README.md", template("handout.md").replace("FOLDER", folder(exercises.getFirst()))
                 .replace("EXERCISES", exercises.stream().map(Bundle::line).collect(Collectors.joining("\n"))));
         add("readis", template("readis").replace("LIBRARIES", String.join("\n    ", jars)));
+        course.exercises().forEach(exercise -> add(ExerciseFolders.PACKAGED + folder(exercise), ""));
         add(".gitattributes", "* -text\n");
         copy("exercises/grade", course.folder().resolve("grade"));
         Map<String, Set<String>> solved = Spoilers.solvedLines(course);
@@ -143,7 +144,6 @@ final class Bundle {
         });
         Starter.listings(course, exercise).forEach(file ->
                 copy(Starter.PACKAGED_LISTINGS + exercise.id() + "/" + file.getFileName(), file));
-        add(ExerciseFolders.PACKAGED + folder(exercise), "");
         add(folder + "pom.xml", HandoutPom.text(exercise, jars));
         course.mutants(exercise).stream().filter(mutant -> !mutant.isSolution())
                 // Only a Repair's tests run its plant. Elsewhere it is just the starter.

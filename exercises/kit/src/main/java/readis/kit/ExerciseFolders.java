@@ -9,7 +9,8 @@ import java.util.List;
 /// and when students grade themselves, their repository is the course.
 record ExerciseFolders(Course course) {
 
-    /// Where a handout has an empty file with the name of each folder. Its index lists only the last handout's exercises.
+    /// Where a handout has an empty file with the name of each of the course's exercises. Its index lists only its own,
+    /// but it may be unpacked over other handouts.
     static final String PACKAGED = Starter.LIBRARY + "folders/";
 
     /// With the backups. A name without a hyphen gives no ID.

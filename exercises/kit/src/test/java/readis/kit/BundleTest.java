@@ -209,7 +209,8 @@ class BundleTest {
         Course course = Course.here();
         for (String id : List.of("02a", "09a")) {
             Bundle.handout(course, List.of(course.exercise(id)), true, root.resolve("week.zip"));
-            unpacked("week.zip");
+            assertThat(unpacked("week.zip").resolve(ExerciseFolders.PACKAGED + "01a-ping"))
+                    .as("an exercise that an older release may have handed out").exists();
         }
         Path there = root.resolve("week.zip.unpacked");
         List<Path> lib = Sources.children(there.resolve("lib")).stream().filter(Files::isRegularFile).toList();
