@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(strings = {"671489cd", "with-round"})
 class RoundTest {
 
-    private static final String WORKSHEET = """
+    static final String WORKSHEET = """
             Identifier,Full name,Status,Lab
             Participant 1,Ada Lee,%s,%s
             Participant 2,Ben Kim,Submitted,%s
