@@ -69,7 +69,18 @@ final class Listening implements TestExecutionListener {
         }
     }
 
+    /// Describing a student's exception runs their code. If that threw here, the failure would not be counted.
     private Outcome failed(TestIdentifier test, Throwable thrown, long millis) {
+        try {
+            return described(test, thrown, millis);
+        } catch (RuntimeException | StackOverflowError unprintable) {
+            String message = simple(thrown.getClass().getName()) + " was thrown, and printing it threw "
+                    + simple(unprintable.getClass().getName());
+            return new Outcome(name(test), false, "", row(test) + message, List.of(), 0, "", Origin.NONE, law(test), millis);
+        }
+    }
+
+    private Outcome described(TestIdentifier test, Throwable thrown, long millis) {
         String message = message(thrown);
         Counterexample example = Counterexample.of(
                 message, reports.getOrDefault(test.getUniqueId(), new StringBuilder()).toString());

@@ -65,6 +65,22 @@ class GraderTest {
     }
 
     @Test
+    void anExceptionThatCannotBePrintedStillFailsItsTest() {
+        toy.handIn("return 2;", """
+                throw new IllegalStateException("wrapped", new RuntimeException() {
+                    @Override public String getMessage() { return "".substring(1); }
+                });""");
+        toy.write("src/test/java/toy/PassingTest.java", """
+                package toy;
+                class PassingTest {
+                    @org.junit.jupiter.api.Test @readis.kit.Task(2)
+                    void passes() { }
+                }
+                """);
+        assertThat(toy.grade().lost()).containsExactly(2);
+    }
+
+    @Test
     void aStarterHasNoPoints() {
         assertThat(toy.card()).contains(" 0 / 100").contains("Task 1: not written yet (99z task 1: One)");
     }
