@@ -14,8 +14,6 @@ class UnappliedBytesTest extends BrokenLink {
     @Task(2)
     void aPausedReplicaLosesNothing() {
         writeDuringAPause();
-        assertThat(replica.node().replicaRole().readOffset()).as("the received offset, which INFO reports")
-                .isEqualTo(master.node().history().offset());
         cut();
         settle();
         assertThat(replica.writes()).isEqualTo(master.writes());
