@@ -3,6 +3,8 @@ package readis.observability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import readis.kit.Task;
 
 /// The duration of EXEC or a script includes its nested commands.
@@ -34,9 +36,10 @@ class InsideTest {
     }
 
     /// An exception in a nested command leaves two commands unfinished.
-    @Test
-    void aCommandThatNeverEndsSpoilsOnlyItsOwnCycle() {
-        cycles.quick("get", 3);
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void aCommandThatNeverEndsSpoilsOnlyItsOwnCycle(int earlierCommands) {
+        cycles.quick("get", earlierCommands);
         cycles.fail();
         cycles.fail();
         cycles.end();
