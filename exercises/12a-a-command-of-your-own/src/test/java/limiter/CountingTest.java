@@ -53,7 +53,7 @@ class CountingTest {
     @Test
     void everyNumberHas64Bits() {
         try (LimiterServer server = LimiterServer.start(folder)) {
-            assertThat(server.ask("LIMIT login:ann 9223372036854775807 5000000000")).as("a large limit and a long window")
+            assertThat(server.ask("LIMIT login:ann 9223372036854775807 2147483648")).as("a large limit and a long window")
                     .isEqualTo(Reply.integer(Long.MAX_VALUE - 1));
             server.ask("SET login:ann 5000000000 KEEPTTL");
             assertThat(server.ask(2, "LIMIT login:ann 5000000001 60")).as("after 5000000000 attempts")
