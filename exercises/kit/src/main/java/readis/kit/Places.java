@@ -47,7 +47,8 @@ final class Places {
 
     static Places search(Exercise exercise, Changes changes, UploadReader reader) {
         Places places = new Places(exercise, changes, reader);
-        while (places.graded().isEmpty() && places.openNextZips()) {
+        // A class in another package may be a mere namesake, so it does not end the search.
+        while (places.work().stream().noneMatch(changes::declaresStarter) && places.openNextZips()) {
             places = new Places(exercise, changes, reader);
         }
         return places;

@@ -194,6 +194,13 @@ class IntakeTest {
     }
 
     @Test
+    void aZipIsOpenedIfOnlyANamesakeIsBesideIt() throws Exception {
+        submit("Counter.java", "class Counter { int ofAnotherProgram; }");
+        Files.write(upload.resolve("final.zip"), zip(COUNTER, ANSWER.getBytes(UTF_8)));
+        assertThat(counter()).isEqualTo(ANSWER);
+    }
+
+    @Test
     void anUntouchedCloneEarnsNothingFromTheCoursesOwnSolutions() throws Exception {
         submitStarter("exercises/99z-counting/");
         submit("protocol/" + COUNTER, ANSWER);
