@@ -4,6 +4,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.laws.PlantedBug;
 import readis.laws.Rejects;
+import readis.server.process.LoopClock;
 import readis.server.statistics.Statistics;
 
 /// Bugs in the real source, each caught by the property of its law.
@@ -13,8 +14,8 @@ class ExecutionPlantedBugsTest {
     @Test
     @Rejects("SRV-3")
     void theClockAdvancesInsideExec() {
-        PlantedBug.in(CommandExecutor.class).replace("if (!origin.isNested()) {", "if (origin != CommandOrigin.SCRIPT) {")
-                .assertCaughtBy(CommandClockProperties.class, "bothClocksStandStillInsideExecAndScripts");
+        PlantedBug.in(LoopClock.class).replace("!held && heldInstant.isEmpty()", "!held")
+                .assertCaughtBy(CommandClockProperties.class, "anEventInsideExecDoesNotMoveTheClock");
     }
 
     @Test
