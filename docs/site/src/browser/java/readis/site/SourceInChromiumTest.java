@@ -26,21 +26,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.wcag.Wcag;
 
-/// The scripts and the accessibility of the source browser, on a [SmallSource].
+/// The scripts and the accessibility of the source browser, on a [SmallSource] and a [SmallExample].
 @Tag("ci")
 class SourceInChromiumTest {
 
     private static Playwright playwright;
     private static Browser browser;
     private static SmallBook book;
+    private static SmallBook example;
 
     private final Page page = browser.newPage();
     private final List<String> errors = new ArrayList<>();
 
     @BeforeAll
     static void launch(@TempDir Path folder) throws IOException {
-        book = SmallSource.in(folder);
+        book = SmallSource.in(folder.resolve("source"));
         book.write();
+        example = SmallExample.in(folder.resolve("example"));
+        example.write();
         playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
         browser = playwright.chromium().launch(new BrowserType.LaunchOptions()
@@ -61,6 +64,16 @@ class SourceInChromiumTest {
     private void open(String address) {
         page.onPageError(errors::add);
         page.navigate(book.site().resolve(address).toUri().toString());
+    }
+
+    private void openExample() {
+        open(example.site().resolve(SmallExample.PAGE).toString());
+    }
+
+    private void press(String key, int times) {
+        for (int i = 0; i < times; i++) {
+            page.keyboard().press(key);
+        }
     }
 
     @ParameterizedTest
@@ -94,6 +107,36 @@ class SourceInChromiumTest {
         page.locator(".skip-listing").first().press("Enter");
         page.keyboard().press("Tab");
         assertThat(page.locator(".skip-listing").nth(1)).isFocused();
+    }
+
+    @Test
+    void theArrowKeysStepThroughARunAndPassOverFoldedMethods() {
+        openExample();
+        Wcag.check(page);
+        press("ArrowRight", 8);
+        assertThat(page.locator(".running samp:visible")).hasText(Pattern.compile("total 1 → 12"));
+        page.locator("#unfold").check();
+        press("ArrowLeft", 1);
+        assertThat(page.locator(".running")).containsText("return price / 10");
+        Wcag.check(page);
+    }
+
+    @Test
+    void theSwitchAndTheMomentSurviveBack() {
+        openExample();
+        page.locator("#unfold").check();
+        page.locator("button:has-text('A refund')").click();
+        page.locator("header .home").click();
+        page.goBack();
+        assertThat(page.locator(".methods details pre")).isVisible();
+        assertThat(page.locator(".ran:has-text('throw new')")).isVisible();
+    }
+
+    @Test
+    void theSearchOffersACommandFirst() {
+        open("index.html");
+        page.locator("#search").fill("get");
+        assertThat(page.locator("#found a").first()).hasText("Commands › GET");
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import readis.site.source.SourceBrowser;
@@ -47,6 +48,11 @@ public final class Book {
     /// @throws DeadLinksException when a page links what is not there; then nothing has been written
     /// @throws FileAlreadyExistsException if the folder holds something other than a book
     public int write(Path folder) throws IOException {
+        return write(folder, _ -> { });
+    }
+
+    /// @param progress receives lines for the user
+    int write(Path folder, Consumer<String> progress) throws IOException {
         target = folder;
         files = 0;
         requireOwnFolder();
@@ -66,6 +72,7 @@ public final class Book {
             write(page.address(), frame.around(page, Markdown.html(page, "")));
         }
         writeAll(runs.viewers());
+        source.recordExamples(progress);
         source.write(frame, this::write);
         for (Optional<Path> next = links.nextUnwritten(); next.isPresent(); next = links.nextUnwritten()) {
             writeLinked(next.get());
@@ -164,7 +171,8 @@ public final class Book {
     }
 
     private void writeAssets() throws IOException {
-        for (String name : List.of("site.css", "site.js", "code.js", "steps.js", "ranking.js", "source.css", "source.js")) {
+        for (String name : List.of("site.css", "site.js", "code.js", "steps.js", "ranking.js", "source.css", "source.js",
+                "path.css", "path.js")) {
             write(Path.of("assets", name), resource(name));
         }
         write(Path.of("assets/highlight.js"), webJar("org.webjars", "highlightjs", "highlight.min.js"));

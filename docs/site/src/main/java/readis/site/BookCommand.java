@@ -102,7 +102,7 @@ public final class BookCommand implements Callable<Integer> {
         PrintWriter out = command.commandLine().getOut();
         Book book = new Book(new Project(root));
         out.println("reading the source and writing the pages ...");
-        int files = book.write(target);
+        int files = book.write(target, out::println);
         warnOf(book.brokenFiles());
         out.printf("%s files written; open %s%n", files, target.resolve("index.html"));
         if (printer.isPresent()) {

@@ -15,11 +15,13 @@ public final class Frame {
             <title>%2$s</title>
             <link rel="stylesheet" href="%1$sassets/site.css">
             <link rel="stylesheet" href="%1$sassets/source.css">
+            <link rel="stylesheet" href="%1$sassets/path.css">
             <script defer src="%1$sassets/highlight.js"></script>
             <script defer src="%1$sassets/code.js"></script>
             <script defer src="%1$sassets/source.js"></script>
             <script defer src="%1$sassets/steps.js"></script>
             <script defer src="%1$sassets/site.js"></script>
+            <script defer src="%1$sassets/path.js"></script>
             </head>
             <body>
             <header>

@@ -59,6 +59,16 @@ public final class Markdown {
                 }).build().render(page.document());
     }
 
+    /// The HTML of one part of a page.
+    public static String html(Node part) {
+        return HtmlRenderer.builder().extensions(EXTENSIONS).nodeRendererFactory(Fences::new).build().render(part);
+    }
+
+    /// The HTML of a comment in the source.
+    public static String html(String comment) {
+        return HtmlRenderer.builder().escapeHtml(true).build().render(PARSER.parse(comment));
+    }
+
     /// The HTML of what is inside a table's cell.
     public static String inside(TableCell cell) {
         HtmlRenderer renderer = HtmlRenderer.builder().build();

@@ -9,8 +9,11 @@ function textNodes(element) {
   return nodes;
 }
 
+// A listing of the source also has notes between its lines, and recorded values beside them.
+const codeNodes = code => textNodes(code).filter(({ node }) => !node.parentNode.closest(".note, .values"));
+
 function highlight(code, language) {
-  const nodes = textNodes(code).filter(({ node }) => !node.parentNode.closest(".note"));
+  const nodes = codeNodes(code);
   const colored = document.createElement("code");
   colored.innerHTML = hljs.highlight(nodes.map(({ node }) => node.data).join(""), { language, ignoreIllegals: true }).value;
   if (code.children.length === 0) code.replaceChildren(...colored.childNodes);

@@ -47,6 +47,9 @@ function memberSearcher(files) {
 // Only such a query puts the source before the book: RequestDecoder, Dict.put or rehash(), but not cluster or SET.
 const looksLikeCode = query => /[a-z][A-Z]|[A-Z]\w*(\.|#|::)[A-Za-z]|\w\(/.test(query);
 
+// Whether a section is the entry of the command that a query names. The headings of groups, such as "set", have small letters.
+const namesCommand = (query, { link, heading }) => link.startsWith("commands.html#") && heading === query.toUpperCase();
+
 // Takes the rows of search.js, and returns a function from a query to its best twenty sections.
 function searcher(rows) {
   const sections = rows.map(([link, page, heading, text, isChapter]) =>
@@ -73,9 +76,11 @@ function searcher(rows) {
     }
     if (terms.length === 0) return [];
     const phrase = phraseOf(query);
-    return index.query(clauses => clauses.term(terms))
+    const ranked = index.query(clauses => clauses.term(terms))
       .map(({ ref, score }) => ({ ...sections[ref], score: score * (sections[ref].phrase.includes(phrase) ? PHRASE_BOOST : 1) }))
-      .sort((a, b) => b.score - a.score).slice(0, 20)
+      .sort((a, b) => b.score - a.score);
+    const command = sections.filter(section => namesCommand(query, section));
+    return [...command, ...ranked.filter(section => !namesCommand(query, section))].slice(0, 20)
       .map(section => ({ ...section, passage: passage(section.text, [wordsOf(query).join("\\W+"), ...terms]) }));
   };
 }

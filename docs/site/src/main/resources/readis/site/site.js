@@ -26,8 +26,7 @@ document.querySelectorAll("main :is(h2, h3, h4)[id]").forEach(heading => {
 // What a diff leaves in the file: its added and unchanged lines, without the column of signs.
 const newCode = diff => diff.replace(/^-.*\n?/gm, "").replace(/^[+ ]/gm, "");
 
-// A listing of the source has notes between its lines.
-const codeIn = code => [...code.childNodes].filter(node => !node.matches?.(".note")).map(node => node.textContent).join("");
+const codeIn = code => codeNodes(code).map(({ node }) => node.data).join("");
 
 async function copy(text) {
   if (navigator.clipboard) return navigator.clipboard.writeText(text);

@@ -153,7 +153,7 @@ class SourceBrowserTest {
     void aGuidedPathShowsExactlyTheNamedMethodsBesideTheNote() throws IOException {
         Element step = book.page("store/core-idea.html").selectFirst(".step");
         assertThat(step.select(".notice p a").eachAttr("href")).containsExactly("../laws.html#STO-1", "../logs.html");
-        assertThat(step.select("pre code > span:matches(^public|^///)").eachText()).containsExactly(
+        assertThat(step.select(".methods code > span:matches(^public|^///)").eachText()).containsExactly(
                 "/// Keeps STO-1, and knows nothing of SHA-1.", "public void put(String key) {",
                 "public void put(int count) {", "public int size() {");
         assertThat(links(book.page("store/README.html"), "main a"))
@@ -161,10 +161,10 @@ class SourceBrowserTest {
     }
 
     @Test
-    void aGuidedPathFoldsWhatAnExerciseAsksFor() throws IOException {
+    void aGuidedPathFoldsOnlyWhatAnExerciseAsksToWrite() throws IOException {
         assertThat(book.page("store/core-idea.html").select(".methods details:not([open]):has(pre) summary").eachText())
-                .containsExactly("Spoiler: size. Exercise 02a asks you to write it.",
-                        "Spoiler: allows. Exercise 02b asks you to find a bug in this class.");
+                .containsExactly("size, which you write in exercise 02a");
+        assertThat(book.page("store/core-idea.html").select(".exercises a").eachText()).containsExactly("02a", "02b");
     }
 
     @Test

@@ -3,8 +3,11 @@ package readis.site.source;
 import static readis.site.Frame.escaped;
 
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// Writes lines of a file as HTML, with links, notes between the lines, and the glossary's terms as tooltips.
@@ -19,6 +22,8 @@ final class CodeListing {
     private final Tooltips tooltips;
     private final NavigableMap<Integer, Link> links = new TreeMap<>();
     private final Map<Integer, String> notes = new HashMap<>();
+    private final Map<Integer, String> asides = new HashMap<>();
+    private final Set<Integer> run = new HashSet<>();
 
     CodeListing(SourceFile file, Tooltips tooltips) {
         this.file = file;
@@ -42,6 +47,16 @@ final class CodeListing {
         notes.merge(line, html, (earlier, later) -> earlier + " " + later);
     }
 
+    /// Shows `html` at the end of a line.
+    void beside(int line, String html) {
+        asides.merge(line, html, String::concat);
+    }
+
+    /// Marks a line of an excerpt as one that the example ran.
+    void markAsRun(int line) {
+        run.add(line);
+    }
+
     /// The whole file. Its lines have the anchors `L1`, `L2` and so on.
     String whole() {
         StringBuilder html = open("", "end-of-file");
@@ -51,15 +66,14 @@ final class CodeListing {
         return close(html, "end-of-file");
     }
 
-    /// One member with its comment, without their common indentation. Its line numbers link to `fileHref`.
+    /// Some lines, without the indentation of the first. Their numbers link to `fileHref`.
     ///
     /// @param id unique in the page
-    String excerpt(Member member, String fileHref, String id) {
-        String numbering = " data-file=\"%s\" data-first=\"%s\"".formatted(escaped(fileHref), member.firstLine());
-        StringBuilder html = open(numbering, id);
-        int indentation = indentationOf(member.firstLine());
-        for (int line = member.firstLine(); line <= member.lastLine(); line++) {
-            appendLine(html, line, "<span>", Math.min(indentation, indentationOf(line)));
+    String excerpt(List<Integer> lines, String fileHref, String id) {
+        StringBuilder html = open(" data-file=\"%s\"".formatted(escaped(fileHref)), id);
+        for (int line : lines) {
+            String tag = "<span data-line=\"%s\"%s>".formatted(line, run.contains(line) ? " class=\"ran\"" : "");
+            appendLine(html, line, tag, Math.min(indentationOf(lines.getFirst()), indentationOf(line)));
         }
         return close(html, id);
     }
@@ -100,7 +114,8 @@ final class CodeListing {
                 done = link.end();
             }
         }
-        tooltips.append(html, done, end);
-        html.append("</span>");
+        int endOfText = done + file.text().substring(done, end).stripTrailing().length();
+        tooltips.append(html, done, endOfText);
+        html.append(asides.getOrDefault(line, "")).append(file.text(), endOfText, end).append("</span>");
     }
 }

@@ -1,6 +1,5 @@
 package readis.site.source;
 
-import static java.util.stream.Collectors.joining;
 import static readis.site.Frame.escaped;
 
 import java.nio.file.Path;
@@ -14,43 +13,85 @@ import org.commonmark.node.Code;
 import org.commonmark.node.Heading;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
-import readis.site.Address;
+import org.commonmark.node.Paragraph;
 import readis.site.BookPage;
 import readis.site.Markdown;
 import readis.site.Tables;
 
-/// A module's reading path as one page. Each row of the table in its README is a step: the members that the row names,
-/// beside its note on what to notice.
+/// A module's reading path, as its README gives it. Each row of the table is a step: the members that the row names, and a
+/// note on what to notice. [PathPage] shows it.
 final class GuidedPath {
 
     static final String HEADING = "The core idea in 30 minutes";
 
-    private record Step(Path file, List<Code> names, TableCell note) {
+    record Step(Path file, List<Code> names, TableCell note) {
+
+        String name() {
+            return file.getFileName().toString().replaceFirst("\\.java$", "");
+        }
     }
 
     private final BookPage readme;
     private final Heading heading;
     private final List<Step> steps = new ArrayList<>();
     private final SourceIndex index;
+    private final Optional<Story> story;
 
     /// None if the page has no reading path. Its links must still be those of its Markdown file.
     static Optional<GuidedPath> of(BookPage page, SourceIndex index) {
-        return Tables.all(Heading.class, page.document()).stream().filter(heading -> Tables.text(heading).equals(HEADING))
-                .findFirst().map(heading -> new GuidedPath(page, heading, index)).filter(path -> !path.steps.isEmpty());
+        return heading(page, HEADING).map(heading -> new GuidedPath(page, heading, index))
+                .filter(path -> !path.steps.isEmpty());
     }
 
     private GuidedPath(BookPage readme, Heading heading, SourceIndex index) {
         this.readme = readme;
         this.heading = heading;
         this.index = index;
-        Stream.iterate(heading.getNext(), node -> node != null && !(node instanceof Heading), Node::getNext)
-                .filter(TableBlock.class::isInstance).flatMap(table -> Tables.rows(table, "file").stream())
+        blocksAfter(heading).filter(TableBlock.class::isInstance).flatMap(table -> Tables.rows(table, "file").stream())
                 .forEach(row -> Tables.all(Link.class, row.get(0)).forEach(link -> steps.add(
                         new Step(BookLinks.fileOf(readme, link), Tables.all(Code.class, row.get(1)), row.get(2)))));
+        story = blocksAfter(heading).flatMap(block -> Tables.all(Link.class, block).stream())
+                .filter(link -> link.getDestination().endsWith(Story.FILE_SUFFIX)).findFirst()
+                .flatMap(link -> index.file(BookLinks.fileOf(readme, link)))
+                .flatMap(test -> Story.of(index.members(test), members()));
     }
 
-    String moduleTitle() {
-        return readme.title();
+    private static Optional<Heading> heading(BookPage page, String text) {
+        return Tables.all(Heading.class, page.document()).stream().filter(found -> Tables.text(found).equals(text))
+                .findFirst();
+    }
+
+    /// Up to the next heading of any level.
+    private static Stream<Node> blocksAfter(Node heading) {
+        return Stream.iterate(heading.getNext(), node -> node != null && !(node instanceof Heading), Node::getNext);
+    }
+
+    BookPage readme() {
+        return readme;
+    }
+
+    /// The README's question and its answer, which links the chapter.
+    List<Node> introduction() {
+        return blocksAfter(readme.document().getFirstChild()).filter(Paragraph.class::isInstance).toList();
+    }
+
+    List<Node> picture() {
+        return heading(readme, "In one picture").stream().flatMap(GuidedPath::blocksAfter).toList();
+    }
+
+    /// The first table of laws.
+    Optional<Node> centralLaws() {
+        return heading(readme, "The laws").stream().flatMap(GuidedPath::blocksAfter).filter(TableBlock.class::isInstance)
+                .findFirst();
+    }
+
+    List<Step> steps() {
+        return steps;
+    }
+
+    /// The example that the README links in the path's section.
+    Optional<Story> story() {
+        return story;
     }
 
     /// Beside the README, so that the links in its notes stay right.
@@ -62,7 +103,16 @@ final class GuidedPath {
         return readme.title() + ": the core idea in 30 minutes";
     }
 
-    private List<Member> members(Step step, Code name) {
+    List<Member> members() {
+        return steps.stream().flatMap(step -> members(step).stream()).toList();
+    }
+
+    List<Member> members(Step step) {
+        return step.names().stream().flatMap(name -> members(step, name).stream()).toList();
+    }
+
+    /// All overloads of a name.
+    List<Member> members(Step step, Code name) {
         return index.named(step.file(), name.getLiteral());
     }
 
@@ -78,57 +128,11 @@ final class GuidedPath {
         }
     }
 
-    private String anchor(Step step) {
+    String anchor(Step step) {
         return "step-" + (steps.indexOf(step) + 1);
     }
 
-    private String anchor(Step step, Code name) {
+    String anchor(Step step, Code name) {
         return anchor(step) + "-" + name.getLiteral();
-    }
-
-    private static String name(Step step) {
-        return step.file().getFileName().toString().replaceFirst("\\.java$", "");
-    }
-
-    String sidebar() {
-        return steps.stream().map(step -> "<li>" + Hrefs.link("#" + anchor(step), name(step)))
-                .collect(joining("\n", "<h2>Steps</h2>\n<ul>\n", "\n</ul>\n"));
-    }
-
-    /// The README's links must have been changed to those of the site.
-    String html(LinkedCode code, ExerciseMethods exercises) {
-        Hrefs hrefs = new Hrefs(address());
-        StringBuilder html = new StringBuilder();
-        for (Step step : steps) {
-            html.append("<section class=\"step\" id=\"%s\">\n<div class=\"notice\"><h2>%s. %s</h2>\n<p>%s</p>\n".formatted(
-                    anchor(step), steps.indexOf(step) + 1,
-                    Hrefs.link(hrefs.to(Address.ofSource(step.file())), name(step)), Markdown.inside(step.note())));
-            List<Member> all = step.names().stream().flatMap(name -> members(step, name).stream()).toList();
-            index.file(step.file()).ifPresent(file -> html.append(code.termsIn(file, all)));
-            html.append("</div>\n<div class=\"methods\">\n");
-            step.names().forEach(name -> html.append(listings(step, name, code, exercises)));
-            html.append("</div>\n</section>\n");
-        }
-        return html.append("<p>The module's %s has its laws, its other files and the command that runs its tests.</p>\n"
-                .formatted(Hrefs.link(hrefs.to(readme.address()), "README"))).toString();
-    }
-
-    /// All overloads of a name.
-    private String listings(Step step, Code name, LinkedCode code, ExerciseMethods exercises) {
-        List<Member> members = members(step, name);
-        String id = escaped(anchor(step, name));
-        String label = "<code>" + escaped(name.getLiteral()) + "</code>";
-        if (members.isEmpty()) {
-            return "<p id=\"%s\" class=\"broken\">The file has no %s.</p>\n".formatted(id, label);
-        }
-        Hrefs hrefs = new Hrefs(address());
-        String listings = members.stream()
-                .map(member -> code.excerpt(member, hrefs, "after-" + id + "-" + member.line())).collect(joining());
-        String warning = exercises.askingFor(members.getFirst()).stream()
-                .map(demand -> "Exercise %s asks you to %s.".formatted(demand.id(),
-                        demand.isRepair() ? "find a bug in this class" : "write it")).distinct().collect(joining(" "));
-        return warning.isEmpty() ? "<div id=\"%s\">\n%s</div>\n".formatted(id, listings)
-                : "<details id=\"%s\"><summary>Spoiler: %s. %s</summary>\n%s</details>\n"
-                        .formatted(id, label, warning, listings);
     }
 }

@@ -14,10 +14,17 @@ final class Hrefs {
     static final Path ALL_FILES = Path.of("source/index.html");
 
     private final Path page;
+    private final Map<Member, String> onThisPage;
     private final Map<SourceFile, String> toFiles = new HashMap<>();
 
     Hrefs(Path page) {
+        this(page, Map.of());
+    }
+
+    /// @param onThisPage the anchors of the members that the page itself shows
+    Hrefs(Path page, Map<Member, String> onThisPage) {
         this.page = page;
+        this.onThisPage = onThisPage;
     }
 
     /// The page that lists the uses of a file's members, under the same anchors.
@@ -47,6 +54,10 @@ final class Hrefs {
     }
 
     String to(Member member) {
+        return onThisPage.containsKey(member) ? "#" + onThisPage.get(member) : inItsFile(member);
+    }
+
+    String inItsFile(Member member) {
         return toPageOf(member.file()) + "#" + member.anchor();
     }
 

@@ -12,20 +12,18 @@ record LinkedCode(SourceIndex index, Laws laws, Notes notes, Terms terms) {
         CodeListing listing = listing(file, tooltips, hrefs);
         for (Member member : index.members(file)) {
             listing.declare(member, UsesPage.exists(file, index) ? hrefs.toUses(member) : hrefs.to(member));
+            notes.addTo(listing, member, hrefs);
         }
         return tooltips.list() + listing.whole();
     }
 
-    /// One member, where each declared name leads to its place in the file.
-    ///
-    /// @param id unique in the page
-    String excerpt(Member shown, Hrefs hrefs, String id) {
-        SourceFile file = shown.file();
+    /// A listing without notes, where each declared name leads to its place in the file.
+    CodeListing forExcerpt(SourceFile file, Hrefs hrefs) {
         CodeListing listing = listing(file, new Tooltips(file, terms), hrefs);
         for (Member member : index.members(file)) {
-            listing.link(member.nameStart(), member.nameStart() + member.simpleName().length(), hrefs.to(member));
+            listing.link(member.nameStart(), member.nameStart() + member.simpleName().length(), hrefs.inItsFile(member));
         }
-        return listing.excerpt(shown, hrefs.to(file), id);
+        return listing;
     }
 
     /// The list of the nonstandard names in these members of a file.
@@ -38,7 +36,6 @@ record LinkedCode(SourceIndex index, Laws laws, Notes notes, Terms terms) {
         CodeListing listing = new CodeListing(file, tooltips);
         index.references(file).forEach(name -> listing.link(name.start(), name.end(), hrefs.to(name.target())));
         laws.linkIn(file, listing, hrefs);
-        index.members(file).forEach(member -> notes.addTo(listing, member, hrefs));
         return listing;
     }
 }

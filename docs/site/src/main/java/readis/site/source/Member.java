@@ -1,5 +1,9 @@
 package readis.site.source;
 
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /// A declaration that has an address: a type, a method or constructor, or a field.
 ///
 /// @param name includes the enclosing declarations, as in `Dict.Entry.key`
@@ -47,6 +51,17 @@ record Member(SourceFile file, Kind kind, String name, String anchor, int start,
 
     int lastLine() {
         return file.lineOf(end - 1);
+    }
+
+    /// With those of its comment.
+    List<Integer> lines() {
+        return IntStream.rangeClosed(firstLine(), lastLine()).boxed().toList();
+    }
+
+    /// Its comment, without the slashes.
+    String comment() {
+        return IntStream.range(firstLine(), file.lineOf(start)).mapToObj(line -> file.line(line).replaceFirst("^/+ ?", ""))
+                .collect(Collectors.joining("\n"));
     }
 
     String text() {

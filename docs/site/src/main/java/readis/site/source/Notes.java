@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -30,12 +31,16 @@ final class Notes {
         quotations.computeIfAbsent(member, _ -> new LinkedHashSet<>()).add(new Section(address, anchor, title));
     }
 
+    /// A sentence in HTML that names each counterpart of these members once.
+    Optional<String> inRedis(List<Member> members) {
+        return members.stream().flatMap(member -> counterparts.getOrDefault(member, Set.of()).stream()).distinct()
+                .reduce((earlier, later) -> earlier + "; " + later).map(all -> "In Redis: " + escaped(all) + ".");
+    }
+
     /// Puts a member's note above its comment, if it has a note.
     void addTo(CodeListing listing, Member member, Hrefs hrefs) {
         List<String> sentences = new ArrayList<>();
-        if (counterparts.containsKey(member)) {
-            sentences.add("In Redis: " + escaped(String.join("; ", counterparts.get(member))) + ".");
-        }
+        inRedis(List.of(member)).ifPresent(sentences::add);
         if (quotations.containsKey(member)) {
             sentences.add(quotations.get(member).stream()
                     .map(section -> Hrefs.link(hrefs.to(section.address()) + "#" + section.anchor(), section.title()))

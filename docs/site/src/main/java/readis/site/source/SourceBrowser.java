@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.commonmark.node.Link;
@@ -19,6 +21,9 @@ import readis.site.Frame;
 import readis.site.Project;
 import readis.site.Tables;
 import readis.site.Terms;
+import readis.site.recording.Example;
+import readis.site.recording.Recorder;
+import readis.site.recording.Recording;
 
 /// The linked source of a project, and its modules' guided paths.
 public final class SourceBrowser {
@@ -37,19 +42,21 @@ public final class SourceBrowser {
         void write(Path address, String text) throws IOException;
     }
 
+    private final SourceTree tree;
     private final SourceIndex index;
     private final BookLinks bookLinks;
     private final LinkedCode code;
     private final FileLists lists;
     private final ExerciseMethods exercises;
     private final List<GuidedPath> paths = new ArrayList<>();
+    private final Map<Story, RecordedRun> runs = new HashMap<>();
 
     /// Reads the source, and adds links to it to the pages.
     ///
     /// @param pages by their files, with the links of those files
     /// @param titles what the contents call each page
     public SourceBrowser(Project project, Map<Path, BookPage> pages, Function<BookPage, String> titles) throws IOException {
-        SourceTree tree = new SourceTree(project, pages.values().stream().flatMap(SourceBrowser::linkedFiles).toList());
+        tree = new SourceTree(project, pages.values().stream().flatMap(SourceBrowser::linkedFiles).toList());
         index = new SourceIndex(tree);
         Laws laws = new Laws(Optional.ofNullable(pages.get(Laws.PAGE)));
         Notes notes = new Notes();
@@ -62,6 +69,8 @@ public final class SourceBrowser {
             GuidedPath.of(page, index).ifPresent(paths::add);
             laws.linkIn(page);
         }
+        paths.sort(Comparator.comparing((GuidedPath path) -> path.title().replaceFirst(" .*", ""))
+                .thenComparing(path -> tree.modules().indexOf(path.readme().file().getParent())));
         paths.forEach(GuidedPath::linkFromReadme);
         for (Path module : lists.modules()) {
             Optional.ofNullable(pages.get(module.resolve("README.md"))).filter(_ -> !module.equals(BOOK))
@@ -99,6 +108,25 @@ public final class SourceBrowser {
         return code.whole(new SourceFile(file, text), new Hrefs(address));
     }
 
+    /// Runs the paths' examples, so that [#write] shows them.
+    ///
+    /// @param progress receives a line for each example, and one for each that fails or cannot be recorded
+    public void recordExamples(Consumer<String> progress) throws IOException {
+        List<Story> stories = paths.stream().flatMap(path -> path.story().stream()).toList();
+        if (stories.isEmpty()) {
+            return;
+        }
+        List<Example> examples = stories.stream().map(Story::example).toList();
+        try (Recorder recorder = new Recorder(tree.root(), tree.sourceFolders(), examples)) {
+            for (Story story : stories) {
+                progress.accept("recording " + story.test().name() + " ...");
+                Recording recording = recorder.record(story.example());
+                recording.problem().map("  "::concat).ifPresent(progress);
+                runs.put(story, new RecordedRun(story, recording));
+            }
+        }
+    }
+
     /// The links of the pages must have been changed to those of the site.
     public void write(Frame frame, Output output) throws IOException {
         for (SourceFile file : index.files()) {
@@ -113,8 +141,10 @@ public final class SourceBrowser {
             }
         }
         for (GuidedPath path : paths) {
-            output.write(path.address(), frame.around(path.address(), path.title(), path.sidebar(),
-                    brokenNotice(new Hrefs(path.address())) + path.html(code, exercises)));
+            PathPage page = new PathPage(path, code, exercises, path.story().map(runs::get));
+            Optional<GuidedPath> next = paths.stream().skip(paths.indexOf(path) + 1L).findFirst();
+            output.write(path.address(), frame.around(path.address(), path.title(), page.sidebar(),
+                    brokenNotice(new Hrefs(path.address())) + page.html(next)));
         }
         output.write(Hrefs.ALL_FILES, frame.around(Hrefs.ALL_FILES, "The source", lists.modulesSidebar(), allFiles()));
         output.write(Path.of("assets/members.js"), MemberSearch.script(index));
@@ -141,8 +171,8 @@ public final class SourceBrowser {
         Hrefs hrefs = new Hrefs(Hrefs.ALL_FILES);
         StringBuilder html = new StringBuilder(brokenNotice(hrefs));
         html.append("<p>Begin with the core idea of a module, in 30 minutes:</p>\n<ul class=\"columns\">\n");
-        paths.stream().sorted(Comparator.comparing(GuidedPath::title)).forEach(path -> html.append("<li>")
-                .append(Hrefs.link(hrefs.to(path.address()), path.moduleTitle())).append('\n'));
+        paths.forEach(path -> html.append("<li>")
+                .append(Hrefs.link(hrefs.to(path.address()), path.readme().title())).append('\n'));
         html.append("</ul>\n<p>The lists below have each module's main files. Its tests are those that a page links, which "
                 + "include the tests of its laws, and the classes that these need.</p>\n");
         lists.modules().forEach(module -> html.append(lists.section(module)));

@@ -108,6 +108,10 @@ final class SourceIndex {
         return references.getOrDefault(file, List.of());
     }
 
+    List<Reference> references(Member member) {
+        return references(member.file()).stream().filter(reference -> member.contains(reference.start())).toList();
+    }
+
     List<Reference> uses(Member member) {
         return uses.getOrDefault(member, List.of());
     }

@@ -11,4 +11,7 @@
 ///
 /// **Writing pages.** A `CodeListing` shows lines, with the links and `Notes` that `LinkedCode` puts into it. `UsesPage`
 /// and `FileLists` write the lists, `MemberSearch` the search's index, and `Hrefs` the links between them all.
+///
+/// **Guided paths.** `PathPage` shows a path, with its `PathFields`. Its example is a `Story`, which
+/// [readis.site.recording] runs and `RecordedRun` puts into the listings.
 package readis.site.source;

@@ -1,0 +1,19 @@
+package readis.site.recording;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/// What to record of a test class that has one `@Test` method.
+///
+/// @param moments methods of that class, at least one; nothing is recorded outside them
+/// @param methods the methods of the guided path
+public record Example(List<Lines> moments, List<Lines> methods) {
+
+    Path file() {
+        return moments.getFirst().file();
+    }
+
+    String className() {
+        return moments.getFirst().className();
+    }
+}

@@ -1,0 +1,144 @@
+package readis.site.source;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
+import static readis.site.Frame.escaped;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.commonmark.node.Code;
+import org.commonmark.node.Node;
+import readis.site.Address;
+import readis.site.Markdown;
+import readis.site.source.ExerciseMethods.Demand;
+import readis.site.source.GuidedPath.Step;
+
+/// A [GuidedPath] as a page that stands alone: the README's introduction and picture, the example, the steps with their
+/// fields and methods, and the central laws. The README's links must have been changed to those of the site.
+final class PathPage {
+
+    private final GuidedPath path;
+    private final LinkedCode code;
+    private final ExerciseMethods exercises;
+    private final Optional<RecordedRun> run;
+    private final PathFields fields;
+    private final Hrefs hrefs;
+
+    PathPage(GuidedPath path, LinkedCode code, ExerciseMethods exercises, Optional<RecordedRun> run) {
+        this.path = path;
+        this.code = code;
+        this.exercises = exercises;
+        this.run = run;
+        fields = new PathFields(path, code.index());
+        hrefs = new Hrefs(path.address(), anchors());
+    }
+
+    /// A call through an interface also stays on the page, if the path shows one of its implementations.
+    private Map<Member, String> anchors() {
+        Map<Member, String> anchors = new HashMap<>();
+        for (Member method : path.members()) {
+            code.index().implementedBy(method).stream().filter(declared -> declared.isCalled(method.simpleName()))
+                    .forEach(declared -> anchors.putIfAbsent(declared, method.anchor()));
+            anchors.put(method, method.anchor());
+        }
+        path.steps().forEach(step -> fields.of(step).forEach(field -> anchors.put(field, fieldsAnchor(step))));
+        return anchors;
+    }
+
+    private String fieldsAnchor(Step step) {
+        return "fields-of-" + path.anchor(step);
+    }
+
+    String sidebar() {
+        return "<h2>Steps</h2>\n<ul>\n" + run.map(_ -> "<li>" + Hrefs.link("#example", "The example")).orElse("")
+                + path.steps().stream().map(step -> "<li>" + Hrefs.link("#" + path.anchor(step), step.name()))
+                        .collect(joining("\n")) + "\n</ul>\n";
+    }
+
+    String html(Optional<GuidedPath> next) {
+        return html(path.introduction()) + html(path.picture()) + warning()
+                + run.map(shown -> shown.section(code, hrefs)).orElse("")
+                + path.steps().stream().map(this::section).collect(joining())
+                + run.map(RecordedRun::controls).orElse("") + laws() + next.map(this::linkTo).orElse("");
+    }
+
+    private static String html(List<Node> blocks) {
+        return blocks.stream().map(Markdown::html).collect(joining());
+    }
+
+    private String warning() {
+        List<Demand> demands = path.members().stream().flatMap(method -> exercises.askingFor(method).stream()).toList();
+        List<String> links = demands.stream().map(demand -> Hrefs.link(
+                hrefs.to(Address.ofPage(demand.exercise().resolve("README.md"))), demand.id())).distinct().sorted().toList();
+        String toggle = demands.stream().allMatch(Demand::isRepair) ? ""
+                : " <label hidden><input type=\"checkbox\" id=\"unfold\"> Show the folded methods</label>";
+        return links.isEmpty() ? "" : "<p class=\"exercises\">This page gives away part of exercise%s %s.%s</p>\n"
+                .formatted(links.size() > 1 ? "s" : "", String.join(", ", links), toggle);
+    }
+
+    private String section(Step step) {
+        List<Member> methods = path.members(step);
+        return """
+                <section class="step" id="%s">
+                <div class="notice"><h2>%s. %s</h2>
+                <p>%s</p>
+                %s%s</div>
+                <div class="fields" id="%s">%s</div>
+                <div class="methods">
+                %s</div>
+                </section>
+                """.formatted(path.anchor(step), path.steps().indexOf(step) + 1,
+                Hrefs.link(hrefs.to(Address.ofSource(step.file())), step.name()), Markdown.inside(step.note()),
+                code.notes().inRedis(methods).map("<p class=\"in-source\">%s</p>\n"::formatted).orElse(""),
+                code.index().file(step.file()).map(file -> code.termsIn(file, methods)).orElse(""),
+                fieldsAnchor(step), fieldListings(step),
+                step.names().stream().map(name -> overloads(step, name)).collect(joining()));
+    }
+
+    private String fieldListings(Step step) {
+        StringBuilder html = new StringBuilder();
+        fields.of(step).stream().collect(groupingBy(Member::file, LinkedHashMap::new, toList()))
+                .forEach((file, ofFile) -> html.append(code.forExcerpt(file, hrefs)
+                        .excerpt(fields.lines(ofFile), hrefs.to(file), "after-" + escaped(ofFile.getFirst().anchor()))));
+        return html.toString();
+    }
+
+    private String overloads(Step step, Code name) {
+        List<Member> methods = path.members(step, name);
+        String id = escaped(path.anchor(step, name));
+        return methods.isEmpty()
+                ? "<p id=\"%s\" class=\"broken\">The file has no %s.</p>\n".formatted(id, Markdown.html(name))
+                : "<div id=\"%s\">\n%s</div>\n".formatted(id, methods.stream().map(this::listing).collect(joining()));
+    }
+
+    /// Folded if an exercise asks the student to write it.
+    private String listing(Member method) {
+        CodeListing listing = code.forExcerpt(method.file(), hrefs);
+        run.ifPresent(shown -> shown.mark(listing, method));
+        String id = escaped(method.anchor());
+        String html = listing.excerpt(method.lines(), hrefs.to(method.file()), "after-" + id);
+        String askedBy = exercises.askingFor(method).stream().filter(demand -> !demand.isRepair()).map(Demand::id)
+                .distinct().collect(joining(" and "));
+        return askedBy.isEmpty() ? "<div id=\"%s\">\n%s</div>\n".formatted(id, html)
+                : "<details id=\"%s\"><summary><code>%s</code>, which you write in exercise %s</summary>\n%s</details>\n"
+                        .formatted(id, method.simpleName(), askedBy, html);
+    }
+
+    private String laws() {
+        String readme = Hrefs.link(hrefs.to(path.readme().address()), "README");
+        return path.centralLaws().map(table -> """
+                <h2 id="laws">The central laws</h2>
+                %s<p>The module's %s has their assumptions, the other laws, and the command that runs its tests.</p>
+                """.formatted(Markdown.html(table), readme))
+                .orElse("<p>The module's %s has the command that runs its tests.</p>\n".formatted(readme));
+    }
+
+    private String linkTo(GuidedPath next) {
+        return "<nav class=\"onwards\" aria-label=\"Next path\"><span class=\"next\">%s →</span></nav>\n"
+                .formatted(Hrefs.link(hrefs.to(next.address()), next.title()));
+    }
+}

@@ -1,0 +1,118 @@
+package readis.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static readis.site.SmallExample.PAGE;
+import static readis.site.SmallExample.TILL;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The guided path of a [SmallExample], with its recorded run.
+@Tag("ci")
+class GuidedPathTest {
+
+    private static Document page;
+
+    @BeforeAll
+    static void write(@TempDir Path folder) throws IOException {
+        SmallBook book = SmallExample.in(folder.resolve("CS 440"));
+        book.write();
+        page = book.page(PAGE);
+    }
+
+    private static Document afterEdit(Path folder, String code, String replacement) throws IOException {
+        SmallBook book = SmallExample.in(folder);
+        book.add(TILL, Files.readString(folder.resolve(TILL)).replace(code, replacement));
+        book.write();
+        return book.page(PAGE);
+    }
+
+    /// What stands beside the line that begins with `code`, without the numbers of the steps.
+    private static List<String> beside(Document path, int moment, String code) {
+        return path.select(".methods code > span").stream().filter(line -> line.text().startsWith(code)).findFirst()
+                .orElseThrow().select("[data-moment=%s] samp".formatted(moment)).stream()
+                .map(step -> String.join("; ", step.select("span").eachText())).toList();
+    }
+
+    @Test
+    void usage() {
+        assertThat(page.select(".broken")).isEmpty();
+        assertThat(beside(page, 0, "total +=")).containsExactly("total 1 → 12; gross 11", "total 12 → 34; gross 22");
+    }
+
+    @Test
+    void thePageStandsAlone() {
+        assertThat(page.select("main").text()).doesNotContain("SHO-2", "unused").containsSubsequence("Who pays?",
+                "chapter 2", "customer -> till", "exercise 01a", "Two tills.", "A sale", "int total;", "void sell", "SHO-1");
+    }
+
+    @Test
+    void aCallOfAMethodOnThePathStaysOnThePage() {
+        assertThat(page.select("#step-1-add a:containsOwn(tax)").attr("href")).isEqualTo("#Till.tax(int)");
+        assertThat(page.getElementById("Till.tax(int)").tagName()).isEqualTo("details");
+    }
+
+    @Test
+    void withoutScriptsTheFirstMomentShowsOnlyTheLinesThatRan() {
+        assertThat(page.select("[data-moment]:not([hidden])").eachAttr("data-moment")).containsOnly("0");
+        assertThat(page.select("#step-1-add .ran").eachAttr("data-line")).containsExactly("16", "17", "18", "19", "20");
+    }
+
+    @Test
+    void aStatementOfSeveralLinesIsOneStepWithTheResultsOfItsCalls() {
+        assertThat(beside(page, 0, "+ tax(price)"))
+                .containsExactly("price 10; tax(price) 1; gross 11", "price 20; tax(price) 2; gross 22");
+    }
+
+    @Test
+    void theLastStatementOfALoopDoesNotChangeItsVariable() {
+        assertThat(beside(page, 0, "add(price)")).containsExactly("price 10", "price 20");
+    }
+
+    @Test
+    void aResultIsNotShownUnderAnotherCallOfTheSameMethod() {
+        assertThat(beside(page, 2, "int fee")).containsExactly("total 0; fee 2");
+    }
+
+    @Test
+    void anExceptionEndsEachMethodThatItLeaves() {
+        assertThat(beside(page, 1, "add(price)")).containsExactly("price -1; throws IllegalArgumentException");
+    }
+
+    @Test
+    void valuesAreReadableAndLookingChangesNone() {
+        assertThat(beside(page, 2, "Receipt scan")).containsExactly("code \"<b>\\r\"; now start+5 ms");
+        assertThat(beside(page, 2, "return new")).singleElement().asString().endsWith("returns Receipt(\"60+2\")");
+        assertThat(page.select("#step-1-tax .entry em").eachText()).containsExactly("on left", "on left", "on right");
+    }
+
+    @Test
+    void aFailingTestIsShownUpToItsFailure(@TempDir Path folder) throws IOException {
+        Document broken = afterEdit(folder, "price / 10", "price / 5");
+        assertThat(broken.select(".broken").text()).contains("The example fails", "<34>", "<37>");
+        assertThat(broken.select(".moment h3").eachText()).containsExactly("1. A sale");
+        assertThat(beside(broken, 0, "return price")).containsExactly("price 10; returns 2", "price 20; returns 4");
+    }
+
+    @Test
+    @Tag("slow")
+    void anEndlessLoopIsStopped(@TempDir Path folder) throws IOException {
+        assertThat(afterEdit(folder, "add(price);", "while (price > 0) { tax(price); }").select(".broken").text())
+                .contains("was stopped after");
+    }
+
+    @Test
+    void codeThatDoesNotCompileGetsThePlainPath(@TempDir Path folder) throws IOException {
+        Document plain = afterEdit(folder, "price / 10", "prize / 10");
+        assertThat(plain.select("#example .broken").text()).contains("could not be recorded", "Till.java:27");
+        assertThat(plain.select(".methods pre")).hasSize(4);
+        assertThat(plain.select(".values, #player")).isEmpty();
+    }
+}
