@@ -80,6 +80,16 @@ class ModuleReadmesTest {
     }
 
     @Test
+    void aSkippedMethodAndAClassToRepairAreReported(@TempDir Path folder) {
+        SmallRepository small = SmallRepository.in(folder)
+                .write("wire/Wire.java", "class Wire { void send() { frame(); } void frame() { end(); } void end() { } }")
+                .write("exercises/01b/exercise.properties", "kind = repair\nstub = wire.Wire\n")
+                .write(README, "# Wire\n## " + ReadmeRules.PATH_HEADING + "\n| [Wire](Wire.java) | `send`, `end` | . |\n");
+        assertThat(new ReadmeRules(small.repository()).readingPath(folder.resolve("wire")))
+                .contains("the path skips Wire.frame, which leads to end", "Wire solves 01b: link it above the table");
+    }
+
+    @Test
     void anExperimentThatRunsAWholeClassIsReported(@TempDir Path folder) {
         SmallRepository small = SmallRepository.in(folder).write(README, """
                 ```diff Wire wire.WireProperties#arrives

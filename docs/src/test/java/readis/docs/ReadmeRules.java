@@ -2,8 +2,12 @@ package readis.docs;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,27 +22,29 @@ final class ReadmeRules {
 
     private static final Pattern STOP = Pattern.compile("(?m)^\\| \\[[^]]+]\\(([^)]+)\\) \\|([^|]*)\\|");
     private static final Pattern NAME = Pattern.compile("`(\\w+)`");
+    private static final Pattern OWN_CALL = Pattern.compile("(?<![.\\w])[a-z]\\w*(?=\\()|(?<=this::)\\w+");
     private static final Pattern BLANKED = Pattern.compile("(\\w+)#(\\w+)");
+    private static final Pattern REPAIRED = Pattern.compile("(?ms)^kind = repair$.*^stub = [\\w.]*?(\\w+)$");
     private static final Pattern SELECTION = Pattern.compile("(?m)^ +mvn .*-pl (\\S+) .*-Dtest='?([^'# \\n]+)");
     private static final Pattern EDIT = Pattern.compile("(?m)^```diff \\S+ (?:\\w+\\.)*(\\w+#\\w+)$");
 
     private final Repository repository;
     private final List<Solution> solutions;
 
-    /// A method, as `Class.method`, that students write in an exercise of the kind `rebuild`, and that exercise's folder.
+    /// A `Class.method` that students write or a `Class` that they repair, and the exercise's folder.
     private record Solution(String method, String exercise) { }
 
     ReadmeRules(Repository repository) {
         this.repository = repository;
         solutions = Repository.filesUnder(repository.root().resolve("exercises"), "exercise.properties").stream()
-                .filter(manifest -> Repository.read(manifest).contains("kind = rebuild"))
                 .flatMap(ReadmeRules::solutionsOf).distinct().toList();
     }
 
     private static Stream<Solution> solutionsOf(Path manifest) {
         String exercise = manifest.getParent().getFileName().toString();
-        return BLANKED.matcher(Repository.read(manifest)).results()
-                .map(found -> new Solution(found.group(1) + "." + found.group(2), exercise));
+        String text = Repository.read(manifest);
+        return Stream.concat(BLANKED.matcher(text).results().map(found -> found.group(1) + "." + found.group(2)),
+                REPAIRED.matcher(text).results().map(found -> found.group(1))).map(name -> new Solution(name, exercise));
     }
 
     /// The README begins with three to five files. The members that it names exist and are short. If one of them solves
@@ -63,6 +69,7 @@ final class ReadmeRules {
             String introduction = sections[1].substring(0, stops.getFirst().start());
             complaints.addAll(unannouncedSolutions(file, names, introduction));
             lines += checkStop(file, names, members, complaints);
+            complaints.addAll(skippedMethods(typeIn(file), names, members));
         }
         if (lines > MOST_LINES) {
             complaints.add("the path has %s lines, more than %s".formatted(lines, MOST_LINES));
@@ -72,10 +79,35 @@ final class ReadmeRules {
 
     private List<String> unannouncedSolutions(Path file, List<String> names, String introduction) {
         List<String> methods = names.stream().map(name -> typeIn(file) + "." + name).toList();
-        return solutions.stream().filter(solution -> methods.contains(solution.method()))
+        return solutions.stream()
+                .filter(solution -> methods.contains(solution.method()) || typeIn(file).equals(solution.method()))
                 .filter(solution -> !introduction.contains("exercises/" + solution.exercise() + "/"))
                 .map(solution -> "%s solves %s: link it above the table".formatted(solution.method(), solution.exercise()))
                 .toList();
+    }
+
+    /// The methods of a class through which one named method reaches another that no named method calls itself.
+    private static List<String> skippedMethods(String type, List<String> names, List<Member> members) {
+        List<String> direct = names.stream().flatMap(name -> callsOf(type, name, members)).distinct().toList();
+        Deque<String> open = new ArrayDeque<>(direct);
+        Set<String> seen = new HashSet<>(names);
+        List<String> complaints = new ArrayList<>();
+        while (!open.isEmpty()) {
+            String between = open.remove();
+            if (seen.add(between)) {
+                List<String> calls = callsOf(type, between, members).distinct().toList();
+                calls.stream().filter(called -> names.contains(called) && !direct.contains(called)).forEach(called ->
+                        complaints.add("the path skips %s.%s, which leads to %s".formatted(type, between, called)));
+                open.addAll(calls);
+            }
+        }
+        return complaints;
+    }
+
+    private static Stream<String> callsOf(String type, String method, List<Member> members) {
+        return members.stream().filter(member -> member.name().equals(type + "." + method))
+                .flatMap(member -> OWN_CALL.matcher(member.source()).results()).map(MatchResult::group)
+                .filter(called -> !called.equals(method));
     }
 
     private static String typeIn(Path file) {

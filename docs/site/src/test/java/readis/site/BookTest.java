@@ -139,7 +139,17 @@ class BookTest {
             assertThat(path.select(".step:has(pre)")).hasSameSizeAs(
                     PAGES.get(readme).selectFirst("#the-core-idea-in-30-minutes ~ table").select("tbody tr"));
             assertThat(path.select(".broken")).isEmpty();
+            assertThat(path.select("main > p > a").eachAttr("href")).anyMatch(link -> link.matches("\\.\\./\\d\\d-.*"));
+            assertThat(path.select("[id]").eachAttr("id")).doesNotHaveDuplicates();
         });
+    }
+
+    @Test
+    void theCoreModulesHaveAnExampleWhoseMomentsRunOnThePath() {
+        List<String> modules = List.of("protocol", "storage", "expiration", "transactions", "pubsub", "persistence",
+                "replication", "cluster");
+        assertThat(modules).allSatisfy(module -> assertThat(PAGES.get(Path.of(module, "core-idea.html")).select(".moment"))
+                .hasSizeBetween(3, 6).allMatch(moment -> !moment.select(".in-source a").isEmpty()));
     }
 
     @Test
