@@ -87,6 +87,26 @@ class GuidedPathTest {
     }
 
     @Test
+    void anExceptionIsShownWhereItAroseDespiteFinallyAndRecursion(@TempDir Path folder) throws IOException {
+        Document path = afterEdit(folder, "return price / 10;", """
+                if (price == 0) {
+                    throw new IllegalStateException();
+                }
+                try {
+                    try {
+                        return tax(0);
+                    } finally {
+                        unused = price;
+                    }
+                } catch (IllegalStateException expected) {
+                    return price / 10;
+                }""");
+        assertThat(beside(path, 2, "return tax(0)")).containsExactly("throws IllegalStateException");
+        assertThat(beside(path, 2, "unused =")).containsExactly("price 20; unused 0 → 20");
+        assertThat(beside(path, 2, "return price")).containsExactly("price 20; returns 2");
+    }
+
+    @Test
     void valuesAreReadableAndLookingChangesNone() {
         assertThat(beside(page, 2, "Receipt scan")).containsExactly("code \"<b>\\r\"; now start+5 ms");
         assertThat(beside(page, 2, "return new")).singleElement().asString().endsWith("returns Receipt(\"60+2\")");

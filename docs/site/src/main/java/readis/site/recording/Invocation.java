@@ -28,6 +28,7 @@ final class Invocation {
     private List<Expression> expressions = List.of();
     private List<Value> values = new ArrayList<>();
     private Optional<Statement> current = Optional.empty();
+    private boolean isInStatement;
     private long codeIndex;
 
     /// @param depth the number of frames on the stack while it runs
@@ -57,6 +58,7 @@ final class Invocation {
     /// Ends the previous statement and begins one. The returned list gets its values when it ends.
     List<Value> begin(Statement statement) {
         endStatement();
+        isInStatement = true;
         values = new ArrayList<>();
         expressions = statement.expressions().stream().filter(found -> found.isInLambda() == isLambda).toList();
         before.putAll(variables());
@@ -79,14 +81,22 @@ final class Invocation {
         });
     }
 
-    /// The method's frame may not be the top one, so its variables are not read again.
+    /// The method's frame may not be the top one, so its variables are not read again. Outside a statement, it is the
+    /// end of a `finally` block that passes the exception on.
     void endByException(String type) {
-        addValues(Map.of());
-        values.add(new Value("throws", type));
+        if (isInStatement) {
+            endStatement(Map.of());
+            values.add(new Value("throws", type));
+        }
     }
 
     void endStatement() {
-        addValues(variables());
+        endStatement(variables());
+    }
+
+    private void endStatement(Map<String, String> after) {
+        addValues(after);
+        isInStatement = false;
         expressions = List.of();
         before.clear();
         results.clear();

@@ -85,8 +85,8 @@ final class Statements {
         return byFirstLine.headMap(line, true).reversed().values().stream().filter(Statement::isMethodHeader).findFirst();
     }
 
-    boolean beginsWithClosingBrace(int line) {
-        return lines.get(line - 1).strip().startsWith("}");
+    String strippedLine(int line) {
+        return lines.get(line - 1).strip();
     }
 
     private int lineOf(Tree tree) {

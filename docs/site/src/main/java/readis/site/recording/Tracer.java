@@ -47,6 +47,7 @@ final class Tracer {
     private final Deque<Invocation> stack = new ArrayDeque<>();
     private final List<Step> steps = new ArrayList<>();
     private Optional<Lines> statementOfTest = Optional.empty();
+    private String lastException = "";
     private boolean isInMoment;
     private int moment;
 
@@ -140,7 +141,8 @@ final class Tracer {
 
     /// The jump at the end of a block has the line of its brace. In `} else if (...) {`, that condition does not run.
     private boolean endsBlock(Location location) {
-        return source(location).beginsWithClosingBrace(location.lineNumber())
+        String line = source(location).strippedLine(location.lineNumber());
+        return line.equals("}") || line.startsWith("}")
                 && Byte.toUnsignedInt(location.method().bytecodes()[(int) location.codeIndex()]) == Opcode.GOTO.bytecode();
     }
 
@@ -159,6 +161,10 @@ final class Tracer {
 
     private void onPath(Location location) {
         int depth = inspector.frames().size();
+        // In a recursion, only the handler's line shows which of the method's calls has caught an exception.
+        if (!stack.isEmpty() && stack.peek().depth() > depth) {
+            unwindTo(depth);
+        }
         if (stack.isEmpty() || stack.peek().depth() < depth) {
             enter(location, depth);
         }
@@ -175,7 +181,10 @@ final class Tracer {
         stack.push(new Invocation(inspector, depth, isLambda, stack.isEmpty() ? inspector.node() : stack.peek().node()));
         exits.forEach(EventRequest::enable);
         if (!isLambda) {
-            source(location).headerAbove(location.lineNumber()).ifPresent(this::addStep);
+            source(location).headerAbove(location.lineNumber()).ifPresent(header -> {
+                stack.element().moveTo(header, -1);
+                addStep(header);
+            });
         }
     }
 
@@ -203,8 +212,16 @@ final class Tracer {
         Location handler = thrown.catchLocation();
         long depthOfHandler = inspector.frames().stream().map(StackFrame::location)
                 .dropWhile(frame -> handler == null || !frame.method().equals(handler.method())).count();
-        while (!stack.isEmpty() && stack.peek().depth() > depthOfHandler) {
-            leave().endByException(thrown.exception().referenceType().name().replaceFirst(".*[.$]", ""));
+        lastException = thrown.exception().referenceType().name().replaceFirst(".*[.$]", "");
+        unwindTo(depthOfHandler);
+    }
+
+    private void unwindTo(long depth) {
+        while (!stack.isEmpty() && stack.peek().depth() > depth) {
+            leave().endByException(lastException);
+        }
+        if (!stack.isEmpty() && stack.peek().depth() == depth) {
+            stack.peek().endByException(lastException);
         }
     }
 
