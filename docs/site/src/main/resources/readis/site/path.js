@@ -55,7 +55,7 @@
   function announce(current, count) {
     const status = player.querySelector("[role=status]");
     const node = current?.querySelector("em")?.textContent ?? "";
-    status.textContent = current ? `#${state.step} of ${count} ${node}` : `${count} statements ran`;
+    status.textContent = current ? `#${state.step} of ${count} ${node}` : `${count} steps`;
     const textContent = current ? linesOf(current).reverse().map(line => line.innerText).join(" ") : "";
     status.append(Object.assign(document.createElement("span"), { className: "unseen", textContent }));
   }

@@ -114,7 +114,7 @@ record RecordedRun(Story story, Recording recording) {
             IntStream.rangeClosed(lines.first(), lines.last()).forEach(listing::markAsRun);
         }
         Collection<Execution> summary = summary(executions);
-        String count = executions.size() > summary.size() ? "<i>ran %s times</i>".formatted(executions.size()) : "";
+        String count = executions.size() > summary.size() ? "<i>%s steps here</i>".formatted(executions.size()) : "";
         String steps = executions.stream().map(each -> html(each, summary.contains(each))).collect(joining());
         listing.beside(lines.last(), "<small class=\"values\" data-moment=\"%s\" data-lines=\"%s\"%s>%s%s</small>".formatted(
                 moment, lines.last() - lines.first() + 1, hiddenUnlessFirst(moment), steps, count));
