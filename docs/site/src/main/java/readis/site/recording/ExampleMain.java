@@ -19,6 +19,11 @@ final class ExampleMain {
 
     /// @param arguments the test's class, and a file for its failure, which is left empty if the test passes
     static void main(String[] arguments) throws IOException {
+        // Otherwise an endless example would outlive a site build that was killed.
+        ProcessHandle.current().parent().map(ProcessHandle::onExit).ifPresent(exit -> Thread.ofPlatform().start(() -> {
+            exit.join();
+            System.exit(1);
+        }));
         String outcome = "";
         try {
             run(Class.forName(arguments[0]));

@@ -76,7 +76,7 @@ record RecordedRun(Story story, Recording recording) {
         mark(listing, method);
         List<Integer> body = IntStream.range(method.line() + 1, method.lastLine()).boxed().toList();
         String calls = steps(moment).stream().flatMap(step -> story.methods().stream().filter(shown -> isIn(step, shown)))
-                .distinct().map(shown -> Hrefs.link(hrefs.to(shown), shown.simpleName())).collect(joining(", "));
+                .distinct().map(shown -> Hrefs.link(hrefs.to(shown), shortName(shown))).collect(joining(", "));
         return """
                 <div class="moment" data-moment="%s"%s>
                 <h3>%s</h3>
@@ -86,6 +86,12 @@ record RecordedRun(Story story, Recording recording) {
                 Markdown.html(story.moments().get(moment).text()),
                 listing.excerpt(body, hrefs.to(method.file()), "after-moment-" + moment),
                 calls.isEmpty() ? "nothing" : calls);
+    }
+
+    /// With its class, if the path has another method of that name.
+    private String shortName(Member method) {
+        long namesakes = story.methods().stream().filter(other -> other.isCalled(method.simpleName())).count();
+        return namesakes > 1 ? method.name() : method.simpleName();
     }
 
     /// The bar that stays in view below the listings. It needs JavaScript, which reveals it.
