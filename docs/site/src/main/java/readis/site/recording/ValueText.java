@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Describes an object of the example in a few characters, or returns the empty string for one that is not plain data.
@@ -34,10 +36,14 @@ final class ValueText {
 
     /// The classes that are described by one of their fields.
     private static final Map<String, String> MAIN_FIELD = Map.ofEntries(
+            Map.entry("readis.expiration.EvictionPool", "candidates"),
             Map.entry("readis.protocol.Bytes", "array"),
             Map.entry("readis.protocol.command.Command", "fullName"),
             Map.entry("readis.replication.MasterStream$Unit", "requests"),
             Map.entry("readis.replication.ReplicationId", "digits"),
+            Map.entry("readis.storage.Dict$Entry", "key"),
+            Map.entry("readis.storage.strings.StringValue$Number", "number"),
+            Map.entry("readis.transactions.Transaction$Queued", "request"),
             Map.entry("readis.storage.Effect", "request"));
 
     private final Object test;
@@ -74,6 +80,8 @@ final class ValueText {
             case Object _ when level > MOST_LEVELS -> "…";
             case int[] numbers -> items(Arrays.stream(numbers).boxed().toList(), level, "[%s]");
             case long[] numbers -> items(Arrays.stream(numbers).boxed().toList(), level, "[%s]");
+            case Object[] table when table.getClass().getTypeName().equals("readis.storage.Dict$Entry[]") ->
+                    ofBuckets(table);
             case Object[] array -> items(Arrays.asList(array), level, "[%s]");
             case Object _ when value.getClass().getClassLoader() != null ->
                     nameOf(value).orElseGet(() -> ofReadis(value, level));
@@ -95,6 +103,11 @@ final class ValueText {
             case "readis.protocol.WireBuffer" -> quoted(((Collection<?>) read(value, "sealed")).stream()
                     .map(chunk -> latin1((ByteBuffer) chunk)).collect(joining())
                     + slice(value, "tail", (int) read(value, "start"), "end"));
+            case "readis.protocol.command.Session" -> "client " + read(value, "id");
+            case "readis.storage.strings.StringValue$Embedded" -> of(ByteBuffer.allocate(Long.BYTES)
+                    .order(ByteOrder.LITTLE_ENDIAN).putLong(0, (long) read(value, "packed"))
+                    .limit((int) read(value, "length")));
+            case "readis.transactions.Transaction" -> ofTransaction(value);
             case String _ when MAIN_FIELD.containsKey(type) -> of(read(value, MAIN_FIELD.get(type)), level);
             default -> value instanceof Record ? ofRecord(value, level) : "";
         };
@@ -103,6 +116,23 @@ final class ValueText {
     /// A bulk string that arrives in one piece is not counted in `filled`.
     private static String ofPayload(Object payload) {
         return quoted(slice(payload, "bytes", 0, (int) read(payload, "filled") == 0 ? "length" : "filled"));
+    }
+
+    /// The keys in each non-empty bucket of a `Dict`'s table.
+    private String ofBuckets(Object[] table) {
+        Map<Integer, List<Object>> chains = new TreeMap<>();
+        for (int bucket = 0; bucket < table.length; bucket++) {
+            if (table[bucket] != null) {
+                chains.put(bucket, Stream.iterate(table[bucket], Objects::nonNull, entry -> read(entry, "next")).toList());
+            }
+        }
+        return table.length + " buckets " + of(chains);
+    }
+
+    /// The flags that are set, and the queue.
+    private String ofTransaction(Object transaction) {
+        Stream<String> flags = Stream.of("open", "broken", "outdated").filter(flag -> (boolean) read(transaction, flag));
+        return Stream.concat(flags, Stream.of(of(read(transaction, "queue")))).collect(joining(", ", "Transaction(", ")"));
     }
 
     /// A record with many components holds settings or collaborators, and would be a dump.
