@@ -37,14 +37,15 @@ final class ValueText {
     /// The classes that are described by one of their fields.
     private static final Map<String, String> MAIN_FIELD = Map.ofEntries(
             Map.entry("readis.expiration.EvictionPool", "candidates"),
+            Map.entry("readis.persistence.snapshot.Snapshot$Reached", "key"),
             Map.entry("readis.protocol.Bytes", "array"),
             Map.entry("readis.protocol.command.Command", "fullName"),
             Map.entry("readis.replication.MasterStream$Unit", "requests"),
             Map.entry("readis.replication.ReplicationId", "digits"),
             Map.entry("readis.storage.Dict$Entry", "key"),
+            Map.entry("readis.storage.Effect", "request"),
             Map.entry("readis.storage.strings.StringValue$Number", "number"),
-            Map.entry("readis.transactions.Transaction$Queued", "request"),
-            Map.entry("readis.storage.Effect", "request"));
+            Map.entry("readis.transactions.Transaction$Queued", "request"));
 
     private final Object test;
 
@@ -95,22 +96,30 @@ final class ValueText {
     private String ofReadis(Object value, int level) {
         String type = value.getClass().getName();
         return switch (type) {
+            case "readis.cluster.ClusterNode" -> of(read(value, "id")).replace("\"", "");
+            case "readis.cluster.ScriptedNode$Recorder" -> "";
+            case "readis.persistence.Sink" -> quoted(queued(value));
+            case "readis.persistence.snapshot.Snapshot$Part" ->
+                    "db %s, early %s".formatted(read(value, "database"), of(read(value, "early")));
             case "readis.protocol.Request" -> shortened(Stream.of((Object[]) read(value, "words"))
                     .map(word -> of(word).replaceFirst("^\"([^ ]+)\"$", "$1")).collect(joining(" ")));
             case "readis.protocol.Line" -> quoted(slice(value, "bytes", 0, "length"));
             case "readis.protocol.Payload" -> ofPayload(value);
             case "readis.protocol.RequestLimits" -> "";
-            case "readis.protocol.WireBuffer" -> quoted(((Collection<?>) read(value, "sealed")).stream()
-                    .map(chunk -> latin1((ByteBuffer) chunk)).collect(joining())
-                    + slice(value, "tail", (int) read(value, "start"), "end"));
             case "readis.protocol.command.Session" -> "client " + read(value, "id");
             case "readis.storage.strings.StringValue$Embedded" -> of(ByteBuffer.allocate(Long.BYTES)
                     .order(ByteOrder.LITTLE_ENDIAN).putLong(0, (long) read(value, "packed"))
                     .limit((int) read(value, "length")));
             case "readis.transactions.Transaction" -> ofTransaction(value);
+            case "readis.protocol.WireBuffer" -> quoted(queued(value));
             case String _ when MAIN_FIELD.containsKey(type) -> of(read(value, MAIN_FIELD.get(type)), level);
             default -> value instanceof Record ? ofRecord(value, level) : "";
         };
+    }
+
+    private static String queued(Object chunkQueue) {
+        return ((Collection<?>) read(chunkQueue, "sealed")).stream().map(chunk -> latin1((ByteBuffer) chunk))
+                .collect(joining()) + slice(chunkQueue, "tail", (int) read(chunkQueue, "start"), "end");
     }
 
     /// A bulk string that arrives in one piece is not counted in `filled`.
@@ -167,10 +176,10 @@ final class ValueText {
         return "'" + escaped(code) + "'";
     }
 
-    /// An ID of 40 hex digits is cut to its first six.
+    /// An ID of 40 hex digits is cut to its first six, or to its last if that is a node's name padded with zeros.
     private static String quoted(String text) {
-        return shortened(text.replaceAll("(\\p{XDigit}{6})\\p{XDigit}{34}", "$1…")).chars().mapToObj(ValueText::escaped)
-                .collect(joining("", "\"", "\""));
+        String withShortIds = text.replaceAll("0{39}([a-f])", "$1").replaceAll("(\\p{XDigit}{6})\\p{XDigit}{34}", "$1…");
+        return shortened(withShortIds).chars().mapToObj(ValueText::escaped).collect(joining("", "\"", "\""));
     }
 
     private static String shortened(String text) {
