@@ -87,6 +87,7 @@ final class ReadmeRules {
     }
 
     /// The methods of a class through which one named method reaches another that no named method calls itself.
+    /// The first named method is where the step begins, even if a recursion leads back to it.
     private static List<String> skippedMethods(String type, List<String> names, List<Member> members) {
         List<String> direct = names.stream().flatMap(name -> callsOf(type, name, members)).distinct().toList();
         Deque<String> open = new ArrayDeque<>(direct);
@@ -94,9 +95,11 @@ final class ReadmeRules {
         List<String> complaints = new ArrayList<>();
         while (!open.isEmpty()) {
             String between = open.remove();
-            if (seen.add(between)) {
+            // Calls are found by name, so it is unknown which of several overloads runs.
+            boolean isOverloaded = members.stream().filter(member -> member.name().equals(type + "." + between)).count() > 1;
+            if (seen.add(between) && !isOverloaded) {
                 List<String> calls = callsOf(type, between, members).distinct().toList();
-                calls.stream().filter(called -> names.contains(called) && !direct.contains(called)).forEach(called ->
+                names.stream().skip(1).filter(name -> calls.contains(name) && !direct.contains(name)).forEach(called ->
                         complaints.add("the path skips %s.%s, which leads to %s".formatted(type, between, called)));
                 open.addAll(calls);
             }

@@ -77,6 +77,21 @@ class GuidedPathTest {
     }
 
     @Test
+    void anElseIfIsAStepOnlyWhenItsConditionRuns() {
+        assertThat(beside(page, 0, "} else if")).isEmpty();
+        assertThat(beside(page, 1, "} else if")).containsExactly("price -1");
+    }
+
+    @Test
+    @Tag("slow")
+    void aLoopsHeaderShowsTheCounterThatItCompares(@TempDir Path folder) throws IOException {
+        Document counting = afterEdit(folder, "for (int price : prices) {",
+                "for (int i = 0; i < prices.size(); i++) {\nint price = prices.get(i);");
+        assertThat(beside(counting, 0, "for (")).extracting(text -> text.replaceFirst(";.*", ""))
+                .containsExactly("i 0", "i 1", "i 2");
+    }
+
+    @Test
     void aResultIsNotShownUnderAnotherCallOfTheSameMethod() {
         assertThat(beside(page, 2, "int fee")).containsExactly("total 0; fee 2");
     }

@@ -120,7 +120,7 @@ final class Inspector {
             return Optional.of(((StringReference) text).value()).filter(found -> !found.isEmpty());
         } catch (InvalidTypeException | ClassNotLoadedException | IncompatibleThreadStateException
                 | InvocationException failure) {
-            throw new IllegalStateException("ValueText cannot describe a " + argument.type().name(), failure);
+            throw new IllegalStateException("ReadisValues cannot describe a " + argument.type().name(), failure);
         } finally {
             enabled.forEach(EventRequest::enable);
         }

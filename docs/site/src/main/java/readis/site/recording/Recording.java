@@ -16,6 +16,8 @@ public record Recording(List<Step> steps, Optional<String> problem) {
     public record Step(int moment, Lines lines, boolean isEntry, String node, List<Value> values) {
     }
 
+    /// One value beside a statement.
+    ///
     /// @param label a variable or a call as the source spells it, or `returns` or `throws`
     /// @param text such as `3`, or `3 → 4` for a variable that the statement changed
     public record Value(String label, String text) {

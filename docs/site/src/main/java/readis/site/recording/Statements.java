@@ -165,6 +165,9 @@ final class Statements {
         @Override
         public Void visitAssignment(AssignmentTree assignment, Boolean isInLambda) {
             scanOperands(assignment.getExpression(), isInLambda);
+            // After `entry = entry.next`, `entry.next` means another object's field, which would look like a change.
+            byFirstLine.get(current).expressions()
+                    .removeIf(found -> !found.isCall() && found.text().startsWith(assignment.getVariable() + "."));
             return scan(assignment.getVariable(), isInLambda);
         }
 

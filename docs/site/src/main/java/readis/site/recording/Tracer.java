@@ -106,10 +106,25 @@ final class Tracer {
             if (example.moments().stream().anyMatch(lines -> isIn(lines, location)) && !location.method().isSynthetic()) {
                 breakpoint(location).enable();
             } else if (example.methods().stream().anyMatch(lines -> isIn(lines, location))) {
-                pathBreakpoints.add(breakpoint(location));
-                pathBreakpoints.getLast().setEnabled(isInMoment);
+                addPathBreakpoint(location);
+                restOfLine(location).ifPresent(this::addPathBreakpoint);
             }
         }
+    }
+
+    private void addPathBreakpoint(Location location) {
+        pathBreakpoints.add(breakpoint(location));
+        pathBreakpoints.getLast().setEnabled(isInMoment);
+    }
+
+    /// Where a line's own statement begins, if the line begins with the [end of a block][#endsBlock].
+    private Optional<Location> restOfLine(Location start) {
+        if (!endsBlock(start) || text(start).equals("}")) {
+            return Optional.empty();
+        }
+        Opcode first = beginsWith(start, Opcode.GOTO) ? Opcode.GOTO : Opcode.IINC;
+        return Optional.ofNullable(start.method().locationOfCodeIndex(start.codeIndex() + first.sizeIfFixed()))
+                .filter(rest -> rest.lineNumber() == start.lineNumber() && !linesOf(start.declaringType()).contains(rest));
     }
 
     /// javac's own classes, such as the table of a `switch`, have lines but are not in the source.
@@ -140,10 +155,19 @@ final class Tracer {
     }
 
     /// The jump at the end of a block has the line of its brace. In `} else if (...) {`, that condition does not run.
+    /// The increment of a `for` counts as the end of its block too, so that its header shows the value that it compares.
     private boolean endsBlock(Location location) {
-        String line = source(location).strippedLine(location.lineNumber());
-        return line.equals("}") || line.startsWith("}")
-                && Byte.toUnsignedInt(location.method().bytecodes()[(int) location.codeIndex()]) == Opcode.GOTO.bytecode();
+        String line = text(location);
+        return line.equals("}") || line.startsWith("}") && beginsWith(location, Opcode.GOTO)
+                || line.startsWith("for (") && beginsWith(location, Opcode.IINC);
+    }
+
+    private String text(Location location) {
+        return source(location).strippedLine(location.lineNumber());
+    }
+
+    private static boolean beginsWith(Location location, Opcode opcode) {
+        return Byte.toUnsignedInt(location.method().bytecodes()[(int) location.codeIndex()]) == opcode.bytecode();
     }
 
     /// A moment ends at its closing brace. Its own statements are steps without values.

@@ -5,5 +5,5 @@
 /// `Statements` finds the variables and calls in each statement. A `Tracer` stops the example at these statements and
 /// keeps an `Invocation` for each running method, which reads values through an `Inspector`.
 ///
-/// **In the example's JVM.** `ExampleMain` runs the test, and `ValueText` describes its objects.
+/// **In the example's JVM.** `ExampleMain` runs the test, and `ValueText` describes its objects, with `ReadisValues`.
 package readis.site.recording;
