@@ -87,6 +87,13 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- The recorded examples load storage's fixtures as services, so javac does not find them from the source. -->
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>storage-fixtures</artifactId>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

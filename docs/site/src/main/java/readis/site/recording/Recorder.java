@@ -50,7 +50,8 @@ public final class Recorder implements AutoCloseable {
                 sourceFolders.stream().map(root::resolve).map(Path::toString).collect(joining(File.pathSeparator));
         List<String> arguments = new ArrayList<>(List.of("-g", "-proc:none", "-nowarn", "-encoding", "UTF-8",
                 "-Xprefer:source", "-sourcepath", sourcePath, "-d", classes.toString()));
-        examples.forEach(example -> arguments.add(root.resolve(example.file()).toString()));
+        examples.stream().flatMap(Example::all).map(lines -> root.resolve(lines.file()).toString()).distinct()
+                .forEach(arguments::add);
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int status = ToolProvider.getSystemJavaCompiler().run(null, null, errors, arguments.toArray(String[]::new));
         return errors.toString().replace(root + File.separator, "").lines().findFirst().filter(_ -> status != 0);
@@ -100,7 +101,7 @@ public final class Recorder implements AutoCloseable {
 
     private Map<String, Statements> sources(Example example) throws IOException {
         Map<String, Statements> sources = new HashMap<>();
-        for (Lines method : Stream.concat(example.moments().stream(), example.methods().stream()).toList()) {
+        for (Lines method : example.all().toList()) {
             if (!sources.containsKey(method.className())) {
                 sources.put(method.className(), new Statements(root, method.file()));
             }
