@@ -92,7 +92,8 @@ public final class Recorder implements AutoCloseable {
     private Process start(Example example, String port) throws IOException {
         ProcessBuilder jvm = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-agentlib:jdwp=transport=dt_socket,address=127.0.0.1:" + port, "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC", "-cp", classes + File.pathSeparator + System.getProperty("java.class.path"),
+                "-XX:+UseSerialGC", "-Dreadis.seed=1",
+                "-cp", classes + File.pathSeparator + System.getProperty("java.class.path"),
                 ExampleMain.class.getName(), example.className(), outcome(example).toString());
         // Options meant for other programs could conflict with these.
         jvm.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
