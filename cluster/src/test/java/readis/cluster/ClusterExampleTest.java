@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /// The masters `a`, `b` and `c` have the config epochs 1, 2 and 3, and `d` and `e` are replicas of `a`. To keep the run
 /// short, each master owns one slot: `a` has 2326, the slot of the key `ann`, and `b` has 8955, that of `bob`. The node
-/// timeout is 2000 ms. A message arrives only when the test delivers it. Then `a` stalls, and a replica replaces it.
+/// timeout is 2000 ms, and `cluster-require-full-coverage` is off. A message arrives only when the test delivers it.
+/// Then `a` stalls, and a replica replaces it.
 class ClusterExampleTest {
 
     private static final Topology TOPOLOGY = Topology.of("a master - 1 2326", "b master - 2 8955", "c master - 3 11879",

@@ -68,7 +68,7 @@ class PubSubExampleTest {
 
     /// **A cached key is invalidated.** Notifications are off again. Ann has switched to RESP3 and sent CLIENT TRACKING ON,
     /// so the server records her read. The first change sends her an invalidation and drops the record, so the second
-    /// sends nothing: with no record left, `Tracking` is not even called.
+    /// sends nothing: no listener needs its event, so none is raised.
     private void aCachedKeyIsInvalidated() {
         assertThat(server.ask(ANN, "GET price")).isEqualTo(Reply.bulk("4"));
         server.ask(SHOP, "SET price 5");
