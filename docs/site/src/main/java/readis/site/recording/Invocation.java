@@ -77,7 +77,7 @@ final class Invocation {
         endStatement();
         result.ifPresent(text -> {
             values.removeIf(value -> isLong(text) && value.text().equals(text));
-            values.add(new Value("returns", text));
+            values.add(new Value(isLambda ? "the lambda returns" : "returns", text));
         });
     }
 

@@ -18,7 +18,7 @@ public record Recording(List<Step> steps, Optional<String> problem) {
 
     /// One value beside a statement.
     ///
-    /// @param label a variable or a call as the source spells it, or `returns` or `throws`
+    /// @param label a variable or a call as the source spells it, or words such as `returns` and `throws`
     /// @param text such as `3`, or `3 → 4` for a variable that the statement changed
     public record Value(String label, String text) {
     }

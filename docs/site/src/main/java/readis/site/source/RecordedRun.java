@@ -25,7 +25,7 @@ record RecordedRun(Story story, Recording recording) {
     private static final String LEGEND = """
             <p class="legend">Below, the statements that ran in this moment are marked. Beside each are its position in the
             run (#) and its values: a variable as the statement began, <code>→</code> its new value if it changed, and the
-            results of calls.</p>
+            results of calls, except those into the JDK.</p>
             """;
 
     /// @param number from 1 within its moment
@@ -88,10 +88,10 @@ record RecordedRun(Story story, Recording recording) {
                 calls.isEmpty() ? "nothing" : calls);
     }
 
-    /// With its class, if the path has another method of that name.
+    /// With its class and parameters, if the path has another method of that name.
     private String shortName(Member method) {
         long namesakes = story.methods().stream().filter(other -> other.isCalled(method.simpleName())).count();
-        return namesakes > 1 ? method.name() : method.simpleName();
+        return namesakes > 1 ? method.name() + method.parameters() : method.simpleName();
     }
 
     /// The bar that stays in view below the listings. It needs JavaScript, which reveals it.
