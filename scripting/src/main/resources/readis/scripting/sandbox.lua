@@ -323,10 +323,13 @@ local redis = {
 }
 
 -- Valkey's constants, with the name and version that HELLO reports. Valkey's versions continue from Redis 7.2.
-redis.SERVER_NAME, redis.VALKEY_VERSION, redis.VALKEY_VERSION_NUM = "redis", version, redis.REDIS_VERSION_NUM
+-- They are inherited, so that `pairs(redis)` lists what it does in Redis.
+local valkey = {SERVER_NAME = "redis", VALKEY_VERSION = version, VALKEY_VERSION_NUM = redis.REDIS_VERSION_NUM}
+setmetatable(redis, {__index = valkey})
 
 -- All that a library sees of the table `redis` while it is loaded.
 local redis_of_libraries = copy(redis)
+for name, value in next, valkey do redis_of_libraries[name] = value end
 
 redis.REPL_NONE, redis.REPL_AOF, redis.REPL_SLAVE, redis.REPL_REPLICA, redis.REPL_ALL = 0, 1, 2, 2, 3
 function redis.replicate_commands() return true end
