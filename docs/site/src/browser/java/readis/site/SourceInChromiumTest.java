@@ -118,6 +118,8 @@ class SourceInChromiumTest {
         page.locator("#unfold").check();
         press("ArrowLeft", 1);
         assertThat(page.locator(".running")).containsText("return price / 10");
+        // axe takes a button that has scrolled partly under a sticky bar for one that is too small.
+        page.evaluate("scrollTo(0, 0)");
         Wcag.check(page);
     }
 
