@@ -139,9 +139,16 @@ class BookTest {
             assertThat(path.select(".step:has(pre)")).hasSameSizeAs(
                     PAGES.get(readme).selectFirst("#the-core-idea-in-30-minutes ~ table").select("tbody tr"));
             assertThat(path.select(".broken")).isEmpty();
+            assertThat(path.select("#laws ~ * a").eachAttr("href")).anyMatch(link -> link.matches(".*#[A-Z]{3}-\\d+"));
             assertThat(path.select("main > p > a").eachAttr("href")).anyMatch(link -> link.matches("\\.\\./\\d\\d-.*"));
             assertThat(path.select("[id]").eachAttr("id")).doesNotHaveDuplicates();
         });
+    }
+
+    @Test
+    void aChainsCallOfItsGatesLinksToTheirInterface() {
+        assertThat(PAGES.get(Path.of("server/core-idea.html")).select("[id^=GateChain.check] a").eachAttr("href"))
+                .anyMatch(link -> link.contains("/Gate.java.html#Gate.check"));
     }
 
     @Test

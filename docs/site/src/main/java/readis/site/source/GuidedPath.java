@@ -79,10 +79,9 @@ final class GuidedPath {
         return heading(readme, "In one picture").stream().flatMap(GuidedPath::blocksAfter).toList();
     }
 
-    /// The first table of laws.
-    Optional<Node> centralLaws() {
-        return heading(readme, "The laws").stream().flatMap(GuidedPath::blocksAfter).filter(TableBlock.class::isInstance)
-                .findFirst();
+    /// The start of the README's section on laws: a table of the central ones, or a reference to another module's.
+    List<Node> laws() {
+        return heading(readme, "The laws").stream().flatMap(GuidedPath::blocksAfter).toList();
     }
 
     List<Step> steps() {

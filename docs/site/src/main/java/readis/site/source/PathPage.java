@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.node.Code;
 import org.commonmark.node.Node;
 import readis.site.Address;
@@ -37,11 +38,14 @@ final class PathPage {
         hrefs = new Hrefs(path.address(), anchors());
     }
 
-    /// A call through an interface also stays on the page, if the path shows one of its implementations.
+    /// A call through an interface also stays on the page, if the path shows one of its implementations. One that
+    /// makes this call itself, such as a chain of gates, does not count: it delegates to the others.
     private Map<Member, String> anchors() {
         Map<Member, String> anchors = new HashMap<>();
         for (Member method : path.members()) {
+            List<Member> called = code.index().references(method).stream().map(Reference::target).toList();
             code.index().implementedBy(method).stream().filter(declared -> declared.isCalled(method.simpleName()))
+                    .filter(declared -> !called.contains(declared))
                     .forEach(declared -> anchors.putIfAbsent(declared, method.anchor()));
             anchors.put(method, method.anchor());
         }
@@ -130,11 +134,12 @@ final class PathPage {
 
     private String laws() {
         String readme = Hrefs.link(hrefs.to(path.readme().address()), "README");
-        return path.centralLaws().map(table -> """
-                <h2 id="laws">The central laws</h2>
-                %s<p>The module's %s has their assumptions, the other laws, and the command that runs its tests.</p>
-                """.formatted(Markdown.html(table), readme))
-                .orElse("<p>The module's %s has the command that runs its tests.</p>\n".formatted(readme));
+        List<Node> laws = path.laws();
+        Optional<Node> table = laws.stream().filter(TableBlock.class::isInstance).findFirst();
+        String heading = laws.isEmpty() ? "" : "<h2 id=\"laws\">The central laws</h2>\n";
+        return heading + html(table.map(List::of).orElse(laws))
+                + "<p>The module's %s has %sthe command that runs its tests.</p>\n"
+                        .formatted(readme, table.isPresent() ? "their assumptions, the other laws, and " : "");
     }
 
     private String linkTo(GuidedPath next) {
