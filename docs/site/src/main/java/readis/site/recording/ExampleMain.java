@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 final class ExampleMain {
 
     private static ValueText values;
+    /// The debugger holds a result only weakly, so this keeps it from being collected before it is read.
+    private static String lastResult;
 
     private ExampleMain() {
     }
@@ -51,14 +53,19 @@ final class ExampleMain {
     }
 
     static String describe(Object value) {
-        return values.of(value);
+        return keep(values.of(value));
     }
 
     static String describeNumber(long number) {
-        return values.of(number);
+        return keep(values.of(number));
     }
 
     static String name(Object value) {
-        return values.nameOf(value).orElse("");
+        return keep(values.nameOf(value).orElse(""));
+    }
+
+    private static String keep(String result) {
+        lastResult = result;
+        return lastResult;
     }
 }

@@ -37,6 +37,8 @@ final class Inspector {
     Inspector(ThreadReference thread, List<EventRequest> interfering) {
         this.thread = thread;
         this.interfering = interfering;
+        // From now on, JDI keeps its own list of classes. Otherwise each call makes the example's JVM search them twice.
+        thread.virtualMachine().allClasses();
     }
 
     /// The innermost first. They are valid until the next value is described.

@@ -36,6 +36,8 @@ final class Tracer {
     /// Ends the recording of an endless loop.
     static final int MOST_STEPS = 1500;
     private static final List<String> LIBRARIES = List.of("java.*", "jdk.*", "sun.*", "org.*");
+    /// Suspending the whole JVM is slower: each time, it pins all objects and classes known to the debugger.
+    private static final int SUSPEND_POLICY = EventRequest.SUSPEND_EVENT_THREAD;
 
     private final Example example;
     private final Map<String, Statements> sources;
@@ -64,6 +66,7 @@ final class Tracer {
         ExceptionRequest exceptions = requests.createExceptionRequest(null, true, true);
         exceptions.addThreadFilter(thread);
         exits = List.of(returns, exceptions);
+        exits.forEach(request -> request.setSuspendPolicy(SUSPEND_POLICY));
         inspector = new Inspector(thread, exits);
         for (String name : sources.keySet()) {
             awaitClasses(name);
@@ -139,6 +142,7 @@ final class Tracer {
     private BreakpointRequest breakpoint(Location location) {
         BreakpointRequest request = requests.createBreakpointRequest(location);
         request.addThreadFilter(thread);
+        request.setSuspendPolicy(SUSPEND_POLICY);
         return request;
     }
 
