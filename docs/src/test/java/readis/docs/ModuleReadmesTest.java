@@ -59,7 +59,7 @@ class ModuleReadmesTest {
                 .write(README, "# Wire\n## " + ReadmeRules.PATH_HEADING
                         + "\n| [Wire](Wire.java) | `send`, `receive`, `end` | . |\n");
         assertThat(new ReadmeRules(small.repository()).readingPath(folder.resolve("wire"))).containsExactly(
-                "the path has 1 files, not three to five", "Wire.send solves 01a: link it above the table",
+                "the path has 1 files, not three to six", "Wire.send solves 01a: link it above the table",
                 "there is no Wire.receive", "the path has 202 lines, more than " + ReadmeRules.MOST_LINES);
     }
 

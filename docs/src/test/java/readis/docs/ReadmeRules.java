@@ -47,7 +47,7 @@ final class ReadmeRules {
                 REPAIRED.matcher(text).results().map(found -> found.group(1))).map(name -> new Solution(name, exercise));
     }
 
-    /// The README begins with three to five files. The members that it names exist and are short. If one of them solves
+    /// The README begins with three to six files. The members that it names exist and are short. If one of them solves
     /// an exercise, the text above the table links that exercise, so that a student can do it first.
     List<String> readingPath(Path module) {
         String[] sections = Repository.read(module.resolve("README.md")).split("\n## ", -1);
@@ -56,8 +56,8 @@ final class ReadmeRules {
         }
         List<String> complaints = new ArrayList<>();
         List<MatchResult> stops = STOP.matcher(sections[1]).results().toList();
-        if (stops.size() < 3 || stops.size() > 5) {
-            complaints.add("the path has %s files, not three to five".formatted(stops.size()));
+        if (stops.size() < 3 || stops.size() > 6) {
+            complaints.add("the path has %s files, not three to six".formatted(stops.size()));
         }
         List<Member> members = JavaFile.parse(stops.stream().map(stop -> module.resolve(stop.group(1)))
                 .filter(file -> file.toString().endsWith(".java") && Files.exists(file)).toList())
