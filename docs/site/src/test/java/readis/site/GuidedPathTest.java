@@ -92,6 +92,14 @@ class GuidedPathTest {
     }
 
     @Test
+    @Tag("slow")
+    void aLambdasResultIsNotShownAsItsMethods(@TempDir Path folder) throws IOException {
+        Document path = afterEdit(folder, "return price / 10;",
+                "return List.of(price).stream().mapToInt(net -> net / 2).sum() / 5;");
+        assertThat(beside(path, 2, "return List")).containsExactly("price 20; returns 2", "net 20; the lambda returns 10");
+    }
+
+    @Test
     void aResultIsNotShownUnderAnotherCallOfTheSameMethod() {
         assertThat(beside(page, 2, "int fee")).containsExactly("total 0; fee 2");
     }
