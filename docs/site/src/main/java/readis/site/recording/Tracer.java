@@ -37,6 +37,7 @@ final class Tracer {
     static final int MOST_STEPS = 1500;
     private static final List<String> LIBRARIES = List.of("java.*", "jdk.*", "sun.*", "org.*");
     /// Suspending the whole JVM is slower: each time, it pins all objects and classes known to the debugger.
+    /// Other threads keep running, so they must not change the values that are shown.
     private static final int SUSPEND_POLICY = EventRequest.SUSPEND_EVENT_THREAD;
 
     private final Example example;
@@ -77,6 +78,7 @@ final class Tracer {
     private void awaitClasses(String pattern) {
         ClassPrepareRequest request = requests.createClassPrepareRequest();
         request.addClassFilter(pattern);
+        request.setSuspendPolicy(SUSPEND_POLICY);
         request.enable();
     }
 
