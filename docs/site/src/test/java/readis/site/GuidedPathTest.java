@@ -63,6 +63,7 @@ class GuidedPathTest {
     void withoutScriptsTheFirstMomentShowsOnlyTheLinesThatRan() {
         assertThat(page.select("[data-moment]:not([hidden])").eachAttr("data-moment")).containsOnly("0");
         assertThat(page.select("#step-1-add .ran").eachAttr("data-line")).containsExactly("16", "17", "18", "19", "20");
+        assertThat(page.select("#step-1-add [data-moment=0] samp")).isNotEmpty().allMatch(step -> step.hasClass("summary"));
     }
 
     @Test
@@ -95,8 +96,21 @@ class GuidedPathTest {
     @Tag("slow")
     void aLambdasResultIsNotShownAsItsMethods(@TempDir Path folder) throws IOException {
         Document path = afterEdit(folder, "return price / 10;",
-                "return List.of(price).stream().mapToInt(net -> net / 2).sum() / 5;");
-        assertThat(beside(path, 2, "return List")).containsExactly("price 20; returns 2", "net 20; the lambda returns 10");
+                "return java.util.List.of(price).stream().mapToInt(net -> net / 2).sum() / 5;");
+        assertThat(beside(path, 2, "return java")).containsExactly("price 20; returns 2", "net 20; the lambda returns 10");
+    }
+
+    @Test
+    @Tag("slow")
+    void aVariablesFieldIsShownUnlessTheVariableIsAssigned(@TempDir Path folder) throws IOException {
+        Document path = afterEdit(folder, "int tax(int price) {", """
+                Till next;
+                int tax(int price) {
+                    Till till = this;
+                    till.unused = price;
+                    till = till.next;""");
+        assertThat(beside(path, 2, "till.unused")).containsExactly("price 20; till.unused 0 → 20");
+        assertThat(beside(path, 2, "till =")).containsExactly("till right → null");
     }
 
     @Test
@@ -122,7 +136,11 @@ class GuidedPathTest {
                         unused = price;
                     }
                 } catch (IllegalStateException expected) {
-                    return price / 10;
+                    try {
+                        return 1 + tax(0);
+                    } catch (IllegalStateException withoutFinally) {
+                        return price / 10;
+                    }
                 }""");
         assertThat(beside(path, 2, "return tax(0)")).containsExactly("throws IllegalStateException");
         assertThat(beside(path, 2, "unused =")).containsExactly("price 20; unused 0 → 20");
