@@ -46,6 +46,7 @@ public final class Examiner {
     private final Overheard log = new Overheard();
     private final StudentOutput printed = new StudentOutput();
     private List<String> loadedFrom = List.of();
+    private int loadedForTries;
     private URLClassLoader loader;
 
     private Examiner(List<Path> house, PrintStream teller) {
@@ -115,12 +116,14 @@ public final class Examiner {
         System.setProperty(FewTries.FACTOR, String.valueOf(order.thoroughness().factor()));
         System.setProperty(Trial.CLASSES_PROPERTY, String.join(File.pathSeparator, order.classes()));
         System.setProperty(Trial.TYPES_PROPERTY, String.join(",", order.studentTypes()));
-        // A trial that is repeated must not see the static fields of its last run.
-        if (!wanted.equals(loadedFrom) || !order.only().isEmpty()) {
+        // A trial that is repeated must not see the static fields of its last run. Nor must a retry with more tries: the
+        // judge of a lab keeps its verdicts there.
+        if (!wanted.equals(loadedFrom) || !order.only().isEmpty() || order.thoroughness().tries() != loadedForTries) {
             if (loader != null) {
                 loader.close();
             }
             loadedFrom = wanted;
+            loadedForTries = order.thoroughness().tries();
             loader = new SubmissionLoader(wanted.stream().map(Path::of).toList(), reference);
             printed.captureFrom(Stream.of(loader.getURLs()).map(URL::toString).toList());
         }

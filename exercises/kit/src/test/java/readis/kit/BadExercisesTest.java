@@ -71,6 +71,24 @@ class BadExercisesTest {
                 .startsWith("mutant right does not lose task 2");
     }
 
+    /// Like the judge of a lab, this test reads the limit on tries when its class is loaded.
+    @Test
+    void aMutantThatOnlyAllTriesCatchPassesTheRetry() {
+        toy.write("mutants/rare.md", MUTANT.formatted("2", "return 3;"));
+        toy.write("src/test/java/toy/CounterTest.java", """
+                package toy;
+                import org.junit.jupiter.api.Test;
+                import readis.kit.Task;
+                class CounterTest {
+                    static final boolean HAS_ALL_TRIES = Integer.getInteger("%s") == 0;
+                    @Test @Task(1) void one() { }
+                    @Test @Task(2) void two() { if (HAS_ALL_TRIES && Counter.two() != 2) throw new AssertionError(); }
+                    @Test @Task(3) void three() { }
+                }
+                """.formatted(FewTries.TRIES));
+        assertThat(complaints(gates -> gates.mutant(gates.mutants().getFirst()))).isEmpty();
+    }
+
     @Test
     void aMutantThatLosesMoreThanItSays() {
         toy.write("mutants/wrong.md", MUTANT.formatted("", "return 3;"));
