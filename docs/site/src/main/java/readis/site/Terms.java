@@ -56,9 +56,8 @@ public final class Terms {
     public List<Term> of(Path file, String source) {
         List<Term> terms = new ArrayList<>();
         Path own = packagePath(file);
-        List<String> imports = source.lines().filter(line -> line.startsWith("import ")).toList();
         for (Name name : names) {
-            if (name.declaration().map(declaration -> isVisible(declaration, own, imports)).orElse(true)) {
+            if (name.declaration().map(declaration -> isVisible(declaration, own, source)).orElse(true)) {
                 terms.add(name.term());
             }
         }
@@ -93,8 +92,8 @@ public final class Terms {
     }
 
     /// Several packages have a `Stage` or a `Selection`. A file sees the one of its own package, or the one it imports.
-    private static boolean isVisible(Path declaration, Path file, List<String> imports) {
-        return declaration.resolveSibling(file.getFileName()).equals(file) || imports.contains(
+    private static boolean isVisible(Path declaration, Path file, String source) {
+        return declaration.resolveSibling(file.getFileName()).equals(file) || source.contains(
                 "import " + declaration.toString().replace(".java", ";").replace(File.separatorChar, '.'));
     }
 
