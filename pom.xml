@@ -544,7 +544,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Runs testing/summary inside Maven: it counts the tests, checks -Dtest, and prints the first failure. -->
+    <!-- Runs testing/summary inside Maven: it counts the tests, checks -Dtest, and reports the failures. -->
     <profile>
       <id>failure-summary</id>
       <activation>

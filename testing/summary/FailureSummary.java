@@ -5,8 +5,9 @@ import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 
-/// Ends Maven's output with the number of tests and the first failure, which would otherwise be far above the end.
+/// Ends Maven's output with the number of tests and the [FailureDigest]. A failure would otherwise be far above the end.
 ///
 /// The root `pom.xml` runs this class inside Maven's JVM before any test, so this folder must compile for old JDKs. The
 /// reports come from `readis.failures.FailureRecorder`, in the JVMs of the tests. The verdict does not depend on them.
@@ -14,8 +15,7 @@ import java.util.List;
 /// The exec plugin closes the class loader when [#run] returns, so every class of this folder must be loaded by then.
 public final class FailureSummary implements Runnable {
 
-    private static final int MAX_NAMES = 5;
-
+    private final FailureDigest digest = new FailureDigest();
     private final MavenBuild build;
     private final File folder;
 
@@ -49,22 +49,16 @@ public final class FailureSummary implements Runnable {
         }
     }
 
-    /// Prints the first failure in full, and last.
     private void print(TestCounts counts) {
-        List<File> reports = files(".txt");
+        List<String> reports = files(".txt").stream().map(FailureSummary::read).collect(Collectors.toList());
         files(".note").forEach(note -> System.out.println(read(note)));
         // After a compiler error or a crashed JVM, "Failures: 0" would read as a success.
         boolean hasFailedOutsideTests = build.hasFailed() && reports.isEmpty();
         if (!counts.isEmpty() && !hasFailedOutsideTests) {
             System.out.println(counts.totals());
         }
-        if (reports.size() > 1) {
-            System.out.printf("%n%s more failed; their reports are in %s:%n", reports.size() - 1, folder);
-            reports.stream().skip(1).limit(MAX_NAMES).flatMap(report -> read(report).lines().limit(1))
-                    .forEach(title -> System.out.println("    " + title));
-        }
         if (!reports.isEmpty()) {
-            System.out.printf("%n%s", read(reports.get(0)));
+            System.out.printf("%n%s", digest.apply(reports));
         }
         System.out.flush();
     }

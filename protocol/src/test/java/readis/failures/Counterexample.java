@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import net.jqwik.api.state.ActionChain;
 import org.junit.platform.commons.support.ModifierSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
+import readis.protocol.Bytes;
+import readis.protocol.command.Spelling;
 
 /// The shrunk input of a failed property: a transcript, or each parameter with its name. It is attached to the property's
 /// error as a suppressed exception, so that IDEs and test reports show it too.
@@ -72,8 +74,11 @@ final class Counterexample extends Exception {
         return '"' + text.replace("\\", "\\\\").replace("\r", "\\r").replace("\n", "\\n") + '"';
     }
 
-    /// Unlike `toString`, shows the elements of an array, and no identity hash code.
+    /// Unlike `toString`, shows bytes as redis-cli does, the elements of an array, and no identity hash code.
     private static String text(Object value) {
+        if (value instanceof byte[] bytes) {
+            return Spelling.escaped(Bytes.owning(bytes));
+        }
         String inBrackets = Arrays.deepToString(new Object[] {value});
         String text = inBrackets.substring(1, inBrackets.length() - 1);
         if (value != null && text.equals(Objects.toIdentityString(value))) {

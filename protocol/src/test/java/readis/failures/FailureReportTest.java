@@ -87,8 +87,8 @@ class FailureReportTest {
     }
 
     @Test
-    void anArrayShowsItsElements() {
-        assertThat(reportOf("bytes")).contains("The smallest failing input:\n    bytes = [0]\n    number = 0\n");
+    void bytesAreShownAsAnEscapedString() {
+        assertThat(reportOf("bytes")).contains("The smallest failing input:\n    bytes = \"\\x00\"\n    number = 0\n");
     }
 
     @Test
