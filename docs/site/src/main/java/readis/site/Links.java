@@ -49,7 +49,8 @@ final class Links {
         });
     }
 
-    /// A link whose text names a member of a source file leads to that member.
+    /// A link whose text names a member of a source file leads to that member. A link to a README's reading path leads
+    /// to that path's own page.
     private String turned(BookPage page, String target, String text) {
         if (target.matches("[a-z]+:.*")) {
             return target;
@@ -61,6 +62,10 @@ final class Links {
             return target;
         }
         Optional<String> anchor = parts.length == 2 ? Optional.of(parts[1]) : source.anchor(file, text);
+        Optional<Path> guidedPath = anchor.flatMap(section -> source.guidedPath(file, section));
+        if (guidedPath.isPresent()) {
+            return Address.link(page.address(), guidedPath.get());
+        }
         return Address.link(page.address(), address(file)) + anchor.map("#"::concat).orElse("");
     }
 

@@ -146,6 +146,21 @@ class BookTest {
     }
 
     @Test
+    void theFrontPageAndAChapterLinkEveryPath() {
+        List<String> paths = PAGES.keySet().stream().filter(page -> page.endsWith("core-idea.html"))
+                .map(page -> Address.link(Path.of("index.html"), page)).toList();
+        assertThat(PAGES.get(Path.of("index.html")).select("main a").eachAttr("href")).containsAll(paths);
+        assertThat(PAGES.keySet()).filteredOn(page -> page.toString().matches("\\d\\d-.*"))
+                .flatMap(chapter -> PAGES.get(chapter).select("main a").eachAttr("href")).containsAll(paths);
+    }
+
+    @Test
+    void scriptingAndTheClientHaveASampleToFollow() {
+        assertThat(List.of("scripting", "client-cli")).allSatisfy(module ->
+                assertThat(PAGES.get(Path.of(module, "core-idea.html")).select("#sample ~ ol > li")).isNotEmpty());
+    }
+
+    @Test
     void aChainsCallOfItsGatesLinksToTheirInterface() {
         assertThat(PAGES.get(Path.of("server/core-idea.html")).select("[id^=GateChain.check] a").eachAttr("href"))
                 .anyMatch(link -> link.contains("/Gate.java.html#Gate.check"));
@@ -154,7 +169,7 @@ class BookTest {
     @Test
     void theCoreModulesHaveAnExampleWhoseMomentsRunOnThePath() {
         List<String> modules = List.of("protocol", "storage", "expiration", "transactions", "pubsub", "persistence",
-                "replication", "cluster");
+                "replication", "cluster", "server");
         assertThat(modules).allSatisfy(module -> assertThat(PAGES.get(Path.of(module, "core-idea.html")).select(".moment"))
                 .hasSizeBetween(3, 6).allMatch(moment -> !moment.select(".in-source a").isEmpty()));
     }

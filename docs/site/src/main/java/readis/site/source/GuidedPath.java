@@ -23,6 +23,8 @@ import readis.site.Tables;
 final class GuidedPath {
 
     static final String HEADING = "The core idea in 30 minutes";
+    static final String ANCHOR = "the-core-idea-in-30-minutes";
+    static final String SAMPLE_HEADING = "A sample to follow";
 
     record Step(Path file, List<Code> names, TableCell note) {
 
@@ -77,6 +79,11 @@ final class GuidedPath {
 
     List<Node> picture() {
         return heading(readme, "In one picture").stream().flatMap(GuidedPath::blocksAfter).toList();
+    }
+
+    /// What a path without a recorded example offers instead.
+    List<Node> sample() {
+        return heading(readme, SAMPLE_HEADING).stream().flatMap(GuidedPath::blocksAfter).toList();
     }
 
     /// The start of the README's section on laws: a table of the central ones, or a reference to another module's.

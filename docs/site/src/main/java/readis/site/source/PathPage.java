@@ -64,7 +64,7 @@ final class PathPage {
     }
 
     String html(Optional<GuidedPath> next) {
-        return html(path.introduction()) + html(path.picture()) + warning()
+        return html(path.introduction()) + html(path.picture()) + warning() + sample()
                 + run.map(shown -> shown.section(code, hrefs)).orElse("")
                 + path.steps().stream().map(this::section).collect(joining())
                 + run.map(RecordedRun::controls).orElse("") + laws() + next.map(this::linkTo).orElse("");
@@ -72,6 +72,11 @@ final class PathPage {
 
     private static String html(List<Node> blocks) {
         return blocks.stream().map(Markdown::html).collect(joining());
+    }
+
+    private String sample() {
+        return path.sample().isEmpty() ? ""
+                : "<h2 id=\"sample\">%s</h2>\n%s".formatted(GuidedPath.SAMPLE_HEADING, html(path.sample()));
     }
 
     private String warning() {

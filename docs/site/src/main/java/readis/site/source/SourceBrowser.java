@@ -98,6 +98,12 @@ public final class SourceBrowser {
         return bookLinks.named(file, text).stream().findFirst().map(Member::anchor);
     }
 
+    /// The address of a guided path's own page, if `anchor` is that of the path's section in the README `file`.
+    public Optional<Path> guidedPath(Path file, String anchor) {
+        return paths.stream().filter(path -> anchor.equals(GuidedPath.ANCHOR) && path.readme().file().equals(file))
+                .findFirst().map(GuidedPath::address);
+    }
+
     /// The files that do not compile, each with its first error.
     public List<String> brokenFiles() {
         return index.errors().entrySet().stream().map(file -> file.getKey() + ", " + file.getValue().getFirst()).toList();
