@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import readis.protocol.Bytes;
-import readis.storage.Place;
+import readis.storage.Database;
 import readis.storage.strings.StringValue;
 
 /// What a parlour holds.
@@ -18,10 +18,10 @@ final class Contents {
         Map<String, Bytes> living = new TreeMap<>();
         for (int database = 0; database < 2; database++) {
             for (String key : List.of("a", "b", "c")) {
-                Place place = new Place(database, Bytes.of(key));
-                if (Presence.of(parlour.keyspace(), place) == Presence.ALIVE) {
-                    parlour.keyspace().databases().get(database).contents().value(place.key()).ifPresent(value ->
-                            living.put(place.database() + ":" + key, ((StringValue) value).bytes()));
+                Database stored = parlour.keyspace().databases().get(database);
+                if (!stored.isDead(Bytes.of(key))) {
+                    stored.contents().value(Bytes.of(key)).ifPresent(value ->
+                            living.put(stored.index() + ":" + key, ((StringValue) value).bytes()));
                 }
             }
         }

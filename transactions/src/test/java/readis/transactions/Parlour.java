@@ -6,19 +6,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandException;
+import readis.protocol.command.CommandFlag;
 import readis.protocol.command.CommandTable;
 import readis.protocol.command.Errors;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
+import readis.storage.Database;
 import readis.storage.Effect;
 import readis.storage.HandClock;
 import readis.storage.Keyspace;
 import readis.storage.Rooms;
 import readis.storage.SipHash;
+import readis.storage.strings.StringFixture;
+import readis.storage.strings.StringValue;
 
 /// Several clients who talk to one keyspace, in whatever order; no server, and a clock turned by hand. It does what the
 /// server's dispatcher does around a command.
@@ -33,10 +39,31 @@ class Parlour {
     private long lastId;
 
     Parlour() {
-        List<Command> rows = new ArrayList<>(Rooms.STORAGE.commands(keyspace, clock));
+        this(Rooms.STORAGE);
+    }
+
+    private Parlour(Rooms commands) {
+        List<Command> rows = new ArrayList<>(commands.commands(keyspace, clock));
+        rows.addAll(stubs());
         rows.addAll(rows());
         table = new CommandTable(rows);
         keyspace.effects().listen(effects::add);
+    }
+
+    /// Without the other data types, whose rows take longer to build than a scenario takes to run.
+    static Parlour withStrings() {
+        return new Parlour((keyspace, clock) -> new StringFixture().rows(keyspace, clock).commands());
+    }
+
+    /// Commands of higher modules, as far as they concern transactions.
+    private List<Command> stubs() {
+        return List.of(Command.named("save").flags(CommandFlag.NO_MULTI).runs((_, _) -> Reply.OK),
+                Command.named("debug").syntax("ERROR text").runs((_, request) -> new Reply.Error(request.word(2))),
+                Command.named("reset").runs((session, _) -> {
+                    transactions.forget(session);
+                    session.select(0);
+                    return Reply.simple("RESET");
+                }));
     }
 
     /// The rows of the room itself.
@@ -69,6 +96,43 @@ class Parlour {
         Optional.ofNullable(sessions.remove(client)).ifPresent(transactions::forget);
     }
 
+    /// Returns the reply, or [Reply#NONE] for a step that is no request.
+    final Reply take(Step step) {
+        switch (step) {
+            case Step.Ask(int client, String line) -> {
+                return ask(client, line);
+            }
+            case Step.Refuse(int client, String line, String error) -> {
+                return refuse(session(client), Request.of(line.split(" ", -1)).name(), error);
+            }
+            case Step.Pass(long milliseconds) -> pass(milliseconds);
+            case Step.Leave(int client) -> leave(client);
+            case Step.Event event -> cause(event, Bytes.of("a"));
+        }
+        return Reply.NONE;
+    }
+
+    private Reply refuse(Session session, Bytes name, String error) {
+        if (error.equals("MOVED")) {
+            transactions.redirected(session, name);
+            return Reply.error(error);
+        }
+        return transactions.refused(session, name, Reply.error(error));
+    }
+
+    private void cause(Step.Event event, Bytes key) {
+        Stream<Database> holders = keyspace.databases().stream().filter(each -> each.contents().value(key).isPresent());
+        switch (event) {
+            case EVICTION -> holders.forEach(database -> database.evict(key));
+            case ACTIVE_EXPIRY -> holders.filter(database -> database.isDead(key)).forEach(database -> database.expire(key));
+            case FULL_SYNC -> {
+                List<Database> loaded = keyspace.spareDatabases();
+                loaded.getFirst().restore(key, StringValue.of(Bytes.of("x")));
+                keyspace.replaceBy(loaded);
+            }
+        }
+    }
+
     final Reply ask(int client, String line) {
         return ask(session(client), Request.of(line.split(" ")));
     }
@@ -80,6 +144,9 @@ class Parlour {
         }
         if (!command.get().accepts(request.size())) {
             return transactions.refused(session, request.name(), Errors.wrongArity(command.get()));
+        }
+        if (transactions.checkAllowed(session, command.get(), request) instanceof Gate.Verdict.Answer(Reply.Error error)) {
+            return transactions.refused(session, request.name(), error);
         }
         return switch (transactions.queue(session, command.get(), request)) {
             case Gate.Verdict.Answer(Reply reply) -> reply;

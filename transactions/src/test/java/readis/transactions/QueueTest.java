@@ -7,15 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandFlag;
 import readis.protocol.command.CommandTable;
-import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
 
 /// The queue of a transaction, as the rest of the server sees it.
@@ -33,15 +30,6 @@ class QueueTest {
         assertThat(queued).containsExactly("set: SET a 1", "get: GET a");
         assertThat(transactions.queued(session)).isEqualTo(2);
         assertThat(transactions.queuedBytes(session)).isEqualTo("SETa1GETa".length());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"exec, false", "discard, false", "multi, false", "watch, false", "quit, false", "reset, false",
-        "unwatch, true", "ping, true"})
-    void onlyCommandsThatControlOrEndTheTransactionRunAtOnce(String name, boolean isQueued) {
-        server.ask(1, "MULTI");
-        assertThat(transactions.queue(session, Command.named(name).runs((_, _) -> Reply.OK), Request.of(name)))
-                .isEqualTo(isQueued ? new Gate.Verdict.Answer(Reply.simple("QUEUED")) : Gate.Verdict.PASS);
     }
 
     @Test

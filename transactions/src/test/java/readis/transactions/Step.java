@@ -1,5 +1,7 @@
 package readis.transactions;
 
+import java.util.List;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -32,6 +34,41 @@ sealed interface Step {
         }
     }
 
+    /// A gate refuses a request with this error.
+    record Refuse(int client, String line, String error) implements Step {
+        @Override
+        public String toString() {
+            return client + "> " + line + "   (refused with " + error + ")";
+        }
+    }
+
+    /// A change that the server makes without a command.
+    enum Event implements Step {
+        EVICTION("the key a is evicted from every database"),
+        ACTIVE_EXPIRY("active expiry deletes the key a wherever it has expired"),
+        FULL_SYNC("a full sync replaces all data by the key a in database 0");
+
+        private final String description;
+
+        Event(String description) {
+            this.description = description;
+        }
+
+        @Override
+        public String toString() {
+            return "-- " + description + " --";
+        }
+    }
+
+    /// The requests of one client.
+    static List<Step> of(int client, String... lines) {
+        return Stream.of(lines).<Step>map(line -> new Ask(client, line)).toList();
+    }
+
+    static List<Step> join(List<List<Step>> parts) {
+        return parts.stream().flatMap(List::stream).toList();
+    }
+
     /// Two or three clients, three keys, two databases, and what concerns transactions said often enough.
     static Arbitrary<Step> steps() {
         return Arbitraries.frequencyOf(
@@ -41,11 +78,11 @@ sealed interface Step {
                 Tuple.of(1, clients().map(Leave::new)));
     }
 
-    /// The same with things that cannot be queued.
-    static Arbitrary<Step> stepsAndMistakes() {
-        return Arbitraries.frequencyOf(Tuple.of(2, steps()),
-                Tuple.of(1, asks(Arbitraries.of("GET", "NOPE x", "GET", "MULTI", "MULTI", "EXEC", "EXEC", "EXEC",
-                        "WATCH a", "EXEC x", "DISCARD"))));
+    /// Requests that cannot be queued: unknown, with the wrong arity, forbidden in MULTI, refused by a gate, or redirected.
+    static Arbitrary<Step> rejections() {
+        return Arbitraries.oneOf(asks(Arbitraries.of("NOPE x", "GET", "WATCH", "MULTI x", "DISCARD x", "EXEC x", "SAVE")),
+                Combinators.combine(clients(), Arbitraries.of("INCR a", "GET a", "DISCARD", "EXEC", "exec"),
+                        Arbitraries.of("OOM", "NOPERM", "READONLY", "BUSY", "LOADING", "MOVED")).as(Refuse::new));
     }
 
     private static Arbitrary<Integer> clients() {
@@ -65,7 +102,7 @@ sealed interface Step {
                 Tuple.of(1, Arbitraries.just("WATCH b a")));
     }
 
-    private static Arbitrary<String> lines() {
+    static Arbitrary<String> lines() {
         return Arbitraries.frequencyOf(
                 Tuple.of(4, about("GET %s")),
                 Tuple.of(4, about("SET %s x")),

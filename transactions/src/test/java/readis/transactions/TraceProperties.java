@@ -22,24 +22,21 @@ class TraceProperties {
     }
 
     private static void leavesNothing(List<Step> steps, List<String> endings) {
-        Parlour parlour = new Parlour();
-        for (Step step : steps) {
-            switch (step) {
-                case Step.Ask(int client, String line) -> parlour.ask(client, line);
-                case Step.Pass(long milliseconds) -> parlour.pass(milliseconds);
-                case Step.Leave(int client) -> parlour.leave(client);
-            }
-        }
+        Parlour parlour = Parlour.withStrings();
+        steps.forEach(parlour::take);
         IntStream.rangeClosed(1, 3).forEach(client -> end(parlour, client, endings.get(client - 1)));
         InfoPage page = new InfoPage();
         page.open("Clients");
         parlour.transactions().report(page);
-        assertThat(page.text("Clients")).as("after %s", steps)
+        assertThat(page.text("Clients")).as("INFO after clients 1 to 3 have sent %s", endings)
                 .contains("watching_clients:0", "total_watched_keys:0");
         for (int client = 1; client <= 3; client++) {
-            assertThat(parlour.transactions().queued(parlour.session(client))).isEqualTo(-1);
-            assertThat(parlour.transactions().queuedBytes(parlour.session(client))).isZero();
-            assertThat(parlour.transactions().isOutdated(parlour.session(client))).isFalse();
+            assertThat(parlour.transactions().queued(parlour.session(client)))
+                    .as("the queue length of client %s, or -1 outside MULTI", client).isEqualTo(-1);
+            assertThat(parlour.transactions().queuedBytes(parlour.session(client)))
+                    .as("the queued bytes of client %s", client).isZero();
+            assertThat(parlour.transactions().isOutdated(parlour.session(client)))
+                    .withFailMessage("client %s is still marked, so its next EXEC would abort", client).isFalse();
         }
     }
 
@@ -58,6 +55,7 @@ class TraceProperties {
 
     @Provide
     static Arbitrary<List<String>> endings() {
-        return Arbitraries.of("MULTI EXEC", "MULTI DISCARD", "DISCARD UNWATCH", "EXEC UNWATCH", "LEAVE").list().ofSize(3);
+        return Arbitraries.of("MULTI EXEC", "MULTI DISCARD", "DISCARD UNWATCH", "EXEC UNWATCH", "RESET", "LEAVE")
+                .list().ofSize(3);
     }
 }

@@ -1,9 +1,7 @@
 package readis.transactions;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -13,77 +11,50 @@ import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
-import readis.protocol.Bytes;
-import readis.protocol.Reply;
 
 /// Laws TRX-1 to TRX-4: whatever two or three clients say, in whatever order, each hears what the model says, and the
 /// keyspace holds what the model holds.
 class TransactionMachineProperties {
 
+    /// [QueueProperties] adds other kinds of commands, and long queues.
     @Property(tries = 400)
     @Law("TRX-1")
-    void whatIsQueuedHappensAtExecAndAlone(@ForAll("conversations") List<Step> steps) {
-        List<Reply> heard = answersLikeTheModel(steps);
-        Statistics.label("EXEC of several").collect(heard.stream().anyMatch(reply ->
-                reply instanceof Reply.Array(var items) && items.size() > 1));
-        Statistics.label("EXEC of several").coverage(seen -> seen.check(true).percentage(share -> share > 10));
+    void whatIsQueuedHappensAtExecAndAlone(@ForAll("conversationsWithoutWatch") List<Step> steps) {
+        coverReply(ModelComparison.compareAll(steps), "executed: .*, .*");
     }
 
-    @Property(tries = 400)
+    @Property(tries = 600)
     @Law("TRX-2")
     void whatCouldNotBeQueuedDoomsTheWhole(@ForAll("conversationsWithMistakes") List<Step> steps) {
-        List<Reply> heard = answersLikeTheModel(steps);
-        Statistics.label("EXECABORT").collect(heard.stream().anyMatch(reply ->
-                reply instanceof Reply.Error(Bytes text) && text.toString().contains("previous errors")));
-        Statistics.label("EXECABORT").coverage(seen -> seen.check(true).percentage(share -> share > 10));
+        List<String> replies = ModelComparison.compareAll(steps);
+        List.of(".*previous errors.", ".*MOVED", ".*inside a transaction", ".*nested", ".*WATCH inside.*", ".*aborted")
+                .forEach(pattern -> coverReply(replies, pattern));
     }
 
     @Property(tries = 400)
     @Law("TRX-3")
     void anErrorUndoesNothingAndStopsNothing(@ForAll("conversationsWithErrors") List<Step> steps) {
-        List<Reply> heard = answersLikeTheModel(steps);
-        Statistics.label("an error inside").collect(heard.stream().anyMatch(reply ->
-                reply instanceof Reply.Array(var items) && items.stream().anyMatch(Reply.Error.class::isInstance)));
-        Statistics.label("an error inside").coverage(seen -> seen.check(true).percentage(share -> share > 10));
+        coverReply(ModelComparison.compareAll(steps), "executed: .*, .error.*, .*");
     }
 
+    /// [WatchProperties] adds the server's own changes, and [WatchedCommandProperties] the commands of all data types.
     @Property
     @Law("TRX-4")
     void execRunsIfAndOnlyIfNothingWatchedHasChanged(@ForAll("conversations") List<Step> steps) {
-        List<Reply> heard = answersLikeTheModel(steps);
-        Statistics.label("EXEC in vain").collect(heard.stream().anyMatch(Reply.NULL_ARRAY::equals));
-        Statistics.label("EXEC in vain").coverage(seen -> seen.check(true).percentage(share -> share > 10));
+        coverReply(ModelComparison.compareExec(steps), ".*aborted");
     }
 
-    /// What was heard, in order.
-    private static List<Reply> answersLikeTheModel(List<Step> steps) {
-        Parlour parlour = new Parlour();
-        TransactionModel model = new TransactionModel();
-        List<Step> said = new ArrayList<>();
-        List<Reply> heard = new ArrayList<>();
-        for (Step step : steps) {
-            said.add(step);
-            switch (step) {
-                case Step.Ask(int client, String line) -> {
-                    heard.add(parlour.ask(client, line));
-                    assertThat(heard.getLast()).as("%s", said).isEqualTo(model.ask(client, line));
-                }
-                case Step.Pass(long milliseconds) -> {
-                    parlour.pass(milliseconds);
-                    model.pass(milliseconds);
-                }
-                case Step.Leave(int client) -> {
-                    parlour.leave(client);
-                    model.leave(client);
-                }
-            }
-            assertThat(Contents.living(parlour)).as("after %s", said).isEqualTo(model.contents());
-        }
-        return heard;
+    private static void coverReply(List<String> replies, String pattern) {
+        boolean occurs = replies.stream().anyMatch(Pattern.compile(pattern).asMatchPredicate());
+        Statistics.label(pattern).collect(occurs).coverage(seen -> seen.check(true).percentage(share -> share > 10));
     }
 
     private static Arbitrary<List<Step>> lists(Arbitrary<Step> steps) {
-        return steps.list().ofMinSize(5).ofMaxSize(60).withSizeDistribution(RandomDistribution.uniform());
+        return steps.list().ofMaxSize(70).withSizeDistribution(RandomDistribution.uniform()).withoutEdgeCases();
+    }
+
+    private static Arbitrary<Step> transactionsOf(Arbitrary<Step> others) {
+        return Arbitraries.frequencyOf(Tuple.of(2, others), Tuple.of(1, Step.asks(Arbitraries.of("MULTI", "EXEC"))));
     }
 
     @Provide
@@ -92,13 +63,25 @@ class TransactionMachineProperties {
     }
 
     @Provide
-    static Arbitrary<List<Step>> conversationsWithErrors() {
-        return lists(Arbitraries.frequencyOf(Tuple.of(2, Step.steps()),
-                Tuple.of(1, Step.asks(Arbitraries.of("SET a x", "INCR a", "MULTI", "EXEC")))));
+    static Arbitrary<List<Step>> conversationsWithoutWatch() {
+        return lists(transactionsOf(Arbitraries.frequencyOf(Tuple.of(8, Step.asks(Step.lines())),
+                Tuple.of(2, Step.asks(Arbitraries.of("UNWATCH", "DISCARD", "RESET", "FLUSHALL", "SELECT 1"))),
+                Tuple.of(1, Arbitraries.of(new Step.Pass(10), new Step.Leave(1))))));
     }
 
+    /// INCR throws its error, and DEBUG ERROR returns it.
+    @Provide
+    static Arbitrary<List<Step>> conversationsWithErrors() {
+        return lists(transactionsOf(Step.asks(Arbitraries.oneOf(Step.lines(), Arbitraries.of("SET a x", "INCR a"),
+                Arbitraries.of("WRONGTYPE", "OOM", "NOPERM", "NOSCRIPT", "READONLY").map(code -> "DEBUG ERROR " + code)))));
+    }
+
+    /// A watched key may change too, in which case EXECABORT takes precedence.
     @Provide
     static Arbitrary<List<Step>> conversationsWithMistakes() {
-        return lists(Step.stepsAndMistakes());
+        return lists(transactionsOf(Arbitraries.frequencyOf(
+                Tuple.of(7, Step.asks(Arbitraries.of("INCR a", "WATCH a"))),
+                Tuple.of(4, Step.rejections()),
+                Tuple.of(1, Step.asks(Arbitraries.of("DISCARD", "RESET"))))));
     }
 }

@@ -4,10 +4,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -15,9 +14,6 @@ import readis.protocol.command.Errors;
 
 /// What several clients should hear, in the plainest way: a diary of all changes in which EXEC reads up.
 final class TransactionModel {
-
-    private record Held(String value, long deadline) {
-    }
 
     /// A watched key: how long the diary was, and whether the key was there.
     private record Watch(String place, int since, boolean wasThere) {
@@ -38,28 +34,55 @@ final class TransactionModel {
         }
     }
 
-    private static final long FOR_EVER = Long.MAX_VALUE;
-    private static final Set<String> AT_ONCE = Set.of("MULTI", "EXEC", "DISCARD", "WATCH");
+    private static final Set<String> AT_ONCE = Set.of("MULTI", "EXEC", "DISCARD", "WATCH", "RESET");
+    private static final Set<String> WRONG_ARITY = Set.of("GET", "WATCH", "MULTI x", "DISCARD x");
 
     private final Map<Integer, Client> clients = new HashMap<>();
-    private final Map<String, Held> values = new TreeMap<>();
-    private final List<String> diary = new ArrayList<>();
-    private long now;
+    private final DataModel data = new DataModel();
 
     void pass(long milliseconds) {
-        now += milliseconds;
+        data.pass(milliseconds);
     }
 
     void leave(int client) {
         clients.remove(client);
     }
 
+    /// Returns the reply, or [Reply#NONE] for a step that is no request.
+    Reply take(Step step) {
+        switch (step) {
+            case Step.Ask(int client, String line) -> {
+                return ask(client, line);
+            }
+            case Step.Refuse(int client, String line, String error) -> {
+                return refuse(clients.computeIfAbsent(client, _ -> new Client()), line, error);
+            }
+            case Step.Pass(long milliseconds) -> pass(milliseconds);
+            case Step.Leave(int client) -> leave(client);
+            case Step.Event event -> data.cause(event);
+        }
+        return Reply.NONE;
+    }
+
+    private static Reply refuse(Client client, String line, String error) {
+        if (line.equalsIgnoreCase("EXEC")) {
+            client.end();
+            return Reply.error(error.equals("MOVED") ? error : "EXECABORT Transaction discarded because of: " + error);
+        }
+        client.broken = client.queueing;
+        return Reply.error(error);
+    }
+
     Reply ask(int number, String line) {
         Client client = clients.computeIfAbsent(number, _ -> new Client());
         String[] words = line.split(" ");
-        if (words[0].equals("NOPE") || line.equals("GET")) {
+        if (words[0].equals("NOPE") || WRONG_ARITY.contains(line)) {
             client.broken = client.queueing;
-            return words[0].equals("NOPE") ? Errors.unknownCommand(Request.of(words)) : Errors.wrongArity("get");
+            return words[0].equals("NOPE") ? Errors.unknownCommand(Request.of(words))
+                    : Errors.wrongArity(words[0].toLowerCase(Locale.ROOT));
+        }
+        if (line.equals("SAVE")) {
+            return client.queueing ? refuse(client, line, "ERR Command not allowed inside a transaction") : Reply.OK;
         }
         if (client.queueing && !AT_ONCE.contains(words[0])) {
             client.queue.add(line);
@@ -70,6 +93,10 @@ final class TransactionModel {
             case "EXEC" -> exec(client, words);
             case "DISCARD" -> discard(client);
             case "WATCH" -> watch(client, words);
+            case "RESET" -> {
+                leave(number);
+                yield Reply.simple("RESET");
+            }
             case "UNWATCH" -> {
                 client.watches.clear();
                 yield Reply.OK;
@@ -111,8 +138,7 @@ final class TransactionModel {
     }
 
     private boolean hasChanged(Watch watch) {
-        return diary.subList(watch.since, diary.size()).contains(watch.place)
-                || watch.wasThere && living(watch.place).isEmpty();
+        return data.hasChangedSince(watch.since, watch.place) || watch.wasThere && !data.isThere(watch.place);
     }
 
     private Reply discard(Client client) {
@@ -129,7 +155,7 @@ final class TransactionModel {
         }
         for (int i = 1; i < words.length; i++) {
             String place = place(client, words[i]);
-            client.watches.add(new Watch(place, diary.size(), living(place).isPresent()));
+            client.watches.add(new Watch(place, data.changeCount(), data.isThere(place)));
         }
         return Reply.OK;
     }
@@ -138,98 +164,28 @@ final class TransactionModel {
         return client.database + ":" + key;
     }
 
-    private Optional<Held> living(String place) {
-        return Optional.ofNullable(values.get(place)).filter(held -> held.deadline >= now);
-    }
-
     private Reply answer(Client client, String[] words) {
         switch (words[0]) {
             case "SELECT" -> client.database = Integer.parseInt(words[1]);
-            case "FLUSHDB" -> flush(client.database);
+            case "FLUSHDB" -> data.flush(client.database);
+            case "FLUSHALL" -> data.flushAll();
+            case "DEBUG" -> {
+                return Reply.error(words[2]);
+            }
             case "SWAPDB" -> {
                 if (!words[1].equals(words[2])) {
-                    swap();
+                    data.swap();
                 }
             }
             default -> {
-                return answerAbout(place(client, words[1]), words);
+                return data.answerAbout(place(client, words[1]), words);
             }
         }
         return Reply.OK;
     }
 
-    private Reply answerAbout(String place, String[] words) {
-        Optional<Held> held = living(place);
-        String value = held.map(Held::value).orElse("");
-        long deadline = held.map(Held::deadline).orElse(FOR_EVER);
-        return switch (words[0]) {
-            case "GET" -> held.isEmpty() ? Reply.NULL : Reply.bulk(value);
-            case "SET" -> {
-                put(place, words[2], words.length > 3 ? now + Long.parseLong(words[4]) : FOR_EVER);
-                yield Reply.OK;
-            }
-            case "APPEND" -> {
-                put(place, value + words[2], deadline);
-                yield Reply.integer(value.length() + 1);
-            }
-            case "INCR" -> increment(place, held.isEmpty() ? "0" : value, deadline);
-            case "DEL" -> {
-                held.ifPresent(_ -> diary.add(place));
-                values.remove(place);
-                yield Reply.flag(held.isPresent());
-            }
-            default -> throw new AssertionError("not modelled: " + words[0]);
-        };
-    }
-
-    private Reply increment(String place, String value, long deadline) {
-        if (value.contains("x")) {
-            return Errors.NOT_AN_INTEGER;
-        }
-        long number;
-        try {
-            number = Math.addExact(Long.parseLong(value), 1);
-        } catch (NumberFormatException tooLong) {
-            return Errors.NOT_AN_INTEGER;
-        }
-        put(place, String.valueOf(number), deadline);
-        return Reply.integer(number);
-    }
-
-    private void put(String place, String value, long deadline) {
-        values.put(place, new Held(value, deadline));
-        diary.add(place);
-    }
-
-    private void flush(int database) {
-        values.keySet().stream().filter(place -> place.startsWith(database + ":")).filter(this::isThere)
-                .forEach(diary::add);
-        values.keySet().removeIf(place -> place.startsWith(database + ":"));
-    }
-
-    private boolean isThere(String place) {
-        return living(place).isPresent();
-    }
-
-    private void swap() {
-        Map<String, Held> swapped = new TreeMap<>();
-        for (String key : List.of("a", "b", "c")) {
-            String one = "0:" + key;
-            String other = "1:" + key;
-            if (isThere(one) || isThere(other)) {
-                diary.addAll(List.of(one, other));
-            }
-            Optional.ofNullable(values.get(one)).ifPresent(held -> swapped.put(other, held));
-            Optional.ofNullable(values.get(other)).ifPresent(held -> swapped.put(one, held));
-        }
-        values.clear();
-        values.putAll(swapped);
-    }
-
     /// What lives now: place to value.
     Map<String, Bytes> contents() {
-        Map<String, Bytes> contents = new TreeMap<>();
-        values.keySet().forEach(place -> living(place).ifPresent(held -> contents.put(place, Bytes.of(held.value))));
-        return contents;
+        return data.contents();
     }
 }

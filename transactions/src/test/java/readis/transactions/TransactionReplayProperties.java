@@ -2,14 +2,14 @@ package readis.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.RandomDistribution;
+import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
 import readis.protocol.Reply;
@@ -18,7 +18,10 @@ import readis.storage.Effect;
 /// Law TRX-5: what a transaction has changed is one group for replay, in the order in which it happened.
 class TransactionReplayProperties {
 
-    @Property
+    /// Outside a transaction, these make a group for each expired key that they delete.
+    private static final List<String> SCANS = List.of("SCAN 0", "RANDOMKEY");
+
+    @Property(tries = 400)
     @Law("TRX-5")
     void whatExecHasDoneIsOneGroup(@ForAll("conversations") List<Step> steps) {
         int longest = isOneGroup(steps);
@@ -29,25 +32,25 @@ class TransactionReplayProperties {
     /// The length of the longest group. Replay is a client of a second keyspace, with the clock of the first; it hears
     /// only groups.
     private static int isOneGroup(List<Step> steps) {
-        Parlour original = new Parlour();
-        Parlour replica = new Parlour();
-        List<Step> said = new ArrayList<>();
+        Parlour original = Parlour.withStrings();
+        Parlour replica = Parlour.withStrings();
         int longest = 0;
         for (Step step : steps) {
-            said.add(step);
-            switch (step) {
-                case Step.Ask(int client, String line) -> original.ask(client, line);
-                case Step.Pass(long milliseconds) -> Stream.of(original, replica).forEach(place -> place.pass(milliseconds));
-                case Step.Leave(int client) -> original.leave(client);
+            original.take(step);
+            if (step instanceof Step.Pass) {
+                replica.take(step);
             }
             List<List<Effect>> groups = original.heardEffects();
-            assertThat(groups).as("groups after %s", said).hasSizeLessThanOrEqualTo(1);
+            if (!(step instanceof Step.Ask ask && SCANS.contains(ask.line()))) {
+                assertThat(groups.stream().map(group -> group.stream().map(Effect::request).toList()))
+                        .as("the effect groups of %s", step).hasSizeLessThanOrEqualTo(1);
+            }
             for (Effect effect : groups.stream().flatMap(List::stream).toList()) {
                 replica.session(1).select(effect.database());
-                assertThat(replica.ask(1, effect.request().toString())).as("%s after %s", effect, said)
+                assertThat(replica.ask(1, effect.request().toString())).as("the replay of %s", effect.request())
                         .isNotInstanceOf(Reply.Error.class);
             }
-            assertThat(Contents.living(replica)).as("after %s", said).isEqualTo(Contents.living(original));
+            assertThat(Contents.living(replica)).as("the replica after %s", step).isEqualTo(Contents.living(original));
             longest = Math.max(longest, groups.stream().mapToInt(List::size).sum());
         }
         return longest;
@@ -55,6 +58,8 @@ class TransactionReplayProperties {
 
     @Provide
     static Arbitrary<List<Step>> conversations() {
-        return Step.steps().list().ofMinSize(5).ofMaxSize(60).withSizeDistribution(RandomDistribution.uniform());
+        return Arbitraries.frequencyOf(Tuple.of(12, Step.steps()),
+                Tuple.of(1, Step.asks(Arbitraries.of(SCANS))))
+                .list().ofMaxSize(70).withSizeDistribution(RandomDistribution.uniform());
     }
 }

@@ -9,65 +9,74 @@ import java.util.Map;
 import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
+import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.RandomDistribution;
+import net.jqwik.api.Tuple;
+import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
-import readis.protocol.Reply;
 import readis.protocol.command.InfoPage;
 
 /// WATCH on every state of a key, followed by every pair of things that can happen to it.
 class WatchProperties {
 
     /// Missing, persistent, with a TTL, and expired but not yet deleted: 2 ms pass after the setup.
-    private static final List<String> STATES = List.of("DEL a", "SET a x", "SET a x PX 3", "SET a x PX 1");
-    private static final List<String> EVENTS =
-            List.of("GET a", "SET a x", "SET a x PX 1", "SET b x", "DEL a", "FLUSHDB", "SWAPDB 0 1", "SWAPDB 1 0",
-                    "SELECT 1", "(2 ms)");
+    private static final List<List<Step>> STATES =
+            List.of(List.of(), Step.of(2, "SET a x"), Step.of(2, "SET a x PX 3"), Step.of(2, "SET a x PX 1"));
+    private static final List<Step> TIME_PASSES = List.of(new Step.Pass(2));
+    private static final List<Step> EVENTS = Step.join(List.of(TIME_PASSES, List.of(Step.Event.values()),
+            Step.of(1, "WATCH a"), Step.of(2, "GET a", "SET a x", "SET a x PX 1", "SET b x", "DEL a", "FLUSHDB", "FLUSHALL",
+                    "SWAPDB 0 1", "SWAPDB 1 0", "SELECT 1")));
 
-    /// The key `a` of database 1 has a state too, which SWAPDB brings into the watched database.
     @Property(generation = GenerationMode.EXHAUSTIVE)
     @Law("TRX-4")
-    void execAgreesWithTheModel(@ForAll("states") String watched, @ForAll("states") String swappedIn) {
-        for (String first : EVENTS) {
-            for (String second : EVENTS) {
-                compare(List.of("SELECT 1", swappedIn, "SELECT 0", watched, "(2 ms)", "WATCH a", first, second,
-                        "MULTI", "EXEC"));
-            }
-        }
+    void execAgreesWithTheModel(@ForAll("scenarios") List<Step> steps) {
+        ModelComparison.compareExec(steps);
     }
 
-    private static void compare(List<String> lines) {
-        Parlour server = new Parlour();
-        TransactionModel model = new TransactionModel();
-        for (String line : lines) {
-            int client = line.matches("WATCH a|MULTI|EXEC") ? 1 : 2;
-            if (line.equals("(2 ms)")) {
-                server.pass(2);
-                model.pass(2);
-            } else {
-                assertThat(server.ask(client, line)).as("%s in %s", line, lines).isEqualTo(model.ask(client, line));
-            }
-        }
+    /// The key `a` of database 1 has a state too, which SWAPDB brings into the watched database.
+    @Provide
+    Arbitrary<List<Step>> scenarios() {
+        Arbitrary<List<Step>> states = Arbitraries.of(STATES);
+        return Combinators.combine(states, states, Arbitraries.of(EVENTS).list().ofMaxSize(2))
+                .as((swappedIn, watched, events) -> Step.join(List.of(inDatabase1(swappedIn), watched, TIME_PASSES,
+                        Step.of(1, "WATCH a"), events, Step.of(1, "MULTI", "EXEC"))));
+    }
+
+    private static List<Step> inDatabase1(List<Step> steps) {
+        return steps.isEmpty() ? steps : Step.join(List.of(Step.of(2, "SELECT 1"), steps, Step.of(2, "SELECT 0")));
+    }
+
+    /// Adds a second watcher, several watched keys and databases, the client's own writes, and events after MULTI.
+    @Property(tries = 2000)
+    @Law("TRX-4")
+    void eachWatcherIsJudgedByItsOwnKeys(@ForAll("twoWatchers") List<Step> steps) {
+        List<String> replies = ModelComparison.compareExec(steps);
+        long aborted = replies.stream().filter(reply -> reply.endsWith("aborted")).count();
+        Statistics.label("aborted transactions").collect(aborted).coverage(seen ->
+                List.of(0L, 1L, 2L).forEach(count -> seen.check(count).percentage(share -> share > 2)));
     }
 
     @Provide
-    Arbitrary<String> states() {
-        return Arbitraries.of(STATES);
+    Arbitrary<List<Step>> twoWatchers() {
+        Arbitrary<Step> setup = Arbitraries.of(Step.join(List.of(TIME_PASSES,
+                Step.of(1, "SELECT 1", "SET a x", "SET a x PX 1", "SET a x PX 3", "SET b x PX 1"), Step.of(2, "SELECT 1"))));
+        Arbitrary<Step> watches = Combinators.combine(Arbitraries.of(1, 3), Arbitraries.of("a", "b", "a b", "b c a"))
+                .as((client, keys) -> new Step.Ask(client, "WATCH " + keys));
+        Arbitrary<Step> others = Arbitraries.of(Step.join(List.of(List.of(new Step.Leave(3)), Step.of(3, "UNWATCH"),
+                Step.of(1, "UNWATCH", "SELECT 1", "SET a x", "MULTI", "EXEC", "DISCARD", "RESET", "SWAPDB 0 0"))));
+        Arbitrary<Step> events = Arbitraries.frequencyOf(Tuple.of(4, Arbitraries.of(EVENTS)), Tuple.of(2, others),
+                Tuple.of(1, watches), Tuple.of(1, Arbitraries.of(TIME_PASSES)));
+        return Combinators.combine(List.of(upTo(6, setup), upTo(4, watches), upTo(5, events),
+                Arbitraries.just(Step.of(1, "MULTI")), upTo(2, events), Arbitraries.just(Step.of(1, "EXEC")),
+                Arbitraries.of(List.of(List.<Step>of(), Step.of(3, "MULTI", "EXEC"))))).as(Step::join).withoutEdgeCases();
     }
 
-    @Example
-    @Law("TRX-4")
-    void aSecondWatchDoesNotHideAnExpiry() {
-        Parlour server = new Parlour();
-        server.ask(1, "SET a x PX 1");
-        server.ask(1, "WATCH a");
-        server.pass(2);
-        server.ask(1, "WATCH a");
-        server.ask(1, "MULTI");
-        assertThat(server.ask(1, "EXEC")).isEqualTo(Reply.NULL_ARRAY);
+    private static Arbitrary<List<Step>> upTo(int size, Arbitrary<Step> steps) {
+        return steps.list().ofMaxSize(size).withSizeDistribution(RandomDistribution.uniform());
     }
 
     /// A client whose watched key has changed is bound to fail, so it holds no watch and accepts no new one.

@@ -1,0 +1,71 @@
+package readis.transactions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import readis.laws.Law;
+import readis.protocol.Reply;
+import readis.protocol.Request;
+import readis.protocol.command.Command;
+import readis.protocol.command.CommandFlag;
+import readis.protocol.command.CommandTable;
+import readis.protocol.command.Gate;
+
+/// Queueing depends neither on a command's flags nor on the size of the queue.
+class QueueProperties {
+
+    private static final List<String> CONTROL_COMMANDS = List.of("exec", "discard", "multi", "watch", "quit", "reset");
+
+    @Property
+    @Law("TRX-1")
+    void onlyCommandsThatControlOrEndTheTransactionRunAtOnce(@ForAll("names") String commandAfterMulti) {
+        Parlour server = Parlour.withStrings();
+        server.ask(1, "MULTI");
+        Request request = Request.of(commandAfterMulti.split(" ", -1));
+        for (CommandFlag flag : CommandFlag.values()) {
+            Command command = row(request, flag);
+            Gate.Verdict verdict = server.transactions().queue(server.session(1), command, request);
+            assertThat(verdict.equals(Gate.Verdict.PASS) ? "runs at once" : "is queued")
+                    .as("%s after MULTI, if it has the flag %s", request, flag)
+                    .isEqualTo(CONTROL_COMMANDS.contains(commandAfterMulti) ? "runs at once" : "is queued");
+        }
+    }
+
+    /// The row of a command, or of a subcommand if the request has two words.
+    private static Command row(Request request, CommandFlag flag) {
+        Command row = Command.named(request.words().getLast().toString()).flags(flag).runs((_, _) -> Reply.OK);
+        Command outer = request.size() == 1 ? row : Command.named(request.name().toString()).holds(row);
+        return new CommandTable(List.of(outer)).find(request).orElseThrow();
+    }
+
+    @Provide
+    Arbitrary<String> names() {
+        return Arbitraries.oneOf(Arbitraries.of(CONTROL_COMMANDS), Arbitraries.of("unwatch", "ping", "echo", "select",
+                "auth", "hello", "info", "publish", "subscribe", "eval", "asking", "slowlog reset", "script kill"));
+    }
+
+    @Property
+    @Law("TRX-1")
+    void aLongQueueRunsCompletelyAndInOrder(@ForAll("lengths") int queuedAppends) {
+        Parlour server = Parlour.withStrings();
+        server.ask(1, "MULTI");
+        List<Reply> lengths = new ArrayList<>();
+        for (long count = 1; count <= queuedAppends; count++) {
+            server.ask(1, "APPEND a " + "x".repeat(250));
+            lengths.add(Reply.integer(250 * count));
+        }
+        assertThat(server.ask(1, "EXEC")).withFailMessage("EXEC must return the length after each APPEND, in order")
+                .isEqualTo(new Reply.Array(lengths));
+    }
+
+    @Provide
+    Arbitrary<Integer> lengths() {
+        return Arbitraries.of(300, 5000);
+    }
+}
