@@ -77,11 +77,43 @@ public final class Book {
         for (Optional<Path> next = links.nextUnwritten(); next.isPresent(); next = links.nextUnwritten()) {
             writeLinked(next.get());
         }
+        writePictures();
+        linkPdf(target.resolve(USUAL_PDF));
+        return files;
+    }
+
+    /// Writes only a module's guided path, with its figures and the assets, and returns its file.
+    Path writePath(Path module, Path folder, Consumer<String> progress) throws IOException {
+        BookPage readme = readmeWithPath(module);
+        target = folder;
+        requireOwnFolder();
+        source = SourceBrowser.ofPath(project, pages, readme);
+        links = new Links(project, pages, source);
+        StepFigures figures = new StepFigures(project);
+        figures.embed(readme, readme.address());
+        links.turn(readme);
+        writeAssets();
+        writeAll(figures.images());
+        writePictures();
+        Path address = SourceBrowser.addressOfPath(readme).orElseThrow();
+        write(address, Links.withoutUnwritten(source.recordPath(readme, frame, progress), target.resolve(address)));
+        return target.resolve(address);
+    }
+
+    private BookPage readmeWithPath(Path module) {
+        List<String> modules = pages.values().stream().filter(page -> SourceBrowser.addressOfPath(page).isPresent())
+                .map(page -> String.valueOf(page.file().getParent())).toList();
+        if (!modules.contains(module.toString())) {
+            throw new IllegalArgumentException(
+                    "no guided path in '%s': expected one of %s".formatted(module, String.join(", ", modules)));
+        }
+        return pages.get(module.resolve("README.md"));
+    }
+
+    private void writePictures() throws IOException {
         for (Path picture : links.pictures()) {
             write(Address.ofPicture(picture), project.bytes(picture));
         }
-        linkPdf(target.resolve(USUAL_PDF));
-        return files;
     }
 
     /// The source files that do not compile, each with its first error. The site must have been written.

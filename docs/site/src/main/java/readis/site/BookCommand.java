@@ -23,6 +23,10 @@ public final class BookCommand implements Callable<Integer> {
     @CommandLine.Parameters(paramLabel = "FOLDER", arity = "0..1", description = "Where to write it (default: target/book).")
     private Path folder;
 
+    @CommandLine.Option(names = "--path", paramLabel = "MODULE",
+            description = "Write only the guided path of a module, such as protocol, with a new run of its example.")
+    private Path module;
+
     @CommandLine.Option(names = "--program", paramLabel = "CHAPTER",
             description = "Instead of the site, write TinyRedis into FOLDER as it is at the end of a chapter, such as 07, "
                     + "or at the start of a task, such as yt23; and run.sh, which starts it.")
@@ -58,6 +62,9 @@ public final class BookCommand implements Callable<Integer> {
         }
         if (chapter != null && (folder == null || pdf != null)) {
             return fail("--program takes a chapter and a folder, and no --pdf: ./readis book --program 07 tiny");
+        }
+        if (module != null && (chapter != null || pdf != null)) {
+            return fail("--path takes a module, and no --program or --pdf: ./readis book --path protocol");
         }
         try {
             if (chapter != null) {
@@ -101,6 +108,12 @@ public final class BookCommand implements Callable<Integer> {
         Path target = (folder == null ? root.resolve("target/book") : folder).toAbsolutePath().normalize();
         PrintWriter out = command.commandLine().getOut();
         Book book = new Book(new Project(root));
+        if (module != null) {
+            Path page = book.writePath(module.normalize(), target, out::println);
+            warnOf(book.brokenFiles());
+            out.printf("written; open %s%n", page);
+            return;
+        }
         out.println("reading the source and writing the pages ...");
         int files = book.write(target, out::println);
         warnOf(book.brokenFiles());

@@ -1,5 +1,6 @@
 package readis.site;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
@@ -16,6 +18,8 @@ import readis.site.source.SourceBrowser;
 
 /// Turns what pages link, files of the project, into what the site has: and remembers what it has to have.
 final class Links {
+
+    private static final Pattern TO_A_PAGE = Pattern.compile(" (?:href|data-file)=\"([^\":#]+\\.html)(?:#[^\"]*)?\"");
 
     private final Project project;
     private final Map<Path, BookPage> pages;
@@ -91,6 +95,12 @@ final class Links {
     /// A source or a folder that a page or a folder has linked, each once.
     Optional<Path> nextUnwritten() {
         return Optional.ofNullable(unwritten.poll());
+    }
+
+    /// The HTML of the file `page`, without its links to pages that the site does not have yet.
+    static String withoutUnwritten(String html, Path page) {
+        return TO_A_PAGE.matcher(html).replaceAll(
+                link -> Files.exists(page.resolveSibling(link.group(1)).normalize()) ? "$0" : "");
     }
 
     Set<Path> pictures() {

@@ -2,6 +2,7 @@ package readis.site;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.commonmark.node.FencedCodeBlock;
@@ -17,11 +20,13 @@ import org.commonmark.node.HtmlBlock;
 import readis.simulation.Run;
 import readis.simulation.Script;
 import readis.simulation.Simulation;
+import readis.site.recording.EndlessLoop;
 
 /// The simulated runs in the book. A fence `simulation NAME` holds a script, and the site shows its run below it. Runs are
 /// simulated when the site is written, so they always show the current servers.
 final class Runs {
 
+    private static final Duration LONGEST_SIMULATION = Duration.ofSeconds(30);
     private static final Pattern INFO = Pattern.compile("simulation ([a-z0-9-]+)");
     private static final String FIGURE = """
             <figure class="run"><iframe src="%1$s" title="The run of %2$s" loading="lazy"></iframe>
@@ -67,7 +72,25 @@ final class Runs {
     }
 
     private Run run(FencedCodeBlock script) {
-        return runsByScript.computeIfAbsent(script.getLiteral(), text -> Simulation.run(Script.parse(text)));
+        return runsByScript.computeIfAbsent(script.getLiteral(), text -> simulate(name(script).orElseThrow(), text));
+    }
+
+    /// The simulated servers have the reader's edits, so they run in a thread that can be abandoned.
+    private static Run simulate(String name, String script) {
+        FutureTask<Run> run = new FutureTask<>(() -> Simulation.run(Script.parse(script)));
+        try {
+            Optional<String> loop = EndlessLoop.await(Thread.ofPlatform().daemon().start(run), LONGEST_SIMULATION);
+            if (loop.isPresent()) {
+                throw new IllegalArgumentException("the simulation %s %s".formatted(name, loop.get()));
+            }
+            return run.get();
+        } catch (ExecutionException failed) {
+            throw new IllegalArgumentException("the simulation %s fails: %s, in %s".formatted(name, failed.getCause(),
+                    EndlessLoop.place(List.of(failed.getCause().getStackTrace()))), failed);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while simulating " + name, interrupted);
+        }
     }
 
     private static void insertAfter(FencedCodeBlock script, String html) {

@@ -49,7 +49,15 @@ public final class Tables {
     }
 
     private static Stream<Node> tree(Node root) {
-        Stream<Node> children = Stream.iterate(root.getFirstChild(), child -> child != null, Node::getNext);
-        return Stream.concat(Stream.of(root), children.flatMap(Tables::tree));
+        Stream.Builder<Node> nodes = Stream.builder();
+        addTree(root, nodes);
+        return nodes.build();
+    }
+
+    private static void addTree(Node root, Stream.Builder<Node> nodes) {
+        nodes.add(root);
+        for (Node child = root.getFirstChild(); child != null; child = child.getNext()) {
+            addTree(child, nodes);
+        }
     }
 }

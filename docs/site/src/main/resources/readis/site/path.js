@@ -106,8 +106,13 @@
       event.preventDefault();
       move(direction);
     });
-    // After a rebuild, the saved place may no longer exist.
-    const exists = moments.includes(state.moment) && state.step <= stepsOf(state.moment).length;
-    show(exists ? state.moment : moments[0], exists ? state.step : 0);
+    // After an edit, the saved step means another statement, and a failure matters more than the saved moment.
+    const isNewRun = state.run !== player.dataset.run;
+    const newFailure = isNewRun && document.getElementById("failure");
+    const opening = document.querySelector(".moment:not([hidden])").dataset.moment;
+    state.run = player.dataset.run;
+    show(newFailure || !moments.includes(state.moment) ? opening : state.moment, isNewRun ? 0 : state.step);
+    // The browser restores the scroll position of a reloaded page until it has loaded.
+    if (newFailure) addEventListener("load", () => requestAnimationFrame(() => newFailure.scrollIntoView()));
   }
 }

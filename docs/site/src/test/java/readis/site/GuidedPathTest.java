@@ -5,7 +5,6 @@ import static readis.site.SmallExample.PAGE;
 import static readis.site.SmallExample.TILL;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jsoup.nodes.Document;
@@ -29,7 +28,7 @@ class GuidedPathTest {
 
     private static Document afterEdit(Path folder, String code, String replacement) throws IOException {
         SmallBook book = SmallExample.in(folder);
-        book.add(TILL, Files.readString(folder.resolve(TILL)).replace(code, replacement));
+        book.edit(TILL, code, replacement);
         book.write();
         return book.page(PAGE);
     }
@@ -50,7 +49,8 @@ class GuidedPathTest {
     @Test
     void thePageStandsAlone() {
         assertThat(page.select("main").text()).doesNotContain("SHO-2", "unused").containsSubsequence("Who pays?",
-                "chapter 2", "customer -> till", "exercise 01a", "Two tills.", "A sale", "int total;", "void sell", "SHO-1");
+                "chapter 2", "customer -> till", "exercise 01a", "Two tills.", "A sale", "int total;", "void sell", "SHO-1",
+                "Double the tax.", "./readis book --path shop");
     }
 
     @Test
@@ -166,7 +166,7 @@ class GuidedPathTest {
     @Tag("slow")
     void anEndlessLoopIsStopped(@TempDir Path folder) throws IOException {
         assertThat(afterEdit(folder, "add(price);", "while (price > 0) { tax(price); }").select(".broken").text())
-                .contains("was stopped after");
+                .contains("endless loop in", "Till.sell (line 12)", "1. A sale", "Only the first 1500 steps");
     }
 
     @Test

@@ -93,6 +93,10 @@ record SmallBook(Path root) {
         Files.writeString(root.resolve(file), text);
     }
 
+    void edit(String file, String text, String replacement) throws IOException {
+        add(file, Files.readString(root.resolve(file)).replace(text, replacement));
+    }
+
     Path site() {
         return root.resolve("target/book");
     }

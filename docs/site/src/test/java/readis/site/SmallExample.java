@@ -8,6 +8,7 @@ final class SmallExample {
 
     static final String PAGE = "shop/core-idea.html";
     static final String TILL = "shop/src/main/java/shop/Till.java";
+    static final String TEST = "shop/src/test/java/shop/ShopExampleTest.java";
 
     private SmallExample() {
     }
@@ -16,6 +17,7 @@ final class SmallExample {
         SmallBook book = SmallBook.in(root);
         book.add("pom.xml", "<module>shop</module><module>docs</module>");
         book.add("exercises/01a-tax/exercise.properties", "kind = rebuild\ntask.1.blank = shop.Till#tax\n");
+        book.add("exercises/01a-tax/README.md", "# Tax\n");
         addReadme(book);
         addTill(book);
         addTest(book);
@@ -53,6 +55,10 @@ final class SmallExample {
                 | law | statement |
                 |---|---|
                 | SHO-2 | **A till is quiet.** |
+
+                ## Break it
+
+                Double the tax.
                 """);
     }
 
@@ -96,7 +102,7 @@ final class SmallExample {
     }
 
     private static void addTest(SmallBook book) throws IOException {
-        book.add("shop/src/test/java/shop/ShopExampleTest.java", """
+        book.add(TEST, """
                 package shop;
 
                 import static org.junit.jupiter.api.Assertions.*;

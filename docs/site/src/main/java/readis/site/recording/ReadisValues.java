@@ -9,9 +9,12 @@ import static readis.site.recording.ValueText.shortened;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -76,7 +79,10 @@ record ReadisValues(ValueText text) {
         Map<Integer, List<Object>> chains = new TreeMap<>();
         for (int bucket = 0; bucket < table.length; bucket++) {
             if (table[bucket] != null) {
-                chains.put(bucket, Stream.iterate(table[bucket], Objects::nonNull, entry -> read(entry, "next")).toList());
+                // A reader's edit may have made the chain a cycle.
+                Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+                chains.put(bucket, Stream.iterate(table[bucket], Objects::nonNull, entry -> read(entry, "next"))
+                        .takeWhile(seen::add).toList());
             }
         }
         return table.length + " buckets " + text.of(chains);

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import readis.site.recording.Statements.Statement;
 
 /// Compiles examples from the project's current sources, and runs each in a JVM of its own under a [Tracer].
 public final class Recorder implements AutoCloseable {
@@ -40,18 +41,18 @@ public final class Recorder implements AutoCloseable {
     /// @param examples at least one; they share most of their sources, so they are compiled together if possible
     public Recorder(Path root, List<Path> sourceFolders, List<Example> examples) throws IOException {
         this.root = root;
-        this.sourceFolders = sourceFolders;
-        areAllCompiled = compile(examples).isEmpty();
+        this.sourceFolders = sourceFolders.stream().map(root::resolve).toList();
+        Outdated outdated = Outdated.in(this.sourceFolders);
+        areAllCompiled = compile(examples, outdated.folders(), outdated.affected()).isEmpty();
     }
 
     /// Returns javac's first error, if any.
-    private Optional<String> compile(List<Example> examples) {
-        String sourcePath =
-                sourceFolders.stream().map(root::resolve).map(Path::toString).collect(joining(File.pathSeparator));
+    private Optional<String> compile(List<Example> examples, List<Path> folders, List<Path> furtherFiles) {
+        String sourcePath = folders.stream().map(Path::toString).collect(joining(File.pathSeparator));
         List<String> arguments = new ArrayList<>(List.of("-g", "-proc:none", "-nowarn", "-encoding", "UTF-8",
                 "-Xprefer:source", "-sourcepath", sourcePath, "-d", classes.toString()));
-        examples.stream().flatMap(Example::all).map(lines -> root.resolve(lines.file()).toString()).distinct()
-                .forEach(arguments::add);
+        Stream<Path> shownFiles = examples.stream().flatMap(Example::all).map(lines -> root.resolve(lines.file()));
+        Stream.concat(shownFiles, furtherFiles.stream()).map(Path::toString).distinct().forEach(arguments::add);
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int status = ToolProvider.getSystemJavaCompiler().run(null, null, errors, arguments.toArray(String[]::new));
         return errors.toString().replace(root + File.separator, "").lines().findFirst().filter(_ -> status != 0);
@@ -59,7 +60,7 @@ public final class Recorder implements AutoCloseable {
 
     /// A test that fails or cannot run is reported in the result.
     public Recording record(Example example) throws InterruptedIOException {
-        Optional<String> error = areAllCompiled ? Optional.empty() : compile(List.of(example));
+        Optional<String> error = areAllCompiled ? Optional.empty() : compile(List.of(example), sourceFolders, List.of());
         try {
             return error.isPresent() ? Recording.missing("it does not compile. " + error.get()) : run(example);
         } catch (IOException | IllegalConnectorArgumentsException | RuntimeException failure) {
@@ -81,8 +82,10 @@ public final class Recorder implements AutoCloseable {
             CompletableFuture.delayedExecutor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).execute(jvm::destroyForcibly);
             VirtualMachine debugged = connector.accept(options);
             VMStartEvent started = (VMStartEvent) debugged.eventQueue().remove().iterator().next();
-            List<Recording.Step> steps = new Tracer(example, sources(example), started.thread()).run();
-            return new Recording(steps, problem(example, steps.size()));
+            Map<String, Statements> sources = sources(example);
+            Recording traced = new Tracer(example, sources, started.thread()).run();
+            jvm.waitFor();
+            return withOutcome(traced, example, sources.get(example.className()));
         } finally {
             jvm.destroyForcibly().waitFor();
             connector.stopListening(options);
@@ -92,7 +95,7 @@ public final class Recorder implements AutoCloseable {
     private Process start(Example example, String port) throws IOException {
         ProcessBuilder jvm = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-agentlib:jdwp=transport=dt_socket,address=127.0.0.1:" + port, "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC", "-Dreadis.seed=1",
+                "-XX:+UseSerialGC", "-Xmx512m", "-XX:MaxJavaStackTraceDepth=0", "-Dreadis.seed=1",
                 "-cp", classes + File.pathSeparator + System.getProperty("java.class.path"),
                 ExampleMain.class.getName(), example.className(), outcome(example).toString());
         // Options meant for other programs could conflict with these.
@@ -114,15 +117,18 @@ public final class Recorder implements AutoCloseable {
         return classes.resolve(example.className() + ".outcome");
     }
 
-    private Optional<String> problem(Example example, int steps) throws IOException {
-        if (steps >= Tracer.MOST_STEPS) {
-            return Optional.of("The example was stopped after %s steps.".formatted(Tracer.MOST_STEPS));
+    private Recording withOutcome(Recording traced, Example example, Statements test) throws IOException {
+        List<String> outcome = Files.exists(outcome(example)) ? Files.readAllLines(outcome(example))
+                : List.of("exited early, or ran for over %s minutes.".formatted(TIMEOUT.toMinutes()));
+        if (outcome.isEmpty()) {
+            return traced;
         }
-        if (!Files.exists(outcome(example))) {
-            return Optional.of("The example exited early, or ran for over %s minutes.".formatted(TIMEOUT.toMinutes()));
-        }
-        return Optional.of(Files.readString(outcome(example))).filter(failure -> !failure.isEmpty())
-                .map("The example fails: "::concat);
+        List<Integer> stack = outcome.stream().skip(1).map(Integer::valueOf).toList();
+        Optional<Integer> failedLine = stack.stream()
+                .filter(line -> example.moments().stream().anyMatch(moment -> moment.contains(line))).findFirst()
+                .or(() -> stack.stream().findFirst());
+        String problem = "The example " + outcome.getFirst() + traced.problem().map(" "::concat).orElse("");
+        return new Recording(traced.steps(), Optional.of(problem), failedLine.flatMap(test::at).map(Statement::lines));
     }
 
     @Override

@@ -7,7 +7,13 @@ import java.util.Optional;
 ///
 /// @param steps in the order in which they began; empty if the example could not be recorded
 /// @param problem why the run is incomplete or missing, as a sentence for the reader
-public record Recording(List<Step> steps, Optional<String> problem) {
+/// @param failedStatement where the test was when it failed or was stopped: in a moment, if one was running
+public record Recording(List<Step> steps, Optional<String> problem, Optional<Lines> failedStatement) {
+
+    /// A run without a failed statement.
+    public Recording(List<Step> steps, Optional<String> problem) {
+        this(steps, problem, Optional.empty());
+    }
 
     /// One execution of a statement, or the entry into a method.
     ///

@@ -33,8 +33,9 @@ import readis.site.recording.Statements.Statement;
 /// while a method of the path runs.
 final class Tracer {
 
-    /// Ends the recording of an endless loop.
-    static final int MOST_STEPS = 1500;
+    /// These end the recording of an endless loop, on the path or below it.
+    private static final int MOST_STEPS = 1500;
+    private static final int MOST_EVENTS_PER_STEP = 20_000;
     private static final List<String> LIBRARIES = List.of("java.*", "jdk.*", "sun.*", "org.*");
     /// Suspending the whole JVM is slower: each time, it pins all objects and classes known to the debugger.
     /// Other threads keep running, so they must not change the values that are shown.
@@ -53,6 +54,7 @@ final class Tracer {
     private String lastException = "";
     private boolean isInMoment;
     private int moment;
+    private int eventsInStep;
 
     /// @param sources of the test and the path, by the name of their class
     /// @param thread the main thread of a JVM that is suspended at its start
@@ -82,11 +84,11 @@ final class Tracer {
         request.enable();
     }
 
-    /// Runs the example until its JVM exits, or there are [#MOST_STEPS].
-    List<Step> run() throws InterruptedException {
+    /// Runs the example until its JVM exits. At a limit it runs on without the debugger, to its end or to [EndlessLoop]'s.
+    Recording run() throws InterruptedException {
         try {
             thread.virtualMachine().resume();
-            while (steps.size() < MOST_STEPS) {
+            while (steps.size() < MOST_STEPS && eventsInStep++ < MOST_EVENTS_PER_STEP) {
                 EventSet events = thread.virtualMachine().eventQueue().remove();
                 events.forEach(event -> {
                     switch (event) {
@@ -100,9 +102,10 @@ final class Tracer {
                 });
                 events.resume();
             }
-            return steps;
+            thread.virtualMachine().dispose();
+            return new Recording(steps, Optional.of("Only the first %s steps were recorded.".formatted(steps.size())));
         } catch (VMDisconnectedException exited) {
-            return steps;
+            return new Recording(steps, Optional.empty());
         }
     }
 
@@ -220,6 +223,7 @@ final class Tracer {
 
     private void addStep(Statement statement) {
         Invocation running = stack.element();
+        eventsInStep = 0;
         steps.add(new Step(moment, statement.lines(), statement.isMethodHeader(), running.node(), running.begin(statement)));
     }
 

@@ -3,11 +3,9 @@ package readis.site.source;
 import static readis.site.Frame.escaped;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 
 /// Writes lines of a file as HTML, with links, notes between the lines, and the glossary's terms as tooltips.
@@ -23,7 +21,7 @@ final class CodeListing {
     private final NavigableMap<Integer, Link> links = new TreeMap<>();
     private final Map<Integer, String> notes = new HashMap<>();
     private final Map<Integer, String> asides = new HashMap<>();
-    private final Set<Integer> run = new HashSet<>();
+    private final Map<Integer, String> classes = new HashMap<>();
 
     CodeListing(SourceFile file, Tooltips tooltips) {
         this.file = file;
@@ -52,9 +50,9 @@ final class CodeListing {
         asides.merge(line, html, String::concat);
     }
 
-    /// Marks a line of an excerpt as one that the example ran.
-    void markAsRun(int line) {
-        run.add(line);
+    /// Adds a CSS class to a line of an excerpt.
+    void mark(int line, String name) {
+        classes.merge(line, name, (earlier, later) -> earlier + " " + later);
     }
 
     /// The whole file. Its lines have the anchors `L1`, `L2` and so on.
@@ -72,7 +70,8 @@ final class CodeListing {
     String excerpt(List<Integer> lines, String fileHref, String id) {
         StringBuilder html = open(" data-file=\"%s\"".formatted(escaped(fileHref)), id);
         for (int line : lines) {
-            String tag = "<span data-line=\"%s\"%s>".formatted(line, run.contains(line) ? " class=\"ran\"" : "");
+            String marks = classes.containsKey(line) ? " class=\"%s\"".formatted(classes.get(line)) : "";
+            String tag = "<span data-line=\"%s\"%s>".formatted(line, marks);
             appendLine(html, line, tag, Math.min(indentationOf(lines.getFirst()), indentationOf(line)));
         }
         return close(html, id);

@@ -11,6 +11,8 @@ import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.node.Code;
 import org.commonmark.node.Heading;
+import org.commonmark.node.HtmlBlock;
+import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.node.Paragraph;
@@ -45,6 +47,12 @@ final class GuidedPath {
                 .filter(path -> !path.steps.isEmpty());
     }
 
+    /// The files that a page links in its reading path; none if it has no path.
+    static List<Path> files(BookPage page) {
+        return heading(page, HEADING).stream().flatMap(GuidedPath::blocksAfter)
+                .flatMap(block -> Tables.all(Link.class, block).stream()).map(link -> BookLinks.fileOf(page, link)).toList();
+    }
+
     private GuidedPath(BookPage readme, Heading heading, SourceIndex index) {
         this.readme = readme;
         this.heading = heading;
@@ -77,8 +85,20 @@ final class GuidedPath {
         return blocksAfter(readme.document().getFirstChild()).filter(Paragraph.class::isInstance).toList();
     }
 
+    /// The figures in the path's own section, which show its example's subject, or else the picture of the whole module.
     List<Node> picture() {
-        return heading(readme, "In one picture").stream().flatMap(GuidedPath::blocksAfter).toList();
+        List<Node> figures = blocksAfter(heading).filter(block -> block.getFirstChild() instanceof Image
+                || block instanceof HtmlBlock html && html.getLiteral().startsWith("<figure")).toList();
+        return figures.isEmpty() ? section("In one picture") : figures;
+    }
+
+    /// An edit that violates a law, and the command that runs the law's test.
+    List<Node> breakIt() {
+        return section("Break it");
+    }
+
+    private List<Node> section(String title) {
+        return heading(readme, title).stream().flatMap(GuidedPath::blocksAfter).toList();
     }
 
     /// What a path without a recorded example offers instead.
@@ -88,7 +108,7 @@ final class GuidedPath {
 
     /// The start of the README's section on laws: a table of the central ones, or a reference to another module's.
     List<Node> laws() {
-        return heading(readme, "The laws").stream().flatMap(GuidedPath::blocksAfter).toList();
+        return section("The laws");
     }
 
     List<Step> steps() {
@@ -100,8 +120,12 @@ final class GuidedPath {
         return story;
     }
 
-    /// Beside the README, so that the links in its notes stay right.
     Path address() {
+        return address(readme);
+    }
+
+    /// Beside the README, so that the links in its notes stay right.
+    static Path address(BookPage readme) {
         return readme.address().resolveSibling("core-idea.html");
     }
 

@@ -1,10 +1,13 @@
 package readis.site.source;
 
 import java.util.List;
+import java.util.Map;
 import readis.site.Terms;
 
 /// Puts the links and notes of a file into its listings.
-record LinkedCode(SourceIndex index, Laws laws, Notes notes, Terms terms) {
+///
+/// @param tooltipCache a path has many excerpts of one file, and finding its terms is slow
+record LinkedCode(SourceIndex index, Laws laws, Notes notes, Terms terms, Map<SourceFile, Tooltips> tooltipCache) {
 
     /// The whole file, where each declared name leads to its uses.
     String whole(SourceFile file, Hrefs hrefs) {
@@ -19,7 +22,7 @@ record LinkedCode(SourceIndex index, Laws laws, Notes notes, Terms terms) {
 
     /// A listing without notes, where each declared name leads to its place in the file.
     CodeListing forExcerpt(SourceFile file, Hrefs hrefs) {
-        CodeListing listing = listing(file, new Tooltips(file, terms), hrefs);
+        CodeListing listing = listing(file, tooltipsOf(file), hrefs);
         for (Member member : index.members(file)) {
             listing.link(member.nameStart(), member.nameStart() + member.simpleName().length(), hrefs.inItsFile(member));
         }
@@ -28,8 +31,12 @@ record LinkedCode(SourceIndex index, Laws laws, Notes notes, Terms terms) {
 
     /// The list of the nonstandard names in these members of a file.
     String termsIn(SourceFile file, List<Member> members) {
-        return new Tooltips(file, terms).list(offset -> members.stream()
+        return tooltipsOf(file).list(offset -> members.stream()
                 .anyMatch(member -> file.startOf(member.firstLine()) <= offset && offset < member.end()));
+    }
+
+    private Tooltips tooltipsOf(SourceFile file) {
+        return tooltipCache.computeIfAbsent(file, _ -> new Tooltips(file, terms));
     }
 
     private CodeListing listing(SourceFile file, Tooltips tooltips, Hrefs hrefs) {

@@ -19,7 +19,7 @@ import readis.site.source.ExerciseMethods.Demand;
 import readis.site.source.GuidedPath.Step;
 
 /// A [GuidedPath] as a page that stands alone: the README's introduction and picture, the example, the steps with their
-/// fields and methods, and the central laws. The README's links must have been changed to those of the site.
+/// fields and methods, the central laws, and an edit to try. The README's links must already be those of the site.
 final class PathPage {
 
     private final GuidedPath path;
@@ -60,14 +60,16 @@ final class PathPage {
     String sidebar() {
         return "<h2>Steps</h2>\n<ul>\n" + run.map(_ -> "<li>" + Hrefs.link("#example", "The example")).orElse("")
                 + path.steps().stream().map(step -> "<li>" + Hrefs.link("#" + path.anchor(step), step.name()))
-                        .collect(joining("\n")) + "\n</ul>\n";
+                        .collect(joining("\n"))
+                + run.map(_ -> "\n<li>" + Hrefs.link("#break-it", "Break it")).orElse("") + "\n</ul>\n";
     }
 
     String html(Optional<GuidedPath> next) {
         return html(path.introduction()) + html(path.picture()) + warning() + sample()
                 + run.map(shown -> shown.section(code, hrefs)).orElse("")
                 + path.steps().stream().map(this::section).collect(joining())
-                + run.map(RecordedRun::controls).orElse("") + laws() + next.map(this::linkTo).orElse("");
+                + run.map(RecordedRun::controls).orElse("") + laws() + run.map(_ -> breakIt()).orElse("")
+                + next.map(this::linkTo).orElse("");
     }
 
     private static String html(List<Node> blocks) {
@@ -145,6 +147,15 @@ final class PathPage {
         return heading + html(table.map(List::of).orElse(laws))
                 + "<p>The module's %s has %sthe command that runs its tests.</p>\n"
                         .formatted(readme, table.isPresent() ? "their assumptions, the other laws, and " : "");
+    }
+
+    private String breakIt() {
+        return """
+                <h2 id="break-it">Break it</h2>
+                %s<p>To watch the example run with this edit or one of your own, run this in the repository's root. Then open
+                the page that it names, or reload it.</p>
+                <pre><code>./readis book --path %s</code></pre>
+                """.formatted(html(path.breakIt()), escaped(Hrefs.anchorOf(path.readme().file().getParent())));
     }
 
     private String linkTo(GuidedPath next) {

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import readis.site.Markdown;
 import readis.site.recording.Lines;
 import readis.site.recording.Recording;
@@ -51,13 +52,33 @@ record RecordedRun(Story story, Recording recording) {
         return recording.steps().stream().map(Step::moment).distinct().toList();
     }
 
-    private String hiddenUnlessFirst(int moment) {
-        return moment == moments().getFirst() ? "" : " hidden";
+    /// The moment that the page shows first: where the run ends, if the example has failed.
+    private int opening() {
+        return recording.problem().isPresent() ? recording.steps().getLast().moment() : moments().getFirst();
+    }
+
+    private String hiddenUnlessOpening(int moment) {
+        return moment == opening() ? "" : " hidden";
+    }
+
+    /// What went wrong and where, in plain text; empty if the example has passed.
+    List<String> problem() {
+        return Stream.concat(recording.problem().stream(), recording.failedStatement().map(this::place).stream()).toList();
+    }
+
+    private String place(Lines failed) {
+        SourceFile test = story.test().file();
+        String moment = IntStream.range(0, story.moments().size())
+                .filter(index -> story.moments().get(index).method().lines().contains(failed.first()))
+                .mapToObj(index -> "In the moment \"%s\"".formatted(name(index))).findFirst().orElse("Outside the moments");
+        return "%s, at %s:%s: %s".formatted(moment, test.name(), failed.first(),
+                IntStream.rangeClosed(failed.first(), failed.last()).mapToObj(test::line).collect(joining(" ")));
     }
 
     String section(LinkedCode code, Hrefs hrefs) {
-        String problem = recording.problem().map(text -> "<div class=\"broken\"><p>%s</p>%s</div>\n".formatted(escaped(text),
-                moments().isEmpty() ? "" : "<p>The run is shown up to there.</p>")).orElse("");
+        String problem = problem().isEmpty() ? "" : "<div class=\"broken\" id=\"failure\">%s%s</div>\n".formatted(
+                problem().stream().map(text -> "<p>" + escaped(text) + "</p>").collect(joining()),
+                moments().isEmpty() ? "" : "<p>The run ends there. A moment's text describes the unedited code.</p>");
         String choices = moments().stream().map(moment -> "<button data-choose=\"%s\">%s</button>"
                 .formatted(moment, title(moment))).collect(joining("\n", "<p class=\"controls\" hidden>", "</p>\n"));
         String run = choices + moments().stream().map(moment -> moment(moment, code, hrefs)).collect(joining()) + LEGEND;
@@ -67,13 +88,23 @@ record RecordedRun(Story story, Recording recording) {
     }
 
     private String title(int moment) {
-        return (moment + 1) + ". " + escaped(story.moments().get(moment).name());
+        return escaped(name(moment));
+    }
+
+    /// With its position in the run, unless the recording ended before it.
+    private String name(int moment) {
+        String number = moments().contains(moment) ? (moments().indexOf(moment) + 1) + ". " : "";
+        return number + story.moments().get(moment).name();
     }
 
     private String moment(int moment, LinkedCode code, Hrefs hrefs) {
         Member method = story.moments().get(moment).method();
         CodeListing listing = code.forExcerpt(method.file(), hrefs);
         mark(listing, method);
+        recording.failedStatement().ifPresent(failed -> {
+            IntStream.rangeClosed(failed.first(), failed.last()).forEach(line -> listing.mark(line, "failed"));
+            listing.note(failed.first(), "<b>The example fails here:</b>");
+        });
         List<Integer> body = IntStream.range(method.line() + 1, method.lastLine()).boxed().toList();
         String calls = steps(moment).stream().flatMap(step -> story.methods().stream().filter(shown -> isIn(step, shown)))
                 .distinct().map(shown -> Hrefs.link(hrefs.to(shown), shortName(shown))).collect(joining(", "));
@@ -82,7 +113,7 @@ record RecordedRun(Story story, Recording recording) {
                 <h3>%s</h3>
                 %s%s<p class="in-source">On this path, it runs %s.</p>
                 </div>
-                """.formatted(moment, hiddenUnlessFirst(moment), title(moment),
+                """.formatted(moment, hiddenUnlessOpening(moment), title(moment),
                 Markdown.html(story.moments().get(moment).text()),
                 listing.excerpt(body, hrefs.to(method.file()), "after-moment-" + moment),
                 calls.isEmpty() ? "nothing" : calls);
@@ -97,14 +128,14 @@ record RecordedRun(Story story, Recording recording) {
     /// The bar that stays in view below the listings. It needs JavaScript, which reveals it.
     String controls() {
         return moments().isEmpty() ? "" : """
-                <div id="player" class="controls" role="group" aria-label="The run" hidden>
+                <div id="player" class="controls" role="group" aria-label="The run" data-run="%s" hidden>
                 <select aria-label="Moment">%s</select>
                 <button id="whole-moment">Whole moment</button>
                 <span><button data-move="-1">← Previous</button> <button data-move="1">Next →</button></span>
                 <span role="status"></span>
                 </div>
-                """.formatted(moments().stream().map(moment -> "<option value=\"%s\">%s".formatted(moment, title(moment)))
-                .collect(joining()));
+                """.formatted(recording.toString().hashCode(), moments().stream()
+                .map(moment -> "<option value=\"%s\">%s".formatted(moment, title(moment))).collect(joining()));
     }
 
     /// Adds the steps that ran in a method to its listing.
@@ -116,14 +147,14 @@ record RecordedRun(Story story, Recording recording) {
     }
 
     private void mark(CodeListing listing, int moment, Lines lines, List<Execution> executions) {
-        if (moment == moments().getFirst()) {
-            IntStream.rangeClosed(lines.first(), lines.last()).forEach(listing::markAsRun);
+        if (moment == opening()) {
+            IntStream.rangeClosed(lines.first(), lines.last()).forEach(line -> listing.mark(line, "ran"));
         }
         Collection<Execution> summary = summary(executions);
         String count = executions.size() > summary.size() ? "<i>%s steps here</i>".formatted(executions.size()) : "";
         String steps = executions.stream().map(each -> html(each, summary.contains(each))).collect(joining());
         listing.beside(lines.last(), "<small class=\"values\" data-moment=\"%s\" data-lines=\"%s\"%s>%s%s</small>".formatted(
-                moment, lines.last() - lines.first() + 1, hiddenUnlessFirst(moment), steps, count));
+                moment, lines.last() - lines.first() + 1, hiddenUnlessOpening(moment), steps, count));
     }
 
     /// A few executions with different values.

@@ -23,7 +23,6 @@ import readis.site.Tables;
 import readis.site.Terms;
 import readis.site.recording.Example;
 import readis.site.recording.Recorder;
-import readis.site.recording.Recording;
 
 /// The linked source of a project, and its modules' guided paths.
 public final class SourceBrowser {
@@ -56,12 +55,29 @@ public final class SourceBrowser {
     /// @param pages by their files, with the links of those files
     /// @param titles what the contents call each page
     public SourceBrowser(Project project, Map<Path, BookPage> pages, Function<BookPage, String> titles) throws IOException {
-        tree = new SourceTree(project, pages.values().stream().flatMap(SourceBrowser::linkedFiles).toList());
+        this(project, pages, titles,
+                new SourceTree(project, pages.values().stream().flatMap(SourceBrowser::linkedFiles).toList()));
+    }
+
+    /// Reads only the source of one README's guided path, for [#recordPath].
+    public static SourceBrowser ofPath(Project project, Map<Path, BookPage> pages, BookPage readme) throws IOException {
+        List<Path> files = GuidedPath.files(readme);
+        return new SourceBrowser(project, pages, BookPage::title, new SourceTree(new SourceTree(project, files), files));
+    }
+
+    /// The address of a README's guided path, if it has one.
+    public static Optional<Path> addressOfPath(BookPage readme) {
+        return Optional.of(GuidedPath.address(readme)).filter(_ -> !GuidedPath.files(readme).isEmpty());
+    }
+
+    private SourceBrowser(Project project, Map<Path, BookPage> pages, Function<BookPage, String> titles, SourceTree tree)
+            throws IOException {
+        this.tree = tree;
         index = new SourceIndex(tree);
         Laws laws = new Laws(Optional.ofNullable(pages.get(Laws.PAGE)));
         Notes notes = new Notes();
         bookLinks = new BookLinks(index, notes);
-        code = new LinkedCode(index, laws, notes, new Terms(project));
+        code = new LinkedCode(index, laws, notes, new Terms(project), new HashMap<>());
         lists = new FileLists(tree, index, pages.keySet());
         exercises = new ExerciseMethods(project);
         for (BookPage page : pages.values()) {
@@ -116,9 +132,19 @@ public final class SourceBrowser {
 
     /// Runs the paths' examples, so that [#write] shows them.
     ///
-    /// @param progress receives a line for each example, and one for each that fails or cannot be recorded
+    /// @param progress receives a line for each example, and the reason if it fails or cannot be recorded
     public void recordExamples(Consumer<String> progress) throws IOException {
-        List<Story> stories = paths.stream().flatMap(path -> path.story().stream()).toList();
+        record(paths.stream().flatMap(path -> path.story().stream()).toList(), progress);
+    }
+
+    /// Runs the example of one README's guided path, if it has one, and returns the path's page.
+    public String recordPath(BookPage readme, Frame frame, Consumer<String> progress) throws IOException {
+        GuidedPath path = paths.stream().filter(found -> found.readme().equals(readme)).findFirst().orElseThrow();
+        record(path.story().stream().toList(), progress);
+        return page(path, frame);
+    }
+
+    private void record(List<Story> stories, Consumer<String> progress) throws IOException {
         if (stories.isEmpty()) {
             return;
         }
@@ -126,9 +152,9 @@ public final class SourceBrowser {
         try (Recorder recorder = new Recorder(tree.root(), tree.sourceFolders(), examples)) {
             for (Story story : stories) {
                 progress.accept("recording " + story.test().name() + " ...");
-                Recording recording = recorder.record(story.example());
-                recording.problem().map("  "::concat).ifPresent(progress);
-                runs.put(story, new RecordedRun(story, recording));
+                RecordedRun run = new RecordedRun(story, recorder.record(story.example()));
+                run.problem().forEach(sentence -> progress.accept("  " + sentence));
+                runs.put(story, run);
             }
         }
     }
@@ -147,13 +173,17 @@ public final class SourceBrowser {
             }
         }
         for (GuidedPath path : paths) {
-            PathPage page = new PathPage(path, code, exercises, path.story().map(runs::get));
-            Optional<GuidedPath> next = paths.stream().skip(paths.indexOf(path) + 1L).findFirst();
-            output.write(path.address(), frame.around(path.address(), path.title(), page.sidebar(),
-                    brokenNotice(new Hrefs(path.address())) + page.html(next)));
+            output.write(path.address(), page(path, frame));
         }
         output.write(Hrefs.ALL_FILES, frame.around(Hrefs.ALL_FILES, "The source", lists.modulesSidebar(), allFiles()));
         output.write(Path.of("assets/members.js"), MemberSearch.script(index));
+    }
+
+    private String page(GuidedPath path, Frame frame) {
+        PathPage page = new PathPage(path, code, exercises, path.story().map(runs::get));
+        Optional<GuidedPath> next = paths.stream().skip(paths.indexOf(path) + 1L).findFirst();
+        return frame.around(path.address(), path.title(), page.sidebar(),
+                brokenNotice(new Hrefs(path.address())) + page.html(next));
     }
 
     private String errorsIn(SourceFile file) {

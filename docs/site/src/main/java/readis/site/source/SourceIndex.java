@@ -34,7 +34,7 @@ final class SourceIndex {
         List<Reference> allReferences = new ArrayList<>();
         List<Implementation> allImplementations = new ArrayList<>();
         if (!tree.javaFiles().isEmpty()) {
-            try (Compilation compilation = new Compilation(tree.root(), tree.sourceFolders(), tree.javaFiles())) {
+            try (Compilation compilation = new Compilation(tree.root(), tree.indexedFolders(), tree.javaFiles())) {
                 compilation.units().forEach(unit -> add(compilation.file(new TreePath(unit))));
                 Declarations declarations = new Declarations(compilation);
                 allMembers.addAll(declarations.all());

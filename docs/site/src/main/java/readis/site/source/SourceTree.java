@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import readis.site.Project;
+import readis.site.recording.Outdated;
 
 /// Chooses the files of the source browser: each module's main sources, and its tests that a page links. The index of laws
 /// links every test of a law.
@@ -24,6 +25,7 @@ final class SourceTree {
 
     private final Project project;
     private final List<Path> modules;
+    private final List<Path> indexedFolders;
     private final Set<Path> javaFiles = new TreeSet<>();
     private final List<SourceFile> resources = new ArrayList<>();
 
@@ -41,9 +43,22 @@ final class SourceTree {
                 }
             }
         }
-        List<Path> folders = sourceFolders();
-        linked.stream().filter(file -> isJava(file) && folders.stream().anyMatch(file::startsWith))
+        indexedFolders = sourceFolders();
+        linked.stream().filter(file -> isJava(file) && indexedFolders.stream().anyMatch(file::startsWith))
                 .filter(project::exists).forEach(javaFiles::add);
+    }
+
+    /// Only `files`, and the sources that they need from their own folders or that the class path lacks. The names of other
+    /// classes get no links.
+    SourceTree(SourceTree whole, Collection<Path> files) throws IOException {
+        project = whole.project;
+        modules = whole.modules;
+        resources.addAll(whole.resources);
+        whole.javaFiles.stream().filter(files::contains).forEach(javaFiles::add);
+        Outdated outdated = Outdated.in(sourceFolders().stream().map(root()::resolve).toList());
+        List<Path> current = Stream.concat(javaFiles.stream(), outdated.edited().stream().map(root()::relativize)).toList();
+        indexedFolders = sourceFolders().stream().filter(folder -> outdated.folders().contains(root().resolve(folder))
+                || current.stream().anyMatch(file -> file.startsWith(folder))).toList();
     }
 
     private static boolean isJava(Path file) {
@@ -85,6 +100,11 @@ final class SourceTree {
     List<Path> sourceFolders() {
         return modules.stream().flatMap(module -> SOURCE_FOLDERS.stream().map(module::resolve))
                 .filter(project::isFolder).toList();
+    }
+
+    /// Where javac looks for the sources that [#javaFiles] need.
+    List<Path> indexedFolders() {
+        return indexedFolders;
     }
 
     Set<Path> javaFiles() {

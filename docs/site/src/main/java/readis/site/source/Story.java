@@ -12,7 +12,7 @@ import readis.site.recording.Lines;
 record Story(Member test, List<Moment> moments, List<Member> methods) {
 
     static final String FILE_SUFFIX = "ExampleTest.java";
-    private static final Pattern NAME_AND_TEXT = Pattern.compile("(?s)^\\*\\*(.+?)\\.\\*\\*(.+)");
+    private static final Pattern NAME_AND_TEXT = Pattern.compile("(?s)^\\*\\*(.+?)[.:]?\\*\\*[.:]?(.*)");
 
     /// A method whose comment begins with a name in bold.
     ///
@@ -25,7 +25,7 @@ record Story(Member test, List<Moment> moments, List<Member> methods) {
     /// @param members those of the test's file
     static Optional<Story> of(List<Member> members, List<Member> methods) {
         List<Moment> moments = members.stream().filter(member -> member.kind() == Member.Kind.METHOD)
-                .flatMap(method -> NAME_AND_TEXT.matcher(method.comment()).results()
+                .flatMap(method -> NAME_AND_TEXT.matcher(method.comment().strip()).results()
                         .map(found -> new Moment(method, found.group(1), found.group(2).strip()))).toList();
         return moments.isEmpty() ? Optional.empty() : Optional.of(new Story(members.getFirst(), moments, methods));
     }

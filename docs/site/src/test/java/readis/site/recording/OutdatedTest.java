@@ -1,0 +1,31 @@
+package readis.site.recording;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class OutdatedTest {
+
+    @Test
+    void usage(@TempDir Path main, @TempDir Path tests) throws IOException {
+        Path user = oldSource(main, "Payload", "class Payload { int most = Line.LONGEST; }");
+        oldSource(main, "Bytes", "class Bytes { }");
+        oldSource(main, "package-info", "");
+        oldSource(tests, "NotOnTheClassPath", "class NotOnTheClassPath { }");
+        Path edited = Files.writeString(user.resolveSibling("Line.java"), "class Line { }");
+        Outdated outdated = Outdated.in(List.of(main, tests));
+        assertThat(outdated.folders()).containsExactly(tests);
+        assertThat(outdated.affected()).containsExactlyInAnyOrder(edited, user);
+    }
+
+    private static Path oldSource(Path folder, String name, String text) throws IOException {
+        Path file = Files.createDirectories(folder.resolve("readis/protocol")).resolve(name + ".java");
+        return Files.setLastModifiedTime(Files.writeString(file, text), FileTime.fromMillis(0));
+    }
+}
