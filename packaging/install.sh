@@ -15,9 +15,9 @@ timestamp='[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]-[0-9][0-9][0-9][0-9][0-9][0-
 
 install() {
     choose_prefix "$@"
-    case $prefix in *:*) fail "Java cannot run from a path that contains a colon. Choose another folder than $prefix" ;; esac
+    case $prefix in *:*) fail "Java cannot run from a path that contains a colon. Choose a folder other than $prefix" ;; esac
     mkdir -p "$prefix/lib/readis" "$prefix/bin" 2>/dev/null && [ -w "$prefix/lib/readis" ] && [ -w "$prefix/bin" ] ||
-        fail "may not write to $prefix. Choose a folder of your own, such as: ./readis install ~/.local"
+        fail "you may not write to $prefix. Choose a folder of your own, such as: ./readis install ~/.local"
     resolve_prefix
     installed=$prefix/bin/readis
     require_free_places
@@ -36,15 +36,15 @@ install() {
     remove_older "$folder"
     set_up_service
     say "installed $("$installed" --version) as $installed. Its manual: man readis"
-    case :$PATH: in *":$prefix/bin:"*) ;; *) say "the shell does not look there yet: add $prefix/bin to PATH" ;; esac
+    case :$PATH: in *":$prefix/bin:"*) ;; *) say "to run it by name, add $prefix/bin to PATH" ;; esac
 }
 
 uninstall() {
     choose_prefix "$@"
     [ -d "$prefix/lib/readis" ] || fail "nothing is installed below $prefix"
-    [ -w "$prefix/lib/readis" ] && [ -w "$prefix/bin" ] || fail "may not write to $prefix"
+    [ -w "$prefix/lib/readis" ] && [ -w "$prefix/bin" ] || fail "you may not write to $prefix"
     resolve_prefix
-    ! is_running "$prefix/lib/readis" || fail "a server still runs from $prefix/lib/readis: end it first"
+    ! is_running "$prefix/lib/readis" || fail "a server still runs from $prefix/lib/readis: stop it first"
     remove_service
     printf '%s\n' "$links" | while read -r _ place; do
         if is_ours "$prefix/$place"; then rm "$prefix/$place"; fi
@@ -165,7 +165,7 @@ set_up_service() {
     "$folder/share/prepare-service"
     if [ "$(id -u)" -eq 0 ]; then
         systemctl daemon-reload
-        say 'to start a server with this machine: systemctl enable --now readis'
+        say 'to start a server now and at every boot: systemctl enable --now readis'
     else
         systemctl --user daemon-reload 2>/dev/null || true
         say 'to start a server whenever you log in: systemctl --user enable --now readis'

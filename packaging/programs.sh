@@ -144,7 +144,7 @@ find_jdk() {
     sdk install java 25-tem
     brew install openjdk
     apt install openjdk-25-jdk
-or say where it is:  JAVA_HOME=/path/to/jdk-25 ./readis"
+or set its location:  JAVA_HOME=/path/to/jdk-25 ./readis"
     export JAVA_HOME="$folder"
 }
 
@@ -200,7 +200,7 @@ start_child_server() {
     option=$1 log=$2
     shift 2
     pipe=$logs/readis.$$.pipe
-    mkdir -p "$logs" && mkfifo "$pipe" || fail "may not write to $logs"
+    mkdir -p "$logs" && mkfifo "$pipe" || fail "you may not write to $logs"
     # shellcheck disable=SC2086 # flags are several words
     "$JAVA_HOME/bin/java" $server_flags $version_flags ${aot:+"$option"} -Dreadis.parent=stays ${READIS_JAVA_OPTS:-} \
         -jar "$server_jar" server "$@" >"$pipe" 2>&1 &

@@ -63,6 +63,8 @@ record XrayPicture(ReplyFormatter values) implements ReplyFormatter {
         String last = gates.isEmpty() ? "" : gates.getLast().text("gate");
         if (!passes) {
             lines.add(part(xray, "gates", "the gate '" + last + "' stops it, and the command does not run"));
+            GateDescriptions.condition(last)
+                    .ifPresent(condition -> lines.add(MARGIN + "this gate checks that " + condition));
             return;
         }
         lines.add(part(xray, "gates", gates.size() == 1 ? "1 gate passed"

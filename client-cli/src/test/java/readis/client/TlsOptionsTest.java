@@ -72,7 +72,7 @@ class TlsOptionsTest {
         "--tls                                                      | 1 | Name the server's CA with --cacert",
         "--tls --cacert DIR/foreign                                 | 1 | certificate verify failed",
         "--tls --cacert DIR/missing                                 | 1 | missing: No such file or directory",
-        "--tls --insecure --tls-ciphers RC4                         | 1 | tls-ciphers allows nothing",
+        "--tls --insecure --tls-ciphers RC4                         | 1 | tls-ciphers matches nothing",
         "--cacert DIR/ca.crt                                        | 1 | Option --cacert needs --tls"})
     void usage(String options, int status, String text) {
         check(Map.of(), options, status, text);

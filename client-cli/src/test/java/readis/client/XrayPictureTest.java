@@ -22,6 +22,7 @@ class XrayPictureTest {
     @Test
     void aGateThatStopsTheCommandIsNamed() {
         assertThat(drawn(xray(0, 1, Reply.error("NOPERM")))).contains("the gate 'permissions' stops it")
+                .contains("this gate checks that the user's ACL rules allow the command")
                 .doesNotContain("GET runs").endsWith("\n(error) NOPERM\n");
     }
 

@@ -78,7 +78,7 @@ final class MessageDecoder {
         long offset = input.getLong();
         String id = word(MessageFormat.NAME);
         if (!NodesFile.isId(id)) {
-            throw new IllegalArgumentException("Received a packet from a node without a proper id");
+            throw new IllegalArgumentException("Received a packet from a node with an invalid ID");
         }
         BitSet slots = slots();
         String master = word(MessageFormat.NAME);
@@ -184,7 +184,8 @@ final class MessageDecoder {
 
     private static ForgottenNode forgotten(ByteBuffer part) {
         if (part.remaining() != MessageFormat.NAME + Long.BYTES) {
-            throw new IllegalArgumentException("Received a forgotten node of %s bytes".formatted(part.remaining()));
+            throw new IllegalArgumentException("Received a forgotten-node extension with an invalid length of %s bytes"
+                    .formatted(part.remaining()));
         }
         return new ForgottenNode(word(part, MessageFormat.NAME), part.getLong());
     }
@@ -199,7 +200,7 @@ final class MessageDecoder {
         int end = 0;
         while (end < size && bytes[end] != 0) {
             if (SEPARATORS.indexOf(bytes[end]) >= 0) {
-                throw new IllegalArgumentException("Received a name with blanks, commas or equals signs");
+                throw new IllegalArgumentException("Received a name with spaces, commas or equals signs");
             }
             end++;
         }

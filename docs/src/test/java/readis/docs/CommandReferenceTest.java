@@ -35,7 +35,7 @@ class CommandReferenceTest {
     @Test
     void aSettingTellsWhetherItCanChangeAndWhyItDoesNothing() {
         assertThat(settings).contains("| `maxclients` | `10000` | can be set |\n",
-                "| `server_cpulist`, also `server-cpulist` |  | fixed | the system chooses the processors |\n");
+                "| `server_cpulist`, also `server-cpulist` |  | fixed | the operating system assigns threads to CPUs |\n");
     }
 
     @Test

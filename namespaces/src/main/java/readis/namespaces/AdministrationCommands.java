@@ -35,9 +35,9 @@ final class AdministrationCommands {
                 Command.named("nscreate").summary("Gives a database a name and limits. Returns its number.")
                         .complexity("O(N) with N being the number of databases.")
                         .syntax("name [DB index:integer] " + LIMITS).flags(WRITE, ADMIN, METADATA).runs(this::create),
-                Command.named("nslimit").summary("Changes the limits of a namespace; 0 takes one away.")
+                Command.named("nslimit").summary("Changes the limits of a namespace; 0 removes a limit.")
                         .syntax("name " + LIMITS).arity(-4).flags(WRITE, ADMIN, METADATA).runs(this::limit),
-                Command.named("nsdel").summary("Takes the name and the limits from a database.")
+                Command.named("nsdel").summary("Deletes a namespace: removes its database's name and limits.")
                         .syntax("name [<keys=FLUSH | KEEP>]").flags(WRITE, ADMIN, METADATA).runs(this::delete));
     }
 

@@ -37,9 +37,9 @@ final class NamespaceCommands {
                         .complexity("O(N) with N being the number of namespaces.")
                         .flags(READONLY, FAST, OWN_DATABASE).runs((session, _) -> new Reply.Array(table.visibleTo(session)
                                 .stream().<Reply>map(namespace -> Reply.bulk(namespace.name())).toList())),
-                Command.named("nsuse").summary("Selects the database that is a namespace. Returns its number.")
+                Command.named("nsuse").summary("Selects the database of a namespace. Returns its number.")
                         .syntax("name").flags(STALE, FAST).categories(AclCategory.CONNECTION).runs(this::use),
-                Command.named("nsinfo").summary("Tells what a namespace holds, and what it may hold.").syntax("name")
+                Command.named("nsinfo").summary("Returns the usage and limits of a namespace.").syntax("name")
                         .flags(READONLY, FAST, OWN_DATABASE).runs(this::info),
                 Command.named("nskeys").summary("Iterates over the keys of a namespace, as SCAN does.")
                         .complexity("O(1) for every call.")

@@ -51,7 +51,7 @@ public class Namespaces implements LoadableModule {
     public void unload() {
         table.all().stream().findFirst().ifPresent(namespace -> {
             throw new IllegalStateException(
-                    "there are namespaces, such as '%s': NSDEL takes them away".formatted(namespace.name()));
+                    "there are namespaces, such as '%s': delete them with NSDEL first".formatted(namespace.name()));
         });
     }
 

@@ -21,7 +21,7 @@ class NamespacesTest {
         assertThat(server.ask("NSUSE shop")).isEqualTo(Reply.integer(1));
         assertThat(server.ask("MSET a 1 b 2")).isEqualTo(Reply.OK);
         assertThat(secondsOf("a")).isEqualTo(60);
-        assertThat(text(server.ask("SET c 3"))).startsWith("NSFULL the namespace 'shop' may hold 2 keys");
+        assertThat(text(server.ask("SET c 3"))).startsWith("NSFULL the namespace 'shop' has a key limit of 2:");
         assertThat(server.ask("NSLIMIT shop MAXKEYS 3")).isEqualTo(Reply.OK);
         assertThat(server.ask("SET c 3")).isEqualTo(Reply.OK);
     }
@@ -53,7 +53,7 @@ class NamespacesTest {
     void whatIsWrongChangesNothing() {
         server.ask("NSCREATE shop");
         server.heardEffects();
-        assertThat(text(server.ask("NSCREATE 1st"))).startsWith("ERR a namespace is called");
+        assertThat(text(server.ask("NSCREATE 1st"))).startsWith("ERR a namespace name must be");
         assertThat(server.ask("NSCREATE a DB 99")).isEqualTo(Errors.NO_SUCH_DATABASE);
         assertThat(server.ask("NSCREATE a DB x")).isEqualTo(Errors.NOT_AN_INTEGER);
         assertThat(server.ask("NSCREATE a DB")).isEqualTo(Errors.SYNTAX);
@@ -73,7 +73,7 @@ class NamespacesTest {
         server.ask("NSCREATE shop");
         server.ask("NSUSE shop");
         server.ask("SET a 1");
-        assertThat(text(server.ask("NSDEL shop"))).contains("has keys, 1 of them");
+        assertThat(text(server.ask("NSDEL shop"))).contains("has keys, 1 in total");
         assertThat(server.ask("NSDEL shop KEEP")).isEqualTo(Reply.OK);
         assertThat(server.ask("DBSIZE")).isEqualTo(Reply.integer(1));
         server.ask("NSCREATE shop DB 1");
@@ -137,7 +137,7 @@ class NamespacesTest {
     @Test
     void aNodeOfAClusterHasNoDatabaseForThem() {
         server.keyspace().keepOnlyFirst();
-        assertThat(text(server.ask("NSCREATE shop"))).contains("only database 0: a cluster has no others");
+        assertThat(text(server.ask("NSCREATE shop"))).contains("only database 0", "not possible in cluster mode");
         assertThat(server.ask("NAMESPACES")).isEqualTo(Reply.EMPTY_ARRAY);
     }
 

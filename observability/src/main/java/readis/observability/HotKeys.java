@@ -142,7 +142,7 @@ final class HotKeys {
                 .complexity("O(1)").flags(ADMIN, NOSCRIPT, LOADING, STALE)
                 .tips("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")
                 .runsAndHolds((session, request) -> hottest(session, request, DEFAULT_COUNT),
-                        row("count", "Returns so many of the keys that are asked for most, with their rates.")
+                        row("count", "Returns up to COUNT of the most requested keys, with their rates.")
                                 .syntax("count:integer").arity(3)
                                 .runs((session, request) -> hottest(session, request, count(request))),
                         row("reset", "Forgets what was counted.").arity(2).runs((_, _) -> {
@@ -154,7 +154,7 @@ final class HotKeys {
                                 "    Return the 10 keys that are asked for most: key, database, requests a second,",
                                 "    and their part of all requests with a key, in percent.",
                                 "COUNT <count>",
-                                "    Return so many, 64 at most.",
+                                "    Return the top <count> keys (at most 64).",
                                 "RESET",
                                 "    Forget what was counted."));
     }

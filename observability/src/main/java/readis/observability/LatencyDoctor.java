@@ -18,16 +18,19 @@ final class LatencyDoctor {
     private static final String INTRODUCTION = "Dave, I have observed latency spikes in this Redis instance. You don't mind "
             + "talking about it, do you Dave?\n\n";
 
-    private static final String SLOWLOG = "Look at the commands that take long: SLOWLOG GET.";
-    private static final String LARGE_VALUES = "Large values take long to read, to write and to delete: divide them.";
-    private static final String BUSY_MACHINE = "Commands that are quick took long: the machine is busy with something else. "
-            + "`redis-cli --intrinsic-latency 100` measures it.";
-    private static final String DISK = "The disk is slow, or busy with something else.";
-    private static final String SYNC = "`appendfsync always` waits for the disk at every write: `everysec` loses a second "
-            + "at most.";
-    private static final String EXPIRY = "Many keys expire at the same time: spread their deadlines, or raise `hz`.";
-    private static final String EVICTION = "`maxmemory` was exceeded by much at once: many keys had to go.";
-    private static final String COLLECTOR = "The collector stopped the server: give it more memory, or write less at once.";
+    private static final String SLOWLOG = "Use SLOWLOG GET to find the slow commands.";
+    private static final String LARGE_VALUES =
+            "Large values are slow to read, write and delete: split them into smaller ones.";
+    private static final String BUSY_MACHINE = "Normally fast commands were slow, so the machine may be overloaded. "
+            + "Measure its latency with `redis-cli --intrinsic-latency 100`.";
+    private static final String DISK = "The disk is slow, or busy with other I/O.";
+    private static final String SYNC = "`appendfsync always` waits for the disk on every write. Consider `everysec`, which "
+            + "risks the last few seconds of writes.";
+    private static final String EXPIRY =
+            "Many keys expire at the same time: spread out their expiration times, or raise `hz`.";
+    private static final String EVICTION = "Eviction was slow: memory use probably jumped far above `maxmemory`.";
+    private static final String COLLECTOR =
+            "Garbage collection paused the server: enlarge the heap, or write in smaller bursts.";
 
     private static final Map<String, List<String>> ADVICE = Map.of(
             "command", List.of(SLOWLOG, LARGE_VALUES),

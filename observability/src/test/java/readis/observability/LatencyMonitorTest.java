@@ -76,7 +76,7 @@ class LatencyMonitorTest {
         assertThat(diagnosis()).contains("no latency spike was observed");
         latency.add("gc-pause", 50 * MILLI);
         assertThat(diagnosis()).contains("1. gc-pause: 1 latency spikes (average 50ms",
-                "- The collector stopped the server");
+                "- Garbage collection paused the server");
     }
 
     @Test

@@ -308,8 +308,8 @@ final class MasterRole {
         AttachedReplica gone = clients.remove(client);
         if (gone != null && gone.isAttached()) {
             if (gone.awaitsFirstAck) {
-                notices.warning("Replica " + gone.name() + " has left right after it got the snapshot. Redis 7.0 and older "
-                        + "cannot read it, unless rdb-save-version is 10.");
+                notices.warning("Replica " + gone.name() + " disconnected right after receiving the snapshot. Redis 7.0 "
+                        + "and older cannot read it unless rdb-save-version is 10.");
             }
             actions.accept(new ForgetReplica(client));
             idleSince = now;

@@ -60,7 +60,7 @@ final class JsonLibrary {
     /// Makes settings for one more table, and pushes their number.
     int make(Stack stack) {
         if (made.size() == MOST) {
-            throw LuaError.placed("too many tables of cjson");
+            throw LuaError.placed("too many cjson.new() instances in one script");
         }
         made.add(new JsonSettings());
         stack.push(made.size() - 1);
@@ -71,7 +71,7 @@ final class JsonLibrary {
     int choose(Stack stack) {
         int number = (int) stack.toNumber(1);
         if (number >= made.size()) {
-            throw LuaError.placed("this table of cjson has ended with its script");
+            throw LuaError.placed("a cjson.new() instance cannot be used after the script that created it has ended");
         }
         next = made.get(number);
         return 0;

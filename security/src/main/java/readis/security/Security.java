@@ -125,7 +125,7 @@ public final class Security implements Subsystem {
     public void add(Collection<UserRule> rules) {
         for (UserRule rule : rules) {
             if (moduleRules.containsKey(rule.name())) {
-                throw new IllegalArgumentException("the rule '%s' for users exists already".formatted(rule.name()));
+                throw new IllegalArgumentException("the ACL rule '%s' already exists".formatted(rule.name()));
             }
         }
         rules.forEach(rule -> moduleRules.put(rule.name(), rule));

@@ -126,7 +126,7 @@ final class SecuritySettings {
             return rules;
         } catch (InvalidRuleException refused) {
             throw new IllegalArgumentException("Error in user declaration '" + name(line) + "': " + refused.getMessage()
-                    + (refused.mayBeOfModule() ? ", unless a module knows it that has not been loaded" : ""), refused);
+                    + (refused.mayBeOfModule() ? ". If a module defines it, load that module" : ""), refused);
         }
     }
 

@@ -77,7 +77,7 @@ class ModuleRulesTest {
     @Test
     void aRuleBelongsToOneModuleWhileThatIsLoaded() {
         harness.security.add(only);
-        assertThatThrownBy(() -> harness.security.add(only)).hasMessageContaining("exists already");
+        assertThatThrownBy(() -> harness.security.add(only)).hasMessageContaining("already exists");
         assertThat(harness.ask(admin, "ACL SETUSER alice only=a\tb")).isInstanceOf(Reply.Error.class);
         harness.security.remove(only);
         assertThat(harness.ask(admin, "ACL SETUSER alice only=get")).isInstanceOf(Reply.Error.class);

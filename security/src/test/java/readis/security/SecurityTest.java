@@ -100,7 +100,7 @@ class SecurityTest {
     @Test
     void anUnknownRuleStopsTheStart() {
         harness.set("user", "bob color=red");
-        assertThatThrownBy(harness.security::start).hasMessageContaining("declaration 'bob': Syntax error, unless a module");
+        assertThatThrownBy(harness.security::start).hasMessageContaining("declaration 'bob': Syntax error. If a module");
     }
 
     @Test

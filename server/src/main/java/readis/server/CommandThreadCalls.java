@@ -74,7 +74,7 @@ final class CommandThreadCalls {
             }
         }
         if (!answer.isDone()) {
-            throw new IllegalStateException("the server has ended");
+            throw new IllegalStateException("the server has stopped");
         }
         return answer.join();
     }

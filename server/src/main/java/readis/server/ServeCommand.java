@@ -55,7 +55,7 @@ class ServeCommand implements Callable<Integer> {
 
     private static final long BEFORE_SCRIPTS = TimeUnit.SECONDS.toNanos(1);
     /// Encoded in advance, for when there is no memory left to format a log line.
-    private static final byte[] LAST_WORDS = "Out of memory: the server ends.\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] LAST_WORDS = "Out of memory: exiting.\n".getBytes(StandardCharsets.US_ASCII);
     /// Standard output, bypassing the logger, which allocates for each line.
     private static final OutputStream BARE_OUTPUT = new FileOutputStream(FileDescriptor.out);
 
@@ -270,8 +270,8 @@ class ServeCommand implements Callable<Integer> {
     private static void endWithoutMemory(OutOfMemoryError error, PidFile pidFile) {
         try {
             pidFile.remove();
-            Log.of(ServeCommand.class).warning("Out of memory: {}. The server ends, since its last command may be half "
-                    + "done. Give it more heap (READIS_JAVA_OPTS=-Xmx...) or a limit (maxmemory).", error.getMessage());
+            Log.of(ServeCommand.class).warning("Out of memory: {}. Exiting, because the last command may be only partly "
+                    + "applied. Enlarge the heap (READIS_JAVA_OPTS=-Xmx...) or set maxmemory.", error.getMessage());
         } catch (Error | RuntimeException again) {
             // Linking a call site for the first time throws other errors when memory is exhausted.
             sayLastWords();

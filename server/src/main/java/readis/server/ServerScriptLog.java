@@ -40,6 +40,6 @@ final class ServerScriptLog implements ScriptLog {
 
     @Override
     public void bug(Throwable thrown) {
-        LOG.warning("A script has met a bug of Readis, and was told that there is an internal error:", thrown);
+        LOG.warning("A script triggered a bug in Readis and received an internal error:", thrown);
     }
 }

@@ -25,7 +25,7 @@ class AdminSettingsTest {
     @CsvSource(delimiter = '|', value = {
         "--admin-port 8080 --admin-bind 0.0.0.0       | Set admin-token",
         "--admin-port 8080 --admin-bind *             | Set admin-token",
-        "--admin-port 8080 --admin-bind * --requirepass secret | lets other machines see",
+        "--admin-port 8080 --admin-bind * --requirepass secret | exposes the admin pages",
         "--admin-port 8080 --admin-token short        | openssl rand -hex 16",
     })
     void anOpenDoorIsRefused(String arguments, String reason) {

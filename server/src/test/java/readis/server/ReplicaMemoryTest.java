@@ -54,7 +54,7 @@ class ReplicaMemoryTest {
         assertThat(heap()).as("after a corrupt snapshot").isLessThan(limit);
 
         syncWith(whole.length, Arrays.copyOf(whole, whole.length - 100), "").close();
-        awaitLog("the master has sent no more");
+        awaitLog("the transfer from the master ended early");
         assertThat(heap()).as("after a broken link").isLessThan(limit);
         assertThat(replica.call("DBSIZE")).isEqualTo(Reply.integer(6000));
     }

@@ -196,7 +196,7 @@ class ServeCommandTest {
         String port = String.valueOf(FreePorts.next());
         Path file = Files.writeString(directory.resolve("redis.conf"), "port 0\nrequirepass pw\nadmin-port " + port + "\n");
         assertRefused(start(file.toString(), "--check-config"), "Set admin-token");
-        assertRefused(start("--port", "0", "--admin-port", port, "--admin-user", "typo"), "there is no user 'typo'");
+        assertRefused(start("--port", "0", "--admin-port", port, "--admin-user", "typo"), "'typo' does not exist");
 
         Process server = start(file.toString());
         try (BufferedReader output = server.inputReader(); WireClient client = WireClient.to(portIn(output))) {
@@ -221,7 +221,7 @@ class ServeCommandTest {
     @Test
     void aSocketThatCannotBeIsNamedWithItsFolder() throws Exception {
         assertRefused(start("--port", "0", "--unixsocket", directory + "/none/s"), "the folder " + directory + "/none");
-        assertRefused(start("--port", "0", "--unixsocket", directory + "/" + "x".repeat(108)), "more than 107 bytes");
+        assertRefused(start("--port", "0", "--unixsocket", directory + "/" + "x".repeat(108)), "longer than 107 bytes");
         assertRefused(start("--port", "0", "--unixsocket", "x".repeat(108), "--unixsocketperm", "700"), "107 bytes");
         assertRefused(start("--port", "0", "--dir", directory.toString(), "--unixsocket", "x".repeat(107)),
                 "Failed opening Unix socket");

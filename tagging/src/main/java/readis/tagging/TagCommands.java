@@ -43,13 +43,13 @@ final class TagCommands {
 
     List<Command> rows() {
         return List.of(
-                Command.named("invalidate").summary("Deletes all keys that bear one of the tags. Returns how many.")
+                Command.named("invalidate").summary("Deletes all keys with any of the tags. Returns the number deleted.")
                         .complexity("O(N) with N being the number of keys deleted.")
                         .syntax("tag...").flags(WRITE, OWN_DATABASE).runs(everywhere("INVALIDATE")),
-                Command.named("tagdel").summary("Takes a tag off all keys; they stay. Returns how many had it.")
+                Command.named("tagdel").summary("Removes a tag from all keys. Returns the number of keys that had it.")
                         .complexity("O(N) with N being the number of keys with the tag.")
                         .syntax("tag").flags(WRITE, OWN_DATABASE, METADATA).runs(everywhere("TAGDEL")),
-                Command.named("tagkeys").summary("Returns the keys that bear a tag, all or from a cursor on.")
+                Command.named("tagkeys").summary("Returns the keys with a tag, all at once or incrementally with a cursor.")
                         .complexity("O(N) with N being the number of keys with the tag; O(1) for each call with a cursor.")
                         .syntax("tag [cursor:integer [MATCH pattern:pattern] [COUNT count:integer]]")
                         .flags(READONLY, OWN_DATABASE)
@@ -58,10 +58,10 @@ final class TagCommands {
                         .complexity("O(1) for every call, plus the keys that have expired or that the user may not read.")
                         .syntax("cursor:integer [MATCH pattern:pattern] [COUNT count:integer]")
                         .flags(READONLY, OWN_DATABASE).tips("nondeterministic_output").runs(this::scan),
-                Command.named("tagcount").summary("Returns how many keys bear a tag.").syntax("tag")
+                Command.named("tagcount").summary("Returns the number of keys with a tag.").syntax("tag")
                         .flags(READONLY, FAST, OWN_DATABASE)
                         .tips(SUMMED).runs(this::count),
-                Command.named("taginfo").summary("Tells what INVALIDATE would delete: keys, how many expire, and bytes.")
+                Command.named("taginfo").summary("Returns a tag's number of keys, how many have a TTL, and their size.")
                         .complexity("O(N) with N being the number of keys with the tag.")
                         .syntax("tag").flags(READONLY, OWN_DATABASE)
                         .tips("request_policy:all_shards", "response_policy:special")

@@ -37,16 +37,16 @@ final class TaggedKeyCommands {
 
     List<Command> rows() {
         return List.of(
-                row("settag", "Sets the string value of a key, and its tags instead of those it had.")
+                row("settag", "Sets the string value of a key, and replaces its tags.")
                         .syntax("key value [expiration=EX seconds:integer | PX milliseconds:integer | "
                                 + "EXAT unix-time-seconds:unix-time | PXAT unix-time-milliseconds:unix-time | KEEPTTL] "
                                 + "tag...")
                         .complexity("O(N) with N being the number of tags.")
                         .flags(WRITE, DENYOOM).keys(KeySpec.at(1, "OW update")).runs(this::setTag),
-                row("tag", "Puts tags on a key. Returns how many it did not have.").syntax("key tag...")
+                row("tag", "Adds tags to a key. Returns the number of tags added.").syntax("key tag...")
                         .complexity("O(N) with N being the number of tags.")
                         .flags(WRITE, DENYOOM, FAST, METADATA).keys(KeySpec.at(1, "RW update")).runs(this::tag),
-                row("untag", "Takes tags off a key. Returns how many it had.").syntax("key tag...")
+                row("untag", "Removes tags from a key. Returns the number of tags removed.").syntax("key tag...")
                         .complexity("O(N) with N being the number of tags.")
                         .flags(WRITE, FAST, METADATA).keys(KeySpec.at(1, "RW update")).runs(this::untag),
                 row("tags", "Returns the tags of a key.").syntax("key").complexity("O(N) with N being the number of tags.")

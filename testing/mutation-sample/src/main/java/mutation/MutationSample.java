@@ -20,7 +20,7 @@ import org.pitest.plugin.FeatureParameter;
 public final class MutationSample implements MutationInterceptorFactory {
 
     private static final FeatureParameter PERCENT = FeatureParameter.named("percent")
-            .withDescription("The chance of each mutant to be kept");
+            .withDescription("The probability of keeping each mutant, in percent");
     private static final FeatureParameter SEED = FeatureParameter.named("seed").withDescription("Selects the sample");
 
     @Override

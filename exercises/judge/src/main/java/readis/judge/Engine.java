@@ -56,7 +56,8 @@ final class Engine {
     /// Like [#refusal], but also accepts a [Numbered] command.
     Optional<Reply> refusalIfNumbered(Request request) {
         return Numbered.isMeant(request.words()) && Numbered.parse(request.words()).isEmpty()
-                ? Optional.of(Reply.error("ERR expected ONCE client number command, with a client and a number from 1 on"))
+                ? Optional.of(Reply.error(
+                        "ERR expected ONCE client number command, where client and number are positive integers"))
                 : refusal(withoutNumber(request.words()));
     }
 

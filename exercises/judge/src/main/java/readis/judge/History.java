@@ -61,7 +61,7 @@ final class History {
                     sawLength(operation, length);
             case Reply.Array(List<Reply> items) when operation.type == Operation.Type.RANGE -> sawList(operation, items);
             case Reply reply when operation.type == Operation.Type.BULK && reply.equals(Reply.OK) -> { }
-            default -> throw violation("the command cannot have this reply", operation);
+            default -> throw violation("this is not a valid reply to the command", operation);
         }
     }
 

@@ -24,11 +24,11 @@ public final class JudgeCommand implements Callable<Integer> {
     Optional<Long> seed = Optional.empty();
     @CommandLine.Option(names = "--runs", description = "the number of consecutive seeds")
     int runs = 1;
-    @CommandLine.Option(names = "--html", description = "write the last run as a page")
+    @CommandLine.Option(names = "--html", description = "write the last run as an HTML page")
     Optional<Path> html = Optional.empty();
     @CommandLine.Option(names = "--trace", description = "write the last run as text, one event per line")
     Optional<Path> trace = Optional.empty();
-    @CommandLine.Option(names = "--no-shrink", description = "keep a failing script as it is")
+    @CommandLine.Option(names = "--no-shrink", description = "do not shrink a failing script")
     boolean keepsScript;
     @CommandLine.Option(names = {"-h", "--help"}, usageHelp = true, description = "show this help")
     boolean help;
@@ -91,7 +91,8 @@ public final class JudgeCommand implements Callable<Integer> {
         }
         if (!Files.isRegularFile(Path.of(source))) {
             throw new IllegalArgumentException(
-                    "neither a file, 'all', nor one of " + lab.scenarios().stream().map(Scenario::word).toList());
+                    "unknown scenario: expected a script file, 'all', or one of "
+                            + lab.scenarios().stream().map(Scenario::word).toList());
         }
         Script script = Script.parse(SimulateCommand.decode(Files.readAllBytes(Path.of(source))));
         return List.of(new Source(source,

@@ -194,7 +194,7 @@ public final class Records {
         }
         Class<?> type = index < 0 ? named.getLast() : named.get(index);
         if (!kind.equals(type.getSuperclass())) {
-            throw new ClassNotFoundException(type.getName() + " is no " + kind.getSimpleName());
+            throw new ClassNotFoundException(type.getName() + " is not a direct subclass of " + kind.getSimpleName());
         }
         return type;
     }

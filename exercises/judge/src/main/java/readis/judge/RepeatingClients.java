@@ -103,7 +103,8 @@ final class RepeatingClients {
             long start = world.now();
             do {
                 if (world.now() - start >= Expectations.PROGRESS_MS) {
-                    throw new Violation("progress", "%s has been repeated at each node of a majority since %s, in vain"
+                    throw new Violation("progress",
+                            "%s is still unacknowledged, despite retries at a majority of nodes since %s"
                             .formatted(attempts.getFirst().command, Labels.time(start)));
                 }
                 nodes.forEach(node -> attempts.add(attempt(client, client.calls.getLast(), node)));

@@ -9,8 +9,8 @@ import readis.simulation.Shrinking;
 final class Runner {
 
     static final String NOT_REPEATABLE = """
-            The run does not repeat, so a replay may show something else. The usual causes are static state, the real
-            clock (use host.now) and your own randomness (use host.random), also the order of identity hash codes.""";
+            The run is not deterministic, so a replay may show something else. The usual causes are static state, the real
+            clock (use host.now), your own randomness (use host.random) and the order of identity hash codes.""";
 
     /// Shrinking stops after this many runs or calls, so that a slow protocol still gets its card.
     private static final int MAX_SHRINKING_RUNS = 600;

@@ -70,7 +70,7 @@ final class Watchdog {
                 }
             } catch (ExecutionException failed) {
                 return switch (failed.getCause()) {
-                    case OutOfMemoryError full -> onLoop.apply(describe("has used up the memory", full.getStackTrace()));
+                    case OutOfMemoryError full -> onLoop.apply(describe("ran out of memory", full.getStackTrace()));
                     case Error error -> throw error;
                     default -> throw new IllegalStateException(failed.getCause());
                 };

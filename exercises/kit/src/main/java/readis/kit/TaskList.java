@@ -21,7 +21,7 @@ final class TaskList {
         for (String item : text.split(",", -1)) {
             Matcher range = RANGE.matcher(item);
             if (!range.matches() || first(range) > last(range)) {
-                throw new KitException("--task takes task numbers, such as 2, 1,3 or 1-3, and not '%s'".formatted(text));
+                throw new KitException("--task takes task numbers, such as 2, 1,3 or 1-3, not '%s'".formatted(text));
             }
             IntStream.rangeClosed(first(range), last(range)).forEach(numbers::add);
         }

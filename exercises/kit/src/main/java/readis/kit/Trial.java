@@ -106,8 +106,8 @@ public record Trial(String testClass, String where, List<Path> classes) {
         Optional<Thoroughness> needed = Optional.ofNullable(history().catches().get(key)).or(() -> findCatch(tests));
         needed.ifPresent(thoroughness -> history().catches().put(key, thoroughness));
         if (needed.equals(Optional.of(PERSISTENT))) {
-            System.out.printf("Note from the grader: your tests detect %s only with %s times their tries.%n"
-                    + "Make their generators draw the decisive values more often.%n", where, PERSISTENT.factor());
+            System.out.printf("Note from the grader: your tests detect %s only when run with %s times as many tries.%n"
+                    + "Make their generators produce the inputs that expose it more often.%n", where, PERSISTENT.factor());
         }
         return needed.isPresent();
     }
@@ -132,7 +132,7 @@ public record Trial(String testClass, String where, List<Path> classes) {
             return Optional.of(PERSISTENT);
         }
         if (fails || failsWithMoreTries) {
-            throw new AssertionError(("%s fails on %s in some runs and passes in others, but a catch must repeat.\n"
+            throw new AssertionError(("%s fails on %s in some runs and passes in others, but it must fail reproducibly.\n"
                     + "Take all random values from jqwik or from a seed, and do not depend on the time.")
                     .formatted(testClass, where));
         }

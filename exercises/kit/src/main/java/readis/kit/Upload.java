@@ -134,7 +134,7 @@ final class Upload {
         }
         String graded = places.work().getFirst().name();
         return isIn(graded, Place.SRC) ? "the changed files in %s were graded instead".formatted(exercise.workFolder())
-                : graded + " is in a place that comes first";
+                : graded + " was graded instead, because its location takes priority";
     }
 
     private String whyUnread(String name) {

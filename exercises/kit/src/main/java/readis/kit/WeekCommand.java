@@ -26,9 +26,9 @@ record WeekCommand(WeekGrading grading, PrintStream out) {
         }
         Sources.write(junit, report.junit());
         boolean hasCards = report.rows().stream().anyMatch(row -> row.status() == Status.GRADED);
-        JobSummary.append(report.markdown() + (hasCards ? "\nThe whole cards are in this run's artifacts.\n" : ""));
+        JobSummary.append(report.markdown() + (hasCards ? "\nThe full score cards are in this run's artifacts.\n" : ""));
         WorkflowCommands log = WorkflowCommands.on(out);
-        log.printText(report.text() + (hasCards ? "\nThe whole cards are in " + grading.results() + ".\n" : ""));
+        log.printText(report.text() + (hasCards ? "\nThe full score cards are in " + grading.results() + ".\n" : ""));
         report.errors().forEach(log::annotate);
         return report.isSuccess();
     }

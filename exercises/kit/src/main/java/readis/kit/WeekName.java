@@ -53,7 +53,8 @@ record WeekName(String syllabus, int number) {
                 .filter(file -> MISNAMED.matcher(file.getFileName().toString().strip()).matches())
                 .filter(file -> holdsWeek(file, weeks)).findFirst();
         if (misnamed.isPresent()) {
-            throw new KitException("'%s' is not read. The week's file must be called %s, at the top of the repository"
+            throw new KitException(
+                    "'%s' is misnamed or misplaced. The week's file must be called %s, at the top of the repository"
                     .formatted(repository.relativize(misnamed.get()), FILE));
         }
     }

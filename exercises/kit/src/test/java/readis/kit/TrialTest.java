@@ -127,7 +127,7 @@ class TrialTest {
     void aRareCatchEarnsItsPointsAndANote() {
         ToyCourse toy = prove();
         toy.write("src/test/java/toy/CounterProperties.java", rarely("Counter.two() != 2"));
-        assertThat(toy.card()).contains("100 / 100", "only with 10 times their tries");
+        assertThat(toy.card()).contains("100 / 100", "only when run with 10 times as many tries");
     }
 
     @Test
@@ -175,7 +175,7 @@ class TrialTest {
 
     @Test
     void aCatchThatDoesNotRepeatEarnsNothing() {
-        assertThat(cardOfTwoBugs("run == 2")).contains("  0 / 100", "a catch must repeat");
+        assertThat(cardOfTwoBugs("run == 2")).contains("  0 / 100", "it must fail reproducibly");
     }
 
     @Test

@@ -98,7 +98,7 @@ class WeeksTest {
         Sources.write(root.resolve("week3.txt"), "my notes");
         assertThat(chosenWeek()).isEmpty();
         Sources.write(root.resolve(name), "3");
-        assertThatThrownBy(this::chosenWeek).hasMessageStartingWith("'" + name + "' is not read");
+        assertThatThrownBy(this::chosenWeek).hasMessageStartingWith("'" + name + "' is misnamed or misplaced");
     }
 
     @ParameterizedTest
@@ -106,7 +106,7 @@ class WeeksTest {
         "{\\rtf1\\ansi{\\fonttbl{\\f0\\fswiss Helvetica;}}\n{\\*\\expandedcolortbl;;}\n\\f0\\fs24 \\cf0 3\\\n}"})
     void aMisnamedFileMayHoldItsWeekInAnyForm(String text) {
         Sources.write(root.resolve("week.md"), text);
-        assertThatThrownBy(this::chosenWeek).hasMessageStartingWith("'week.md' is not read");
+        assertThatThrownBy(this::chosenWeek).hasMessageStartingWith("'week.md' is misnamed or misplaced");
     }
 
     @ParameterizedTest

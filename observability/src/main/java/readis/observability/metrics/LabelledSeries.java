@@ -40,7 +40,7 @@ final class LabelledSeries {
         each("slave([0-9]+)", (_, figures) -> addReplica(figures));
         each("master([0-9]+)", (_, figures) -> addMonitoredMaster(figures));
         each("cmdstat_(.*)", (name, figures) -> addCommand(Labels.of("cmd", name), figures));
-        each("errorstat_(.*)", (code, figures) -> metrics.add("errors_total", COUNTER, "Errors by their code",
+        each("errorstat_(.*)", (code, figures) -> metrics.add("errors_total", COUNTER, "Errors by error code",
                 Labels.of("err", code), number(figures, "count")));
         each("latency_percentiles_usec_(.*)", this::addPercentiles);
         each("latency_histogram_(.*)",
@@ -111,7 +111,7 @@ final class LabelledSeries {
                 number(figures, "usec") / MICROS);
         metrics.add("commands_rejected_calls_total", COUNTER, "Calls that were refused before they ran", command,
                 number(figures, "rejected_calls"));
-        metrics.add("commands_failed_calls_total", COUNTER, "Calls that ran and gave an error", command,
+        metrics.add("commands_failed_calls_total", COUNTER, "Calls that ran and returned an error", command,
                 number(figures, "failed_calls"));
     }
 
@@ -172,7 +172,7 @@ final class LabelledSeries {
                 "up".equals(fields.get("master_link_status")) ? 1 : 0);
         metrics.add("master_last_io_seconds_ago", GAUGE, "Time since the last data from the master", master,
                 number(fields, "master_last_io_seconds_ago"));
-        metrics.add("master_sync_in_progress", GAUGE, "Whether a snapshot comes from the master", master,
+        metrics.add("master_sync_in_progress", GAUGE, "Whether a full sync with the master is in progress", master,
                 number(fields, "master_sync_in_progress"));
         metrics.add("slave_repl_offset", GAUGE, "This replica's replication offset", master,
                 number(fields, "slave_repl_offset"));

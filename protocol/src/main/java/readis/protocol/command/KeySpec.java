@@ -68,7 +68,7 @@ public record KeySpec(Begin begin, Find find, List<String> flags, String notes,
 
         private static void requirePositive(int step) {
             if (step < 1) {
-                throw new IllegalArgumentException("keys stand at least 1 apart, not " + step);
+                throw new IllegalArgumentException("the key step must be at least 1, not " + step);
             }
         }
     }

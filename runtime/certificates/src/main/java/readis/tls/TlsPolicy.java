@@ -54,7 +54,7 @@ public record TlsPolicy(List<String> protocols, List<String> suites) {
     private static List<String> notEmpty(List<String> selected, String setting, List<String> enabled) {
         if (selected.isEmpty()) {
             throw new IllegalArgumentException(
-                    setting + " allows nothing that the JDK enables. Choose from: " + String.join(" ", enabled));
+                    setting + " matches nothing that is enabled in the JDK. Choose from: " + String.join(" ", enabled));
         }
         return selected;
     }

@@ -26,12 +26,12 @@ class TlsPolicyTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "TLSv1.1 | ''                 | ''                     | tls-protocols allows nothing",
+        "TLSv1.1 | ''                 | ''                     | tls-protocols matches nothing",
         "SSLv3   | ''                 | ''                     | Invalid tls-protocols",
-        "''      | AES256-SHA256      | ''                     | tls-ciphers allows nothing",
+        "''      | AES256-SHA256      | ''                     | tls-ciphers matches nothing",
         "''      | DEFAULT:!sha1      | ''                     | unknown cipher keyword 'sha1'",
         "''      | DEFAULT@SECLEVEL=3 | ''                     | cannot apply '@SECLEVEL=3'",
-        "''      | ''                 | TLS_AES_128_CCM_SHA256 | tls-ciphersuites allows nothing"})
+        "''      | ''                 | TLS_AES_128_CCM_SHA256 | tls-ciphersuites matches nothing"})
     void aRestrictionThatCannotBeHonouredIsRefused(String protocols, String ciphers, String suites, String message) {
         assertThatThrownBy(() -> TlsPolicy.parse(protocols, ciphers, suites)).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);

@@ -75,7 +75,7 @@ class ConsoleBrowserTest {
             pages.call("RENAME other renamed");
             page.locator("nav a[href='#keys']").click();
             assertThat(page.locator("#key-list .name")).hasText(new String[] {"renamed"});
-            assertThat(page.locator("#key-detail")).containsText("There is no such key");
+            assertThat(page.locator("#key-detail")).containsText("The key does not exist");
         }
     }
 
@@ -87,7 +87,7 @@ class ConsoleBrowserTest {
             page.locator("#key-list").getByText("doomed").click();
             assertThat(page.locator("#key-detail")).containsText("old-value");
             pages.call("DEL doomed");
-            assertThat(page.locator("#key-detail")).containsText("There is no such key");
+            assertThat(page.locator("#key-detail")).containsText("The key does not exist");
             assertThat(page.locator("#key-list .name")).hasText(new String[] {"other"});
         }
     }
@@ -288,6 +288,8 @@ class ConsoleBrowserTest {
             assertThat(page.locator(".way")).containsText("string as embstr");
             type(page, "DEL k");
             assertThat(page.locator(".way").last()).containsText("event del k");
+            type(page, "GET");
+            assertThat(page.locator(".way").last()).containsText("the number of arguments is valid");
             assertThat(browser.errors()).isEmpty();
         }
     }

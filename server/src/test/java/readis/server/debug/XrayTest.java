@@ -82,7 +82,7 @@ class XrayTest {
     @Test
     void whatCannotBeShownIsRefused() {
         for (String line : List.of("SUBSCRIBE news", "MULTI", "XRAY GET k", "CONFIG GET port", "EVAL script 0")) {
-            assertThat(client.call("XRAY " + line).toString()).contains("ERR XRAY shows what a script may call");
+            assertThat(client.call("XRAY " + line).toString()).contains("ERR XRAY cannot trace");
         }
         client.call("MULTI");
         assertThat(client.call("XRAY GET k")).isEqualTo(Reply.error("ERR Command not allowed inside a transaction"));

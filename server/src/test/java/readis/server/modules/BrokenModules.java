@@ -23,19 +23,20 @@ public final class BrokenModules {
     }
 
     public static final List<Case> ALL = List.of(
-            new Case(ThrowsInConstructor.class, "it cannot be made: java.lang.IllegalStateException: no luck"),
-            new Case(HasNoConstructor.class, "it cannot be made: java.lang.NoSuchMethodException"),
+            new Case(ThrowsInConstructor.class, "it cannot be instantiated: java.lang.IllegalStateException: no luck"),
+            new Case(HasNoConstructor.class, "it cannot be instantiated: java.lang.NoSuchMethodException"),
             new Case(IsNoModule.class, "readis.storage.modules.LoadableModule: "),
-            new Case(OldVersion.class, "it is written for version 0 of the module interface"),
-            new Case(HasNoIdentity.class, "it has failed: java.lang.NullPointerException"),
-            new Case(HasBadName.class, "no module can be called 'two words'"),
+            new Case(OldVersion.class, "it was built for version 0 of the module API"),
+            new Case(HasNoIdentity.class, "it threw an exception: java.lang.NullPointerException"),
+            new Case(HasBadName.class, "invalid module name 'two words'"),
             new Case(HasCommandThatExists.class, "the command 'get' exists already"),
             new Case(HasCommandTwice.class, "the command 'half' exists already"),
             new Case(HasBadCommandName.class, "no command can be called 'Half Done'"),
-            new Case(HasSettingThatExists.class, "the setting 'maxmemory' exists already"),
-            new Case(HasForeignSetting.class, "the name of the setting 'other.size' has to begin with 'half.'"),
+            new Case(HasSettingThatExists.class, "the setting 'maxmemory' already exists"),
+            new Case(HasForeignSetting.class,
+                    "the name of the setting 'other.size' must be lower case and begin with 'half.'"),
             new Case(ThrowsWhenLoaded.class, "the disk is missing"),
-            new Case(ThrowsAtLast.class, "it has failed: java.lang.StackOverflowError"));
+            new Case(ThrowsAtLast.class, "it threw an exception: java.lang.StackOverflowError"));
 
     private BrokenModules() {
     }

@@ -129,7 +129,7 @@ class LocalClusterTest {
         Files.createDirectory(folder.resolve("7001"));
         try (LocalCluster cluster = new LocalCluster(folder, List.of(7000), 1, ServerCommandLine.readis())) {
             assertThatThrownBy(cluster::startAll).isInstanceOf(IOException.class)
-                    .hasMessageContaining("has a cluster of 2 nodes, 7000 to 7001.");
+                    .hasMessageContaining("has a cluster of 2 nodes, on ports 7000 to 7001.");
         }
     }
 }

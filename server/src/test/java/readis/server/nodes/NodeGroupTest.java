@@ -58,7 +58,7 @@ class NodeGroupTest {
         assertThat(second.children()).noneMatch(node -> node.info().toString().contains(password));
         end(second);
         assertThat(folder.resolve("log")).content().contains(one + "   replica of " + two,
-                one + " | ", two + " | has ended");
+                one + " | ", two + " | has exited");
     }
 
     @Test
@@ -156,7 +156,7 @@ class NodeGroupTest {
                 """.formatted(folder, ports.get(0), ports.get(1), FreePorts.next(), ports.get(2)));
         Process cluster = start(file);
         awaitLink(ports.get(2));
-        await(() -> Files.readString(folder.resolve("log")).contains("The cluster serves."));
+        await(() -> Files.readString(folder.resolve("log")).contains("The cluster is ready."));
         assertThat(call(ports.get(0), "GET bob")).isEqualTo(Reply.error("MOVED 8955 127.0.0.1:" + ports.get(1)));
         assertThat(call(ports.get(1), "SET bob 1")).isEqualTo(Reply.OK);
         end(cluster);
@@ -174,7 +174,7 @@ class NodeGroupTest {
             Process cluster = start(file);
             await(() -> {
                 assertThat(cluster.isAlive()).isTrue();
-                return Files.readString(folder.resolve("log")).contains("The nodes form no cluster: node " + ports.get(1));
+                return Files.readString(folder.resolve("log")).contains("failed to form a cluster: node " + ports.get(1));
             });
             end(cluster);
         }

@@ -72,7 +72,7 @@ public final class FaultTarget {
     /// @param error one line that begins with the error code, such as `ERR disk failure`
     public void answerError(String error) {
         if (error.isBlank() || error.contains("\r") || error.contains("\n")) {
-            throw new IllegalArgumentException("An error is one line of text, such as: ERR disk failure");
+            throw new IllegalArgumentException("The error must be one line of text, such as: ERR disk failure");
         }
         Gate.Verdict refusal = new Gate.Verdict.Answer(new Reply.Error(Bytes.of(error)));
         faults.addToGates(gate(_ -> refusal));

@@ -118,8 +118,8 @@ final class ServerGroup {
 
     private static String whyBehind(EmbeddedServer replica) {
         return postponesMaster(replica)
-                ? "CLIENT PAUSE keeps the replica on port %s from getting what its master has".formatted(replica.port())
-                : "a replica has not got what its master has";
+                ? "CLIENT PAUSE keeps the replica on port %s from catching up with its master".formatted(replica.port())
+                : "a replica has not caught up with its master";
     }
 
     private static boolean postponesMaster(EmbeddedServer replica) {

@@ -49,7 +49,8 @@ final class TestClock implements InstantSource {
     /// @throws IllegalArgumentException if the clock cannot [#advance] by `duration`
     void checkAdvance(Duration duration) {
         if (duration.isNegative()) {
-            throw new IllegalArgumentException("time does not go back: " + duration + ". Use setTime for that.");
+            throw new IllegalArgumentException(
+                    "the duration must not be negative: " + duration + ". Use setTime to go back.");
         }
         checkRange(instant().plus(duration));
     }

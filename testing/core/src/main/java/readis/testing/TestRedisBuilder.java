@@ -24,7 +24,7 @@ public final class TestRedisBuilder {
     /// Sets the number of replicas per master. They use the same settings; see [TestRedis#replicas].
     public TestRedisBuilder replicas(int count) {
         if (count < 0) {
-            throw new IllegalArgumentException("there cannot be %s replicas".formatted(count));
+            throw new IllegalArgumentException("the number of replicas must not be negative: %s".formatted(count));
         }
         replicas = count;
         return this;
@@ -38,7 +38,7 @@ public final class TestRedisBuilder {
     /// The same with another name for the master.
     public TestRedisBuilder sentinels(int count, String name) {
         if (count < 0) {
-            throw new IllegalArgumentException("there cannot be %s sentinels".formatted(count));
+            throw new IllegalArgumentException("the number of sentinels must not be negative: %s".formatted(count));
         }
         sentinels = count;
         masterName = name;

@@ -210,6 +210,6 @@ class TestRedisTest {
     void closingTwiceIsHarmless() {
         redis.close();
         redis.close();
-        assertThatThrownBy(() -> redis.call("PING")).hasMessageContaining("ended");
+        assertThatThrownBy(() -> redis.call("PING")).hasMessageContaining("stopped");
     }
 }

@@ -69,7 +69,8 @@ final class BlockedClient {
             nextAt = world.now() + world.random.nextInt(1, LONGEST_PAUSE_MS);
             boolean hasTimedOut = replies.getLast() instanceof Reply.Null || replies.getLast() instanceof Reply.NullArray;
             if (hasTimedOut && producedAt < world.now() && !node.monitor.keys.clients.wasUsedSince(KeyUses.ALL, sentAt)) {
-                world.violate("delivery: " + node.name + " let " + commands.getLast() + " time out after an element came");
+                world.violate("delivery: " + node.name + " let " + commands.getLast()
+                        + " time out after an element arrived");
             }
         }, commands);
         produce = () -> producer.send(node, keys, replies -> {

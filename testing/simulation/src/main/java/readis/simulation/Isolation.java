@@ -88,7 +88,7 @@ final class Isolation {
         long others = lastContactByShard.entrySet().stream()
                 .filter(shard -> !shard.getKey().equals(node.monitor.shard()) && shard.getValue() >= time - bound).count();
         if (steadySince < time - bound && others + 1 < world.clusterElections.majority(node)) {
-            violate("only " + others + " other shards", bound, "which is no majority");
+            violate("only " + others + " other shards", bound, "which is not a majority");
         }
     }
 

@@ -112,7 +112,7 @@ final class Monitor {
             scriptedWrites.check("a full resync replaced its data, and replication is asynchronous");
         } else if (line.startsWith("Node configuration loaded")) {
             savedSlots.filter(slots -> !slots.equals(Resharding.slots(node))).ifPresent(_ ->
-                    world.violate("durability: " + node.name + " restarted with other owners of slots than it knew"));
+                    world.violate("durability: " + node.name + " restarted with different slot owners than before"));
             savedSlots = Optional.empty();
         } else if (line.contains("This is a bug of Readis") || line.contains("== CRITICAL ==")) {
             world.violate("exception: " + node.name + " logged " + line);

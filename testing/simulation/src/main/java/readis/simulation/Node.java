@@ -169,7 +169,8 @@ final class Node implements Machine {
 
     private void dropFault() {
         if (ioUntilFault > 0) {
-            world.record(Run.Kind.REPLY, name, Tally.MISSED + name + " did fewer operations than the fault waited for");
+            world.record(Run.Kind.REPLY, name,
+                    Tally.MISSED + name + " performed too few I/O operations to trigger the fault");
         }
         ioUntilFault = 0;
     }

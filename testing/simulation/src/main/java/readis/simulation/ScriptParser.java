@@ -102,7 +102,7 @@ final class ScriptParser {
         groups.forEach(names::addAll);
         names.addAll(second);
         names.addAll(List.of("master", "it"));
-        require(Set.copyOf(names).size() == names.size(), "names must differ from each other, 'master' and 'it'");
+        require(Set.copyOf(names).size() == names.size(), "names must differ from each other and from 'master' and 'it'");
         names.add("replica");
     }
 

@@ -150,7 +150,7 @@ final class SentinelElections {
                 }
                 world.elections.won(election, sentinel.name, votes(sentinel, election), needed(sentinel, election));
             } else if (!earlier.equals(master)) {
-                world.violate("election: %s announced %s as the master of %s, which had made %s the master"
+                world.violate("election: %s announced %s as the master of %s, but that election had promoted %s"
                         .formatted(sentinel.name, master.name, election, earlier.name));
             }
         });

@@ -27,13 +27,13 @@ public final class SimulateCommand implements Callable<Integer> {
     Optional<Long> seed = Optional.empty();
     @CommandLine.Option(names = "--runs", description = "the number of consecutive seeds")
     int runs = 1;
-    @CommandLine.Option(names = "--minutes", description = "begin no further seed after this much real time")
+    @CommandLine.Option(names = "--minutes", description = "start no new run after this many minutes of real time")
     double minutes = Double.POSITIVE_INFINITY;
     @CommandLine.Option(names = "--trace", description = "write the last run's events as JSON lines")
     Optional<Path> trace = Optional.empty();
-    @CommandLine.Option(names = "--html", description = "write the last run as a page")
+    @CommandLine.Option(names = "--html", description = "write the last run as an HTML page")
     Optional<Path> html = Optional.empty();
-    @CommandLine.Option(names = "--no-shrink", description = "print a failing script as it is")
+    @CommandLine.Option(names = "--no-shrink", description = "do not shrink a failing script")
     boolean keepsScript;
     @CommandLine.Option(names = {"-h", "--help"}, usageHelp = true, description = "show this help")
     boolean help;
@@ -77,7 +77,8 @@ public final class SimulateCommand implements Callable<Integer> {
             return scenario.get().script(seed.orElse(1L) + index);
         }
         if (!Files.isRegularFile(Path.of(source))) {
-            throw new IllegalArgumentException("neither a file nor one of standalone, replication, sentinel, cluster");
+            throw new IllegalArgumentException(
+                    "unknown scenario: expected a script file, or one of standalone, replication, sentinel, cluster");
         }
         text = decode(Files.readAllBytes(Path.of(source)));
         Script script = Script.parse(text);

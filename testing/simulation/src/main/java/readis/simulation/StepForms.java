@@ -99,7 +99,7 @@ record StepForms(List<String> nodes) {
                     quoted + " is not a time like 200ms or 5s, in whole numbers and below 1000s");
             case "COUNT" -> require(word.matches("[1-9]\\d{0,8}"), quoted + " is not a number from 1 to 999999999");
             case "KEY" -> require(word.matches("[\\w:{}-]+"), quoted + " may have only letters, digits and _:{}-");
-            default -> require(word.equals(part), part + " must stand in place of " + quoted);
+            default -> require(word.equals(part), "expected '" + part + "' instead of " + quoted);
         }
     }
 

@@ -63,6 +63,6 @@ final class Tally {
     String table() {
         return OCCURRENCES.stream().filter(counts::containsKey)
                 .map(found -> "%7s with %s%n".formatted(counts.get(found), found.name())).collect(Collectors.joining())
-                + (aimed == 0 ? "" : "%7s of %s aimed faults missed their moment%n".formatted(missed, aimed));
+                + (aimed == 0 ? "" : "%7s of %s fault triggers ('until' or 'after') never fired%n".formatted(missed, aimed));
     }
 }

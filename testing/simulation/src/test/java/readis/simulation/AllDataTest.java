@@ -111,7 +111,7 @@ class AllDataTest {
     @Test
     @Rejects("SIM-14")
     void blockedClientsNeverWake() {
-        assertCaught("clientsBlockAndSubscribe", "time out after an element came",
+        assertCaught("clientsBlockAndSubscribe", "time out after an element arrived",
                 PlantedBug.in("readis.storage.BlockedClients").replace("next.get().wanted().wants(value)", "false"));
     }
 

@@ -210,7 +210,7 @@ class BrokenPromisesTest {
     @Test
     @Rejects("SIM-11")
     void aMinorityKeepsServing() {
-        assertCaught("aClusterMasterIsCutOff", "which is no majority",
+        assertCaught("aClusterMasterIsCutOff", "which is not a majority",
                 PlantedBug.in("ClusterHealth").replace(">= map.majority()", ">= 0"));
     }
 

@@ -30,7 +30,7 @@ record Attempt(List<ExportedFile> files, List<String> notes, Optional<Doubt> dou
         String last = attempts.descendingKeySet().stream().filter(time -> !sources(attempts.get(time)).isEmpty()).findFirst()
                 .orElse(attempts.lastKey());
         List<ExportedFile> files = attempts.remove(last);
-        List<String> notes = attempts.keySet().stream().map(time -> "Ignored the attempt of %s: %s, of %s, was graded."
+        List<String> notes = attempts.keySet().stream().map(time -> "Ignored the attempt from %s: %s, from %s, was graded."
                 .formatted(time, attempts.higherKey(last) == null ? "the last one" : "the last one with source files", last))
                 .toList();
         return new Attempt(files, notes, leftBehind(attempts.values().stream().flatMap(List::stream).toList(), files));

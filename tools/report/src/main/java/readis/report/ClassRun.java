@@ -122,7 +122,7 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
         println("written: %s, and a card per student in %s".formatted(written.sheet(), written.cards()));
         common.lines().forEach(this::println);
         if (common.makesSetUpSuspect()) {
-            println("All submissions fail for one cause, so the set-up is suspect and no upload was written."
+            println("All submissions fail for the same reason, so the set-up is suspect and no upload was written."
                     + (staysPending ? " The earlier run's rows and cards are unchanged." : ""));
             println("If the set-up is at fault, fix it and run this again. If the submissions are, their marks are in %s."
                     .formatted(written.sheet()));

@@ -35,14 +35,14 @@ record EarlierRun(Map<Row, Line> lines, List<Line> others, List<Line> superseded
             String items = headings.stream().dropWhile(heading -> !heading.equals("max_score")).skip(1)
                     .takeWhile(heading -> !heading.equals("seed")).collect(Collectors.joining(", "));
             throw mismatch(results, items.equals(String.join(", ", work.columns())) ? "has had its columns edited"
-                    : "graded %s, and this one %s".formatted(items, String.join(", ", work.columns())));
+                    : "graded %s, but this run grades %s".formatted(items, String.join(", ", work.columns())));
         }
         List<Line> all = GradeSheet.read(results.sheet(), work.columns().size());
         requireSameWork(results, work, all);
         EarlierRun run = assign(all, rows, hasRoster);
         // Everyone would count as new, and lose an adjusted mark.
         if (hasRoster && run.lines.keySet().stream().noneMatch(row -> row.member().isPresent())) {
-            throw mismatch(results, "has none of this roster's IDs. Export the roster as then, in the same language");
+            throw mismatch(results, "has none of this roster's IDs. Export the roster with the same settings and language");
         }
         return run;
     }
@@ -52,10 +52,11 @@ record EarlierRun(Map<Row, Line> lines, List<Line> others, List<Line> superseded
         for (Line line : all.stream().filter(one -> one.score().isPresent()).toList()) {
             Optional<String> suite = ReportFiles.suite(results.card(line.encodedId()));
             if (suite.isPresent() && work.suite().isPresent() && !suite.equals(work.suite())) {
-                throw mismatch(results, "is of %s, and this one of %s".formatted(suite.get(), work.suite().get()));
+                throw mismatch(results, "graded %s, but this run grades %s".formatted(suite.get(), work.suite().get()));
             }
             if (!line.maxScore().equals(String.valueOf(work.fullMark()))) {
-                throw mismatch(results, "has the maximum %s, and this one %s".formatted(line.maxScore(), work.fullMark()));
+                throw mismatch(results, "has a maximum of %s, but this run has %s"
+                        .formatted(line.maxScore(), work.fullMark()));
             }
         }
     }

@@ -102,7 +102,7 @@ public final class GradeSheet {
             List<String> cells = record.getFields();
             if (cells.size() != records.getFirst().getFieldCount()
                     || !String.join(",", withDecimalPoints(cells.subList(1, status + 1))).matches(form)) {
-                throw new IOException("line %s of %s is not as the grader wrote it. Correct or delete the line"
+                throw new IOException("line %s of %s is not in the grader's format. Correct or delete the line"
                         .formatted(record.getStartingLineNumber(), file));
             }
             lines.add(new Line(text(cells, 0), withDecimalPoints(cells.subList(1, status)), cells.get(status),

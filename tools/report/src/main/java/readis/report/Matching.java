@@ -52,12 +52,13 @@ final class Matching {
 
     private String whyUnmatched(Match match) {
         return !match.isCertain() ? match.text()
-                : "It is one of several submissions that fit %s.".formatted(gradebook.ids(match.rows()));
+                : "It is one of several submissions that match %s.".formatted(gradebook.ids(match.rows()));
     }
 
     private Optional<String> whyMissing(Row row) {
         return submissionOf(row).isPresent() ? Optional.empty() : Optional.of(!fitting.containsKey(row)
-                ? "No submission was found." : "No submission is certainly this student's. See the row of %s.".formatted(
+                ? "No submission was found."
+                : "No submission could be matched to this student with certainty. See the row of %s.".formatted(
                         fitting.get(row).stream().map(Student::name).collect(Collectors.joining(" and of "))));
     }
 
@@ -73,8 +74,9 @@ final class Matching {
 
     /// A line for each match that the instructor should check.
     Stream<String> doubts() {
-        return submissions(true).filter(one -> !matches.get(one).doubt().isEmpty()).map(one -> "check %s: given %s, but %s"
-                .formatted(gradebook.ids(matches.get(one).rows()), one.name(), matches.get(one).doubt()));
+        return submissions(true).filter(one -> !matches.get(one).doubt().isEmpty())
+                .map(one -> "check %s: matched to %s, but %s"
+                        .formatted(gradebook.ids(matches.get(one).rows()), one.name(), matches.get(one).doubt()));
     }
 
     /// Whether the submission is its students' only one, and needs no check.

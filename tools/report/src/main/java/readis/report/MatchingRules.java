@@ -15,7 +15,7 @@ final class MatchingRules {
 
     static final String TEAMS = "For teams, the roster needs one column with each student's group; call it Group.";
 
-    private static final String NO_STUDENT = "It fits no student in the roster.";
+    private static final String NO_STUDENT = "It matches no student in the roster.";
 
     private final Gradebook gradebook;
     private final NameIndex index;
@@ -64,14 +64,15 @@ final class MatchingRules {
             return Optional.empty();
         }
         return Optional.of(
-                Match.none("Canvas's anonymous grading hides whose it is. Turn that off, and export both files again."));
+                Match.none(
+                        "Canvas's anonymous grading hides who submitted it. Turn that off, and export both files again."));
     }
 
     /// Two parts of the label point at different students.
     private Optional<Match> contradictoryLabelIsNoOnes(Clues clues) {
         Label label = clues.label();
         Optional<Match> withinTheName = label.names().size() == 1 ? Optional.empty()
-                : contradiction(index.students(label), "the rest", other.find(label));
+                : contradiction(index.students(label), "the rest of its file or folder name", other.find(label));
         return withinTheName.or(() -> contradiction(clues.named(), "its number", clues.numbered()));
     }
 
@@ -100,7 +101,7 @@ final class MatchingRules {
         Match match = Match.of(clues.numbered(), "by the number in '%s'".formatted(column.heading()));
         Label label = clues.label();
         return Optional.of(label.platform().nameSupportsNumber(gradebook, label, clues.named(), clues.numbered().getFirst())
-                ? match : match.but("only the number says so. It may be a team's, or equal by chance. " + TEAMS));
+                ? match : match.but("only the number matches. It may be a team's number, or a coincidence. " + TEAMS));
     }
 
     private Optional<Match> uniqueNameIsThatStudents(Clues clues) {
@@ -113,7 +114,7 @@ final class MatchingRules {
 
     private Match anythingElseIsNoOnes(Clues clues) {
         return clues.named().isEmpty() ? Match.none(NO_STUDENT)
-                : Match.oneOf(clues.named(), "It fits several students: %s.".formatted(gradebook.ids(clues.named())));
+                : Match.oneOf(clues.named(), "It matches several students: %s.".formatted(gradebook.ids(clues.named())));
     }
 
     private Clues clues(Label label) {
@@ -127,7 +128,8 @@ final class MatchingRules {
             return Optional.empty();
         }
         return Optional.of(Match.none(
-                "Its name points at %s, but %s at %s.".formatted(gradebook.ids(named), clue, gradebook.ids(others))));
+                "The name on the submission matches %s, but %s matches %s."
+                        .formatted(gradebook.ids(named), clue, gradebook.ids(others))));
     }
 
     private boolean hasStudentsNumber(Label label) {

@@ -98,7 +98,7 @@ record ReturnedCards(ClassList list, ResultsFolder results, Consumer<String> out
     private Map<String, byte[]> feedback(Optional<Platform> platform, Student work, List<Outcome> members)
             throws IOException {
         if (list.matching.filter(matching -> !matching.isBeyondDoubt(work)).isPresent()) {
-            return leaveOut(members, "it is not certain whose the submission is");
+            return leaveOut(members, "the submission's author is uncertain");
         }
         Optional<ExportName> name = list.folder.exportName(work).filter(one -> platform.equals(Optional.of(one.platform())));
         if (name.isEmpty() || name.get().number().isEmpty()) {
@@ -113,7 +113,7 @@ record ReturnedCards(ClassList list, ResultsFolder results, Consumer<String> out
         }
         Map<String, byte[]> files = name.get().platform().feedback(name.get(), work, card);
         return !files.isEmpty() ? files
-                : leaveOut(members, "the student could not open the card under the name of any upload");
+                : leaveOut(members, "the card must have the file type of an upload, and none is a zip, source or text file");
     }
 
     private long submissionsWith(ExportName name) {

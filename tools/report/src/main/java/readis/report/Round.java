@@ -43,7 +43,7 @@ record Round(String rosterHash, Map<String, Integer> scoresBefore, Set<String> g
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        String problem = file + " is not as the grader wrote it. Move it out of that folder";
+        String problem = file + " is not in the grader's format. Move it out of that folder";
         try {
             Round round = JSON.fromJson(SubmittedFiles.text(Files.readAllBytes(file)), Round.class);
             if (round == null || round.rosterHash == null || round.scoresBefore == null || round.graded == null) {

@@ -38,7 +38,7 @@ record Upload(Gradebook gradebook, int column, Set<Integer> omitted, Path file, 
                     .formatted(roster));
         }
         int column = column(gradebook, heading.strip());
-        Optional<String> objection = isUsed.test(column) ? Optional.of("tells who the students are")
+        Optional<String> objection = isUsed.test(column) ? Optional.of("identifies the students")
                 : Canvas.readOnlyRemark(gradebook.table(), column).map(remark -> "is marked " + remark);
         if (objection.isPresent()) {
             throw new IOException(Report.printable("the column '%s' %s. Give --column the assignment's heading"
@@ -85,7 +85,7 @@ record Upload(Gradebook gradebook, int column, Set<Integer> omitted, Path file, 
                 .map(column -> "'" + gradebook.heading(column) + "'").collect(Collectors.joining(", "));
         throw new IOException(Report.printable(columns.isEmpty()
                 ? "the roster has no column '%s'. Add it, or give --column one of these: %s".formatted(wanted, headings)
-                : "several columns of the roster fit '%s': %s. Give --column a heading that only one has"
+                : "several columns of the roster match '%s': %s. Give --column a unique heading"
                         .formatted(wanted, headings)));
     }
 

@@ -69,8 +69,8 @@ class ClassRunTest {
                 """)).containsExactly("17,2,9,2,1,graded,run.sh answers.pdf,Lee, Ada,leeada_17",
                 "18,,,,1,missing,No submission was found.,Lee, Ada,",
                 "20,1,9,1,1,graded,kimbo_20_text.html,Kim, Bo,kimbo_20",
-                "unmatched leeada_19_903_a,1,9,1,1,graded,It fits no student in the roster. a.zip,,leeada_19_903_a");
-        assertThat(printed).contains("missing 18 Lee, Ada", "unmatched leeada_19_903_a: It fits no student");
+                "unmatched leeada_19_903_a,1,9,1,1,graded,It matches no student in the roster. a.zip,,leeada_19_903_a");
+        assertThat(printed).contains("missing 18 Lee, Ada", "unmatched leeada_19_903_a: It matches no student");
         assertThat(isComplete).isFalse();
     }
 
@@ -88,7 +88,7 @@ class ClassRunTest {
     void anAmbiguousNameIsNotGuessed() throws IOException {
         export("Bo Kim_1_assignsubmission_file/a.zip", "ada/a", "ada.zip");
         assertThat(rows("Name,Username\nBo Kim,bk1\nBo Kim,bk2\nA L,ada\n")).hasSize(6)
-                .filteredOn(row -> row.contains(",missing,No submission is certainly")).hasSize(3);
+                .filteredOn(row -> row.contains(",missing,No submission could be matched")).hasSize(3);
     }
 
     @Test
@@ -97,7 +97,7 @@ class ClassRunTest {
                 "Lab_9_lee_attempt_2026-03-02-08-00-00.txt", "Lab_9_lee_attempt_2026-03-02-08-00-00_new.zip",
                 "Lab_9_mary_lee_attempt_2026-03-01-10-00-00.txt");
         List<String> rows = rows("Last Name\tUsername\nLee\tlee\n");
-        assertThat(rows.getFirst()).startsWith("lee,2,").contains("Ignored the attempt of 2026-03-01-17-45-09", "new.zip");
+        assertThat(rows.getFirst()).startsWith("lee,2,").contains("Ignored the attempt from 2026-03-01-17-45-09", "new.zip");
         assertThat(rows).hasSize(2).last().asString().startsWith("unmatched Lab_9_mary_lee");
     }
 
@@ -117,7 +117,7 @@ class ClassRunTest {
         assertThat(succeeds(uncompiled, uncompiled, wrong)).isTrue();
         printed.setLength(0);
         assertThat(succeeds(uncompiled, uncompiled, new ClassRun.Marks(List.of(1), 1, "graded", List.of()))).isTrue();
-        assertThat(printed).contains("2 of 3 submissions got no points, with: no _ in Java 17");
+        assertThat(printed).contains("2 of 3 submissions got no points for the same reason: no _ in Java 17");
     }
 
     private boolean succeeds(ClassRun.Marks... marks) throws IOException {

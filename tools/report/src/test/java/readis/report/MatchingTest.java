@@ -104,10 +104,12 @@ class MatchingTest {
         String roster = "ID,Name\n417,Ida Voss\n418,Bo Kim\n";
         for (String name : List.of("vossida_418_901_a", "Ida Voss_418")) {
             assertThat(match(roster, name)).containsExactly("417=-", "418=-");
-            assertThat(unmatched()).containsExactly("Its name points at 417, but its number at 418.");
+            assertThat(unmatched()).containsExactly(
+                    "The name on the submission matches 417, but its number matches 418.");
         }
         assertThat(match(WORKSHEET, "Ida Voss_2*")).allMatch(row -> row.endsWith("=-"));
-        assertThat(unmatched()).singleElement().asString().startsWith("Its name points at Participant 1");
+        assertThat(unmatched()).singleElement().asString().startsWith(
+                "The name on the submission matches Participant 1");
     }
 
     @Test

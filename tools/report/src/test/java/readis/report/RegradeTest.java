@@ -73,8 +73,9 @@ class RegradeTest {
         byte[] sheet = Files.readAllBytes(instructor.sheet());
         Work same = instructor.work;
         Map.of(new Work(List.of("task_2"), 90, same.suite()), "task_2",
-                new Work(same.columns(), 50, same.suite()), "has the maximum 90, and this one 50",
-                new Work(same.columns(), 90, Optional.of("exercise 09a")), "is of exercise 01a").forEach((work, message) -> {
+                new Work(same.columns(), 50, same.suite()), "has a maximum of 90, but this run has 50",
+                new Work(same.columns(), 90, Optional.of("exercise 09a")), "graded exercise 01a")
+                        .forEach((work, message) -> {
                     instructor.work = work;
                     assertRefused(ROSTER.formatted("", "", ""), message);
                 });
@@ -153,7 +154,7 @@ class RegradeTest {
         for (String text : List.of("", "{}", "my notes")) {
             Path file = Files.writeString(root.resolve("marks/round.json"), text);
             instructor.regrades = !instructor.regrades;
-            assertRefused(ROSTER.formatted(70, 40, ""), "round.json is not as the grader wrote it");
+            assertRefused(ROSTER.formatted(70, 40, ""), "round.json is not in the grader's format");
             assertThat(file).hasContent(text);
         }
     }

@@ -181,7 +181,7 @@ class UploadTest {
     @Test
     void aWrongColumnIsRefusedBeforeAnyoneIsGraded() throws IOException {
         Path roster = roster("ID,Name,Lab (1),Lab (2)\nada,Ada Lee,,\n");
-        Map.of("Quiz", "one of these: 'ID', 'Name'", "Lab", "several columns", "Name", "who the students are")
+        Map.of("Quiz", "one of these: 'ID', 'Name'", "Lab", "several columns", "Name", "identifies the students")
                 .forEach((column, message) ->
                         assertThatThrownBy(() -> grade(roster, column, "ada")).hasMessageContaining(message));
         assertThat(root.resolve("marks")).doesNotExist();

@@ -209,8 +209,8 @@ public final class SourceBrowser {
         html.append("<p>Begin with the core idea of a module, in 30 minutes:</p>\n<ul class=\"columns\">\n");
         paths.forEach(path -> html.append("<li>")
                 .append(Hrefs.link(hrefs.to(path.address()), path.readme().title())).append('\n'));
-        html.append("</ul>\n<p>The lists below have each module's main files. Its tests are those that a page links, which "
-                + "include the tests of its laws, and the classes that these need.</p>\n");
+        html.append("</ul>\n<p>The lists below show each module's main files. They also show the tests that a page links "
+                + "to, including the tests of its laws, and the classes that those tests need.</p>\n");
         lists.modules().forEach(module -> html.append(lists.section(module)));
         return html.toString();
     }

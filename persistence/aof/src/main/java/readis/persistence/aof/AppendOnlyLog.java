@@ -313,7 +313,7 @@ public final class AppendOnlyLog implements Effects.Listener {
     /// increment that it began may still be empty, and serves the next one: otherwise each try would leave one more file.
     private void beginIncrement() throws IOException {
         if (!writer.buffer().isEmpty()) {
-            throw new IOException(writer.failure().orElse("the log is not written yet"));
+            throw new IOException(writer.failure().orElse("the AOF buffer has not been flushed yet"));
         }
         boolean isFresh = !rewrite.lastSucceeded() && writer.written() == 0;
         if (state == State.ON && !isFresh) {

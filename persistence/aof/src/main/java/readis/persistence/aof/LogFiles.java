@@ -50,7 +50,7 @@ final class LogFiles {
         } catch (ManifestException senseless) {
             throw hopeless(senseless.getMessage());
         } catch (UncheckedIOException unseen) {
-            throw hopeless("Fatal error: can't tell which files there are: " + unseen.getCause().getMessage());
+            throw hopeless("Fatal error: can't check which AOF files exist: " + unseen.getCause().getMessage());
         } catch (IOException unreadable) {
             throw hopeless("Fatal error: can't open the AOF manifest file for reading: " + unreadable.getMessage());
         }
@@ -267,7 +267,7 @@ final class LogFiles {
         try {
             replace(manifest.withHistory(kept), List.of());
         } catch (IOException failed) {
-            notices.warning("Can't forget the history of the AOF: " + failed.getMessage());
+            notices.warning("Can't remove the history files from the AOF manifest: " + failed.getMessage());
         }
     }
 }

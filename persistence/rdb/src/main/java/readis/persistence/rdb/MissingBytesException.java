@@ -6,6 +6,6 @@ import java.io.IOException;
 public final class MissingBytesException extends IOException {
 
     MissingBytesException() {
-        super("the rest is still to come");
+        super("the rest of the snapshot has not arrived yet");
     }
 }

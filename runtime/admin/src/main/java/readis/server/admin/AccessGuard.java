@@ -35,13 +35,13 @@ final class AccessGuard {
     /// Throws an [AdminException] when a request with these headers must not be answered.
     void check(Headers headers) {
         if (!isOfOwnOrigin(headers)) {
-            throw new AdminException(AdminException.FORBIDDEN, "Pages of other origins cannot use the admin pages.");
+            throw new AdminException(AdminException.FORBIDDEN, "Cross-origin requests to the admin pages are not allowed.");
         }
         if (token.isEmpty()) {
             checkHost(headers);
         } else if (!hasToken(headers)) {
             throw new AdminException(AdminException.UNAUTHORIZED,
-                    "Send the secret of the setting admin-token in a header, Authorization: Bearer SECRET");
+                    "Send the value of admin-token in the header Authorization: Bearer SECRET");
         }
     }
 
@@ -50,7 +50,7 @@ final class AccessGuard {
         check(headers);
         String type = Optional.ofNullable(headers.getFirst("Content-Type")).orElse("").toLowerCase(Locale.ROOT);
         if (!type.split(";", 2)[0].strip().equals("application/json")) {
-            throw new AdminException(AdminException.WRONG_TYPE, "Send JSON, with a header, Content-Type: application/json");
+            throw new AdminException(AdminException.WRONG_TYPE, "Send JSON, with the header Content-Type: application/json");
         }
     }
 
@@ -68,7 +68,7 @@ final class AccessGuard {
         String name = host.replaceFirst(":[0-9]*$", "");
         if (!OWN_NAMES.contains(name) && !name.equals(address) && !name.equals("[" + address + "]")) {
             throw new AdminException(AdminException.FORBIDDEN, 
-                    "Without admin-token this server is only known as localhost.");
+                    "This host name is not allowed. Use localhost, or set admin-token to allow other names.");
         }
     }
 

@@ -81,13 +81,13 @@ final class AdminClient implements ClientConnection, AutoCloseable {
             return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException late) {
             throw new AdminException(AdminException.UNAVAILABLE,
-                    "The server has not answered for %s seconds: it is busy, or the command waits."
+                    "The server has not answered for %s seconds: it is busy, or the command is blocked."
                             .formatted(TIMEOUT_SECONDS));
         } catch (ExecutionException failed) {
             throw new AdminException(AdminException.UNAVAILABLE, failed.getCause().getMessage());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new AdminException(AdminException.UNAVAILABLE, "The server ends.");
+            throw new AdminException(AdminException.UNAVAILABLE, "The server is shutting down.");
         }
     }
 
@@ -158,8 +158,8 @@ final class AdminClient implements ClientConnection, AutoCloseable {
         } catch (UnrecoverableException end) {
             throw end;
         } catch (RuntimeException bug) {
-            LOG.warning("A request of the admin pages could not be served. This is a bug of Readis:", bug);
-            fail("The command could not be run. The log of the server says why.");
+            LOG.warning("A request to the admin pages could not be served. This is a bug of Readis:", bug);
+            fail("The command could not be run. See the server log for the cause.");
         }
     }
 

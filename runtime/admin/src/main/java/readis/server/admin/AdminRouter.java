@@ -78,9 +78,9 @@ final class AdminRouter {
         } catch (AdminException refused) {
             return Answer.json(refused.status(), Excerpt.ordered("error", refused.getMessage()));
         } catch (RuntimeException bug) {
-            LOG.warning("An admin page could not be made. This is a bug of Readis:", bug);
+            LOG.warning("An admin page could not be generated. This is a bug of Readis:", bug);
             return Answer.json(BROKEN, Excerpt.ordered("error", 
-                    "The page could not be made. The log of the server says why."));
+                    "The page could not be generated. See the server log for the cause."));
         }
     }
 
@@ -118,14 +118,15 @@ final class AdminRouter {
 
     private static BiFunction<AdminClient, Query, Object> pageAt(String path) {
         return Optional.ofNullable(PAGES.get(path)).orElseThrow(() -> new AdminException(AdminException.NOT_FOUND,
-                "There is no page %s. There are: / /command /metrics %s".formatted(path,
+                "There is no page %s. Available pages: / /command /metrics %s".formatted(path,
                         String.join(" ", new TreeSet<>(PAGES.keySet())))));
     }
 
     private static byte[] body(HttpExchange exchange) throws IOException {
         byte[] body = exchange.getRequestBody().readNBytes(LARGEST_BODY + 1);
         if (body.length > LARGEST_BODY) {
-            throw new AdminException(AdminException.TOO_LARGE, "A command can have %s bytes here.".formatted(LARGEST_BODY));
+            throw new AdminException(AdminException.TOO_LARGE, "The request body must not exceed %s bytes."
+                    .formatted(LARGEST_BODY));
         }
         return body;
     }

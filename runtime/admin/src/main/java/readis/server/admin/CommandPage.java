@@ -39,9 +39,9 @@ final class CommandPage {
         }
         Request request = Request.of(InlineWords.split(SurrogateEscape.encode(line)).filter(words -> !words.isEmpty())
                 .orElseThrow(() -> new AdminException(AdminException.BAD_REQUEST,
-                        "Type a command. A quote that is opened has to be closed, too.")));
+                        "The command is empty or has unbalanced quotes.")));
         if (NEED_CONNECTION.contains(request.name().toLowerCase().toString())) {
-            throw new AdminException(AdminException.BAD_REQUEST, ("%s only makes sense on a connection that stays: use "
+            throw new AdminException(AdminException.BAD_REQUEST, ("%s needs a persistent connection: use "
                     + "./readis cli or redis-cli").formatted(request.name().toString().toUpperCase(Locale.ROOT)));
         }
         Reply selected = database.equals(0) ? Reply.OK : client.ask("SELECT", database);

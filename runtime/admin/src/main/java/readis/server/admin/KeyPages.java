@@ -122,7 +122,7 @@ final class KeyPages {
         List<Fact> facts = facts(client, List.of(key));
         if (facts.isEmpty()) {
             answer(client.ask("TYPE", key)); // A forbidden key is reported as such.
-            throw new AdminException(AdminException.NOT_FOUND, "There is no such key (any more).");
+            throw new AdminException(AdminException.NOT_FOUND, "The key does not exist.");
         }
         Fact fact = facts.getFirst();
         Reply encoding = client.ask("OBJECT", "ENCODING", key);

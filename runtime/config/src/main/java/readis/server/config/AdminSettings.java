@@ -32,15 +32,15 @@ public record AdminSettings(Directive<Long> port, Directive<String> bind, Direct
 
     private static String address(String text) {
         if (text.isBlank() || text.contains(" ")) {
-            throw new IllegalArgumentException("one address is expected, such as 127.0.0.1, or * for all");
+            throw new IllegalArgumentException("argument must be a single address, such as 127.0.0.1, or * for all");
         }
         return text;
     }
 
     private static String token(String text) {
         if (!text.isEmpty() && (text.length() < SHORTEST_TOKEN || !text.matches("[!-~]+"))) {
-            throw new IllegalArgumentException("a token has at least %s letters, digits and signs, and no blanks. Make one "
-                    .formatted(SHORTEST_TOKEN) + "with: openssl rand -hex 16");
+            throw new IllegalArgumentException("the token must have at least %s printable ASCII characters and no spaces. "
+                    .formatted(SHORTEST_TOKEN) + "Generate one with: openssl rand -hex 16");
         }
         return text;
     }
@@ -75,7 +75,8 @@ public record AdminSettings(Directive<Long> port, Directive<String> bind, Direct
         try {
             return bind.value().equals("*") ? InetAddress.getByName("0.0.0.0") : InetAddress.getByName(bind.value());
         } catch (UnknownHostException unknown) {
-            throw new IllegalArgumentException("admin-bind: there is no address '%s'".formatted(bind.value()), unknown);
+            throw new IllegalArgumentException("admin-bind: cannot resolve the address '%s'"
+                    .formatted(bind.value()), unknown);
         }
     }
 
@@ -86,9 +87,8 @@ public record AdminSettings(Directive<Long> port, Directive<String> bind, Direct
     public void check(Security security) {
         if (areOn()) {
             if (!needToken() && !address().isLoopbackAddress()) {
-                throw new IllegalArgumentException(("admin-bind %s lets other machines see the admin pages. Set admin-token "
-                        + "to a secret that they have to know, such as the output of: openssl rand -hex 16")
-                                .formatted(bind.value()));
+                throw new IllegalArgumentException(("admin-bind %s exposes the admin pages to other machines. Set "
+                        + "admin-token to a secret, such as the output of: openssl rand -hex 16").formatted(bind.value()));
             }
             warnIfLocked(security);
         }
@@ -108,11 +108,12 @@ public record AdminSettings(Directive<Long> port, Directive<String> bind, Direct
     /// @throws IllegalArgumentException with what to do
     public void checkUser(Security security) {
         if (!security.isActive(userName())) {
-            throw new IllegalArgumentException("admin-user: there is no user '%s' that is on. Name another one, or make it: "
-                    .formatted(user.value()) + "user %s on nopass ~* +@all".formatted(user.value()));
+            throw new IllegalArgumentException("admin-user: the user '%s' does not exist or is disabled. "
+                    .formatted(user.value()) + "Choose another user, or define it: user %s on nopass ~* +@all"
+                            .formatted(user.value()));
         }
         if (!needToken() && security.hasPassword(userName())) {
-            throw new IllegalArgumentException(("the user '%s' has a password, and the admin pages would ask for none. Set "
+            throw new IllegalArgumentException(("the user '%s' has a password, which the admin pages would bypass. Set "
                     + "admin-token to a secret, such as the output of: openssl rand -hex 16").formatted(user.value()));
         }
     }

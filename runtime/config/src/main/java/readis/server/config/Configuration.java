@@ -72,11 +72,11 @@ public final class Configuration {
         Set<String> free = new HashSet<>();
         for (Directive<?> directive : added) {
             if (names.containsKey(directive.name()) || !free.add(directive.name())) {
-                throw new IllegalArgumentException("the setting '%s' exists already".formatted(directive.name()));
+                throw new IllegalArgumentException("the setting '%s' already exists".formatted(directive.name()));
             }
             boolean isSmall = directive.name().equals(directive.name().toLowerCase(Locale.ROOT));
             if (!isSmall || !directive.name().startsWith(prefix)) {
-                throw new IllegalArgumentException("the name of the setting '%s' has to begin with '%s', in lower case"
+                throw new IllegalArgumentException("the name of the setting '%s' must be lower case and begin with '%s'"
                         .formatted(directive.name(), prefix));
             }
         }

@@ -79,7 +79,8 @@ public record ConfigurationText(String text, Encoding encoding) {
             int zero = read.text.indexOf('\0');
             if (zero >= 0) {
                 throw new ConfigurationException(ConfigurationLine.place(file, read.lineAt(zero)),
-                        "A zero byte: this is UTF-16 without a byte-order mark, or no text. Save the file as UTF-8.");
+                        "Found a NUL byte: the file may be binary, or UTF-16 without a byte-order mark. Save the "
+                                + "file as UTF-8.");
             }
             return read;
         } catch (IOException unreadable) {

@@ -18,9 +18,9 @@ import readis.server.process.ParentProcess;
 final class IgnoredSettings {
 
     private static final String COLLECTOR = "the garbage collector frees memory in the background";
-    private static final String NO_DEFRAGMENTATION = "it is for `activedefrag`, which Java does not need";
-    private static final String PROCESSORS = "the system chooses the processors";
-    private static final String NO_SYSLOG = "it is for `syslog-enabled`, which cannot be switched on";
+    private static final String NO_DEFRAGMENTATION = "it only applies to `activedefrag`, which Java does not need";
+    private static final String PROCESSORS = "the operating system assigns threads to CPUs";
+    private static final String NO_SYSLOG = "it only applies to `syslog-enabled`, which cannot be switched on";
     private static final Log LOG = Log.of(IgnoredSettings.class);
     private static final int MAX_ADJUSTMENT = 2000;
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{|\\{([^}]*)}?");
@@ -64,7 +64,7 @@ final class IgnoredSettings {
 
     private static void explainBackground(boolean wanted) {
         if (wanted && !ParentProcess.leaves()) {
-            LOG.warning("daemonize yes has no effect in a file, so the server stays in the foreground. To have it in the "
+            LOG.warning("daemonize yes has no effect in a file, so the server stays in the foreground. To run it in the "
                     + "background, start it as a service, or with --daemonize yes on the command line.");
         }
     }
@@ -76,7 +76,7 @@ final class IgnoredSettings {
                 switched("io-threads-do-reads", false, "there is only one thread").immutable(),
                 processors("server_cpulist"), processors("bio_cpulist"), processors("aof_rewrite_cpulist"),
                 processors("bgsave_cpulist"),
-                switched("dynamic-hz", true, "periodic tasks take no longer with many clients"));
+                switched("dynamic-hz", true, "periodic tasks do not slow down as clients are added"));
     }
 
     private static List<Directive<?>> process() {
@@ -86,13 +86,13 @@ final class IgnoredSettings {
                 switched("always-show-logo", false, "there is no logo").immutable(),
                 switched("crash-log-enabled", true, "the JVM writes a report of its own"),
                 switched("crash-memcheck-enabled", true, "the JVM does not test the memory"),
-                text("ignore-warnings", "", "there is no such warning"),
+                text("ignore-warnings", "", "the warnings that it suppresses do not exist in Readis"),
                 switched("use-exit-on-panic", false, "the server always exits without a core dump").hidden(),
                 switched("set-proc-title", true, "a JVM cannot rename its process").immutable(),
                 Directive.form("proc-title-template", "{title} {listen-addr} {server-mode}", IgnoredSettings::template,
                         template -> template).quoted().withoutEffect("a JVM cannot rename its process"),
                 Directive.words("oom-score-adj-values", "0 200 800", (text, _) -> adjustments(text), values -> values)
-                        .withoutEffect("it is for `oom-score-adj`, which cannot be switched on"),
+                        .withoutEffect("it only applies to `oom-score-adj`, which cannot be switched on"),
                 text("syslog-ident", "redis", NO_SYSLOG).immutable(),
                 Directive.choice("syslog-facility", "local0", List.of("user", "local0", "local1", "local2", "local3",
                         "local4", "local5", "local6", "local7")).immutable().withoutEffect(NO_SYSLOG));

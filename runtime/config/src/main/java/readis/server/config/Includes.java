@@ -39,7 +39,7 @@ final class Includes {
         if (!line.sets("include")) {
             expanded.add(line);
         } else if (line.value().isEmpty()) {
-            refuse(line, "Bad directive or wrong number of arguments. It needs the name of a file.");
+            refuse(line, "Bad directive or wrong number of arguments. It needs a file name.");
         } else {
             line.values().forEach(name -> include(line, name));
         }
@@ -62,7 +62,7 @@ final class Includes {
         // A pipe, such as /dev/stdin, has no real path.
         Path identity = Files.isRegularFile(file) ? file.toRealPath() : file;
         if (open.contains(identity)) {
-            refuse(line, "Files that include each other");
+            refuse(line, "Circular include: the file includes itself, directly or through another file");
         } else {
             open.push(identity);
             lines.forEach(this::add);

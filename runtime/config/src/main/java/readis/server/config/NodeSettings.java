@@ -60,7 +60,7 @@ public record NodeSettings(int port, boolean isReplica, String shard, List<Confi
 
     private static List<NodeSettings> of(Path file, String text, MappingNode root, NodeTuple list) {
         if (!(list.getValueNode() instanceof SequenceNode nodes) || nodes.getValue().isEmpty()) {
-            throw refusal(file, list.getValueNode(), "'nodes' is a list of servers, such as - port: 6380");
+            throw refusal(file, list.getValueNode(), "'nodes' must be a list of servers, such as - port: 6380");
         }
         List<NodeTuple> common = root.getValue().stream().filter(entry -> !isList(entry)).toList();
         List<ConfigurationLine> forAll = YamlConfiguration.lines(file, text,
@@ -70,7 +70,7 @@ public record NodeSettings(int port, boolean isReplica, String shard, List<Confi
         for (Node node : nodes.getValue()) {
             NodeSettings settings = of(file, node, forAll, YamlConfiguration.lines(file, text, node));
             if (!ports.add(settings.port())) {
-                throw refusal(file, node, "another node has the port %s".formatted(settings.port()));
+                throw refusal(file, node, "another node already uses port %s".formatted(settings.port()));
             }
             all.add(settings);
         }
@@ -85,7 +85,7 @@ public record NodeSettings(int port, boolean isReplica, String shard, List<Confi
             throw refusal(file, place, "some nodes have a 'shard', and others have none");
         }
         masters.entrySet().stream().filter(shard -> shard.getValue() != 1).findFirst().ifPresent(shard -> {
-            throw refusal(file, place, "there are %s masters%s, and replicas need to know theirs. Give each other node "
+            throw refusal(file, place, "there are %s masters%s, but there must be exactly one. Give all nodes but one "
                     .formatted(shard.getValue(), shard.getKey().isEmpty() ? "" : " in shard " + shard.getKey())
                     + "'role: replica'.");
         });
@@ -94,7 +94,7 @@ public record NodeSettings(int port, boolean isReplica, String shard, List<Confi
     private static NodeSettings of(Path file, Node node, List<ConfigurationLine> forAll, List<ConfigurationLine> own) {
         String role = value(own, ROLE).orElse("master");
         if (!role.equals("master") && !role.equals("replica")) {
-            throw refusal(file, node, "a role is 'master' or 'replica', and not '%s'".formatted(role));
+            throw refusal(file, node, "'role' must be 'master' or 'replica', not '%s'".formatted(role));
         }
         boolean isTlsOnly = value(own, "port").orElse("0").equals("0") && value(own, "tls-port").isPresent();
         String port = value(own, isTlsOnly ? "tls-port" : "port").filter(text -> text.matches("[0-9]{1,5}"))

@@ -65,7 +65,7 @@ public final class ServerArguments {
     /// Takes the values of `option` from `rest`. The first one may start with dashes; only `--save` needs none.
     private static ConfigurationLine directive(String option, Deque<String> rest) {
         if (!option.startsWith("--") || option.substring(2).isBlank()) {
-            throw new ConfigurationException("'%s' is no directive: write --directive value".formatted(option));
+            throw new ConfigurationException("unknown argument '%s': expected --directive value".formatted(option));
         }
         ConfigurationLine line = ConfigurationLine.ofText("Reading the command line", option.substring(2));
         List<String> values = new ArrayList<>(line.values());

@@ -70,14 +70,14 @@ public record ServerSettings(Directive<String> bind, Directive<Long> port, Direc
                 Directive.form("supervised", "no", ServerSettings::supervision, Function.identity()).immutable(),
                 NewerSettings.clusterDatabases(),
                 Directive.only("syslog-enabled", "no", "the log goes to standard output or to `logfile`").immutable(),
-                Directive.only("oom-score-adj", "no", "the server leaves its standing with the system alone"),
+                Directive.only("oom-score-adj", "no", "Readis does not adjust its OOM score"),
                 Directive.only("socket-mark-id", "0", "Java cannot mark sockets").immutable());
     }
 
     private static String socketPath(String path) {
         if (path.getBytes(StandardCharsets.UTF_8).length > LONGEST_SOCKET_PATH) {
             throw new IllegalArgumentException(
-                    "no client could connect to a path of more than %s bytes".formatted(LONGEST_SOCKET_PATH));
+                    "the socket path must not be longer than %s bytes".formatted(LONGEST_SOCKET_PATH));
         }
         return inFolder(path);
     }
@@ -87,7 +87,7 @@ public record ServerSettings(Directive<String> bind, Directive<Long> port, Direc
         Path folder = Path.of(path).getParent();
         if (folder != null && folder.isAbsolute() && !Files.isDirectory(folder)) {
             throw new IllegalArgumentException(
-                    "the folder %s does not exist: make it, or name another one".formatted(folder));
+                    "the folder %s does not exist: create it, or choose another one".formatted(folder));
         }
         return path;
     }
@@ -96,8 +96,8 @@ public record ServerSettings(Directive<String> bind, Directive<Long> port, Direc
     private static String supervision(String text) {
         String wanted = text.toLowerCase(Locale.ROOT);
         if (!wanted.equals("no") && !(wanted.equals("auto") && System.getenv("NOTIFY_SOCKET") == null)) {
-            throw new IllegalArgumentException("the server cannot tell a supervisor that it is ready. "
-                    + "Write 'supervised no', and Type=exec in the unit of systemd");
+            throw new IllegalArgumentException(
+                    "readiness notification is not supported. Use 'supervised no', and Type=exec in the systemd unit");
         }
         return wanted;
     }

@@ -41,7 +41,7 @@ final class UnknownDirective {
     /// The message for a line with no value or too many.
     static String wrongCount(ConfigurationLine line) {
         return "%s. %s".formatted(BAD_DIRECTIVE, line.values().isEmpty() ? "It needs a value; an empty one is written \"\"."
-                : "It has one value: put a value with blanks into quotes.");
+                : "It takes one value: quote a value that contains spaces.");
     }
 
     private static String remedy(String name, Collection<String> known) {

@@ -29,8 +29,8 @@ import readis.protocol.SurrogateEscape;
 /// Scalars are taken as they are written: `yes` stays `yes`.
 final class YamlConfiguration {
 
-    private static final String QUOTE = ". Put the value into quotes.";
-    private static final String NO_SCALAR = "a directive has one value or a flat list of them" + QUOTE;
+    private static final String QUOTE = ". Put the value in quotes.";
+    private static final String NO_SCALAR = "a directive must have one value or a flat list of values" + QUOTE;
     private static final Pattern TYPE = Pattern.compile("!!(str|int|float|bool)[ \t]");
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Zs}\\p{Cf}&&[^ ]]");
     private static final Pattern COMMENT = Pattern.compile("[ \t]*#[^ \t\r\n]");
@@ -93,7 +93,7 @@ final class YamlConfiguration {
 
     private List<ConfigurationLine> directives(Node root) {
         if (!(root instanceof MappingNode map)) {
-            return List.of(unreadable(root, "a map of directives is expected, such as port: 6380"));
+            return List.of(unreadable(root, "expected a map of directives, such as port: 6380"));
         }
         return map.getValue().stream().flatMap(this::directives).toList();
     }
@@ -151,11 +151,11 @@ final class YamlConfiguration {
             return Optional.empty();
         }
         if (written.startsWith("!") || written.startsWith("&")) {
-            return Optional.of("YAML takes %s at the beginning for %s%s".formatted(written.charAt(0),
+            return Optional.of("YAML reads a leading %s as %s%s".formatted(written.charAt(0),
                     written.startsWith("!") ? "a tag" : "an anchor", QUOTE));
         }
         return scalar.getValue().isEmpty() && COMMENT.matcher(written).lookingAt()
-                ? Optional.of("YAML takes # for the beginning of a comment" + QUOTE) : Optional.empty();
+                ? Optional.of("YAML reads # as the start of a comment" + QUOTE) : Optional.empty();
     }
 
     /// The values of a scalar, or of a list of scalars.

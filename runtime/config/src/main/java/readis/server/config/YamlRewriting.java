@@ -40,7 +40,7 @@ final class YamlRewriting {
         boolean spread = root.stream().allMatch(
                 node -> node instanceof MappingNode map && map.getFlowStyle() != FlowStyle.FLOW);
         if (!spread) {
-            throw new ConfigurationException("Rewriting config file: %s does not have one directive a line".formatted(file));
+            throw new ConfigurationException("Rewriting config file: %s must have one directive per line".formatted(file));
         }
         this.entries = root.map(node -> ((MappingNode) node).getValue()).orElse(List.of());
     }

@@ -132,7 +132,7 @@ class ConfigurationFileTest {
     void yamlWithAllInOneLineIsLeftAlone() throws IOException {
         Path file = Files.writeString(directory.resolve("readis.yaml"), "{port: 7000}\n");
         assertThatThrownBy(() -> new ConfigurationFile(file).rewrite(directives))
-                .hasMessageContaining("one directive a line");
+                .hasMessageContaining("one directive per line");
         assertThat(file).hasContent("{port: 7000}\n");
     }
 

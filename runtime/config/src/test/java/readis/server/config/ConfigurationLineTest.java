@@ -72,7 +72,7 @@ class ConfigurationLineTest {
         Path file = directory.resolve("redis.conf");
         Files.writeString(file, "include " + file + "\n");
         assertThatThrownBy(() -> load(file)).hasMessageContaining(file + ", at line 1")
-                .hasMessageContaining("include each other");
+                .hasMessageContaining("Circular include");
         Files.writeString(file, "include " + directory.resolve("missing.conf") + "\n");
         assertThatThrownBy(() -> load(file)).hasMessageContaining("can't open config file")
                 .hasMessageContaining("missing.conf");
@@ -106,7 +106,7 @@ class ConfigurationLineTest {
     @Test
     void aWordBeforeTheFirstDirectiveIsRefused() {
         assertThatThrownBy(() -> ConfigurationLine.ofArguments(List.of("7000")))
-                .hasMessage("'7000' is no directive: write --directive value");
+                .hasMessage("unknown argument '7000': expected --directive value");
     }
 
     @Test

@@ -30,7 +30,7 @@ class ConfigurationTest {
         assertThatThrownBy(() -> load("--port", "x", "--prot", "1", "--port", "1", "2",
                 "--hello.size", "1", "--unheard-of", "1", "--socket-mark-id", "1"))
                 .hasMessageContainingAll("argument couldn't be parsed into an integer", "Did you mean 'port'?",
-                        "put a value with blanks into quotes",
+                        "quote a value that contains spaces",
                         "No loaded module defines it", "Redis 7.2 does not have it either. If it holds a credential",
                         "The only supported value is 0");
     }

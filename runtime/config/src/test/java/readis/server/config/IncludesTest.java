@@ -49,7 +49,8 @@ class IncludesTest {
     @Test
     void aCycleThroughALinkIsRefused() throws IOException {
         Files.writeString(folder.resolve("real/a.conf"), "include conf.d/a.conf");
-        assertThat(included("real/a.conf").getFirst().fault()).contains("Files that include each other");
+        assertThat(included("real/a.conf").getFirst().fault()).contains(
+                "Circular include: the file includes itself, directly or through another file");
     }
 
     @Test

@@ -44,11 +44,11 @@ class NodeSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '"', value = {
-        "7000; line 1; 'nodes' is a list of servers",
+        "7000; line 1; 'nodes' must be a list of servers",
         "[{role: master}]; line 1; needs a port of its own",
-        "[{port: 7000}, {port: 7000, role: replica}]; line 1; another node has the port 7000",
+        "[{port: 7000}, {port: 7000, role: replica}]; line 1; another node already uses port 7000",
         "[{port: 7000}, {port: 7001}]; line 1; there are 2 masters",
-        "[{port: 7000, role: leader}]; line 1; a role is 'master' or 'replica', and not 'leader'"})
+        "[{port: 7000, role: leader}]; line 1; 'role' must be 'master' or 'replica', not 'leader'"})
     void whatCannotBeIsRefusedWithItsPlace(String nodes, String place, String reason) throws IOException {
         Path file = file("nodes: " + nodes);
         assertThatThrownBy(() -> NodeSettings.ofFile(file)).isInstanceOf(ConfigurationException.class)

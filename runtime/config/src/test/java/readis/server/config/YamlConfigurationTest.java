@@ -44,7 +44,7 @@ class YamlConfigurationTest {
     void whatIsNoTextIsNamed(@TempDir Path directory) throws Exception {
         assertThatThrownBy(() -> load("port: 1\n# \u0007")).hasMessageContaining("at line 2").hasMessageContaining("U+0007");
         assertThatThrownBy(() -> load("port:\u00a01\nhz: 10")).hasMessageContaining("U+00A0 is on or above this line");
-        assertThatThrownBy(() -> load("just a text")).hasMessageContaining("a map of directives is expected");
+        assertThatThrownBy(() -> load("just a text")).hasMessageContaining("expected a map of directives");
         Path latin = directory.resolve("latin.yaml");
         Files.write(latin, "port: 1\nrequirepass: gr\u00fcn\n".getBytes(StandardCharsets.ISO_8859_1));
         assertThatThrownBy(() -> ConfigurationLine.ofFile(latin)).hasMessageContaining("at line 2")

@@ -111,8 +111,8 @@ public final class XrayCommand implements Subsystem {
         Request shown = Request.of(request.words().subList(1, request.size()));
         Command command = table.get().find(shown).orElseThrow(() -> new CommandException(Errors.unknownCommand(shown)));
         if (command.has(NOSCRIPT)) {
-            throw new CommandException(Reply.error("ERR XRAY shows what a script may call, and '" + command.fullName()
-                    + "' is not among that"));
+            throw new CommandException(Reply.error("ERR XRAY cannot trace '" + command.fullName()
+                    + "': it only traces commands that are allowed in scripts"));
         }
         RequestTrace trace = new RequestTrace(keyspace.of(session),
                 new TraceFilter(table.get(), shown, session.permissions().readableKeys(shown)));

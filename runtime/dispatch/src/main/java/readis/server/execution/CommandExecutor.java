@@ -132,7 +132,7 @@ public final class CommandExecutor {
                 ClientState.of(session).postpone(request);
                 yield Reply.NONE;
             }
-            case Gate.Verdict.Pass() -> throw new IllegalArgumentException("a gate that passes stops nothing");
+            case Gate.Verdict.Pass() -> throw new IllegalArgumentException("expected a verdict that stops the command");
         };
     }
 

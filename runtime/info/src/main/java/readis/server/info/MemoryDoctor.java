@@ -52,12 +52,12 @@ record MemoryDoctor(long used, long peak, long buffers, long clients, long limit
                     + "using. The Java heap gives memory back after a full collection; MEMORY PURGE asks for one.\n\n");
         }
         if (allocated > 2 * used && allocated - used > MUCH) {
-            issues.add(" * Garbage: More than half of what is allocated in the Java heap is no data. Much of it is probably "
-                    + "garbage, which the collector finds when it needs room; MEMORY PURGE finds it now.\n\n");
+            issues.add(" * Garbage: More than half of the used Java heap does not hold data. Much of it is probably "
+                    + "garbage, which is collected when space is needed; MEMORY PURGE requests a collection now.\n\n");
         }
         if (used > CROWDED * heapLimit) {
-            issues.add(" * Crowded heap: The data fill more than 80% of what the Java heap can ever have. The "
-                    + "collector will be busy, and soon there will be no room. Give the server a larger heap, with "
+            issues.add(" * Crowded heap: Used memory exceeds 80% of the maximum Java heap. Garbage collection will run "
+                    + "often, and the heap may soon be full. Give the server a larger heap, with "
                     + "-Xmx in READIS_JAVA_OPTS.\n\n");
         }
         if (limit > MaxmemoryWarning.highestAdvised(heapLimit)) {

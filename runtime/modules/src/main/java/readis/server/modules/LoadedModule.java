@@ -50,12 +50,13 @@ final class LoadedModule {
         this.arguments = arguments;
         identity = module.identity();
         if (identity.apiVersion() != LoadableModule.API_VERSION) {
-            throw new IllegalArgumentException(("it is written for version %s of the module interface, and this server has "
-                    + "version %s: compile it with this server's").formatted(identity.apiVersion(),
+            throw new IllegalArgumentException(("it was built for version %s of the module API, but this server has "
+                    + "version %s: recompile it against this server").formatted(identity.apiVersion(),
                             LoadableModule.API_VERSION));
         }
         if (!identity.name().matches(NAME)) {
-            throw new IllegalArgumentException("no module can be called '%s'".formatted(identity.name()));
+            throw new IllegalArgumentException(("invalid module name '%s': it must have 1 to 64 printable ASCII "
+                    + "characters, with no spaces and none of ',=|.'").formatted(identity.name()));
         }
         failures = new ModuleFailures(identity.name(), host.clock());
     }

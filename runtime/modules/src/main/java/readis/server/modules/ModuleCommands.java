@@ -91,7 +91,7 @@ final class ModuleCommands {
             position += 3;
         }
         if (position < request.size() && !request.word(position).equalsIgnoreCase("args")) {
-            LOG.warning("MODULE LOADEX: '{}' is neither CONFIG with a name and a value nor ARGS",
+            LOG.warning("MODULE LOADEX: syntax error at '{}': expected CONFIG <name> <value>, or ARGS",
                     Errors.shown(request.word(position)));
             throw new CommandException(NOT_LOADED);
         }

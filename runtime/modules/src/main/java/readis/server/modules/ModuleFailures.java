@@ -51,7 +51,8 @@ final class ModuleFailures {
                 throw refused;
             } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError broken) {
                 report(broken);
-                throw new CommandException(Reply.error("ERR the module '%s' has failed, and the server's log says where: %s"
+                throw new CommandException(Reply.error(
+                        "ERR the module '%s' has failed (see the server log for the stack trace): %s"
                         .formatted(module, broken).replaceAll("\\R", " ")));
             }
         };

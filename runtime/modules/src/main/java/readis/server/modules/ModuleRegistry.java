@@ -126,7 +126,7 @@ final class ModuleRegistry {
     /// @param path a bundled module's name, or an absolute path
     private LoadedModule create(Path path, List<Bytes> arguments) {
         if (!host.hasData()) {
-            throw new IllegalArgumentException("a sentinel has no modules");
+            throw new IllegalArgumentException("a sentinel cannot load modules");
         }
         if (path.isAbsolute() && !Files.exists(path)) {
             Set<String> names = new TreeSet<>(bundled.keySet());
@@ -141,7 +141,7 @@ final class ModuleRegistry {
         String name = module.identity().name();
         displaceDefaults(other -> other.identity().name().equals(name));
         if (loaded.containsKey(name)) {
-            throw new IllegalArgumentException("a module called '%s' is loaded already".formatted(name));
+            throw new IllegalArgumentException("a module called '%s' is already loaded".formatted(name));
         }
         try {
             module.join(values, names -> displaceDefaults(other -> !Collections.disjoint(other.names(), names)));
@@ -156,7 +156,8 @@ final class ModuleRegistry {
     private void displaceDefaults(Predicate<LoadedModule> conflicts) {
         for (LoadedModule module : List.copyOf(byDefault)) {
             if (!module.isActive() && conflicts.test(module)) {
-                LOG.notice("The bundled module '{}' gives way to one that uses the same names", module.identity().name());
+                LOG.notice("Unloading the bundled module '{}': another module uses the same names",
+                        module.identity().name());
                 remove(module);
             }
         }
@@ -164,10 +165,10 @@ final class ModuleRegistry {
 
     private static String reason(Throwable broken) {
         if (broken instanceof ServiceConfigurationError) {
-            return broken.getCause() == null ? broken.getMessage() : "it cannot be made: " + broken.getCause();
+            return broken.getCause() == null ? broken.getMessage() : "it cannot be instantiated: " + broken.getCause();
         }
         return broken instanceof IllegalArgumentException && broken.getMessage() != null ? broken.getMessage()
-                : "it has failed: " + broken;
+                : "it threw an exception: " + broken;
     }
 
     /// Unloads a module and everything it has registered (law SRV-15).
@@ -184,7 +185,8 @@ final class ModuleRegistry {
                     "the module has blocked clients. Please wait for them to be unblocked and try again");
         }
         if (!module.boundUsers().isEmpty()) {
-            throw new IllegalArgumentException("users have rules of this module, such as '%s': ACL SETUSER takes them away"
+            throw new IllegalArgumentException(
+                    "users have rules of this module, such as '%s': remove the rules from those users with ACL SETUSER first"
                     .formatted(module.boundUsers().getFirst().name()));
         }
         try {
@@ -192,7 +194,7 @@ final class ModuleRegistry {
         } catch (IllegalStateException refused) {
             throw new IllegalArgumentException(refused.getMessage(), refused);
         } catch (RuntimeException | LinkageError broken) {
-            LOG.warning("Module {} has failed at its end", name, broken);
+            LOG.warning("Module {} threw an exception while unloading", name, broken);
         }
         if (bundled.containsKey(name)) {
             usesDefaults.take("no");

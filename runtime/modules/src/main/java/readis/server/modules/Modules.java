@@ -199,8 +199,8 @@ public final class Modules implements Subsystem, ModuleState {
     private void skip(Request request) {
         if (!hasSkipped) {
             hasSkipped = true;
-            LOG.warning("The data set has data of a module that is not loaded, such as for its command '{}': they are left "
-                    + "out, and lost when the data set is saved next", request.name());
+            LOG.warning("Skipping data of a module that is not loaded (first command: '{}'). This data will be lost the "
+                    + "next time the data set is saved", request.name());
         }
     }
 

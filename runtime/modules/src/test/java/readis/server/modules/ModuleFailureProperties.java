@@ -54,7 +54,7 @@ class ModuleFailureProperties {
         Gate gate = failures.guarded((Gate) (_, _, _) -> (Gate.Verdict) failure.happen());
 
         assertThatThrownBy(() -> command.handle(SESSION, REQUEST)).isInstanceOfSatisfying(CommandException.class,
-                refused -> assertThat(ReplyText.of(refused.error())).startsWith("ERR the module 'broken' has failed, "));
+                refused -> assertThat(ReplyText.of(refused.error())).startsWith("ERR the module 'broken' has failed (see"));
         assertThat(gate.check(SESSION, Command.named("probe").runs(command), REQUEST))
                 .isEqualTo(new Gate.Verdict.Answer(Reply.error("ERR the module 'broken' has failed")));
     }

@@ -58,7 +58,7 @@ public final class ClientConnections {
         } catch (UnrecoverableException end) {
             throw end;
         } catch (RuntimeException bug) {
-            LOG.warning("A request could not be served; its connection ends here. This is a bug of Readis:", bug);
+            LOG.warning("A request could not be served; closing its connection. This is a bug of Readis:", bug);
             close(connection);
         }
     }

@@ -129,7 +129,7 @@ final class Connection implements ClientConnection {
             wake();
         }
         if (pipeline.isOverLimit()) {
-            LOG.warning("Client id={} addr={} closed for overcoming of output buffer limits: {} bytes wait for it.",
+            LOG.warning("Client id={} addr={} closed for overcoming of output buffer limits: {} bytes pending.",
                     client.id(), address(), pipeline.output().size());
             return false;
         }

@@ -233,7 +233,7 @@ public final class DatasetLoader {
         if (incoming.isEmpty()) {
             return;
         }
-        notices.warning("Internal error in RDB reading offset %s: the master has sent no more"
+        notices.warning("Internal error in RDB reading offset %s: the transfer from the master ended early"
                 .formatted(reader.map(RdbReader::position).orElse(0L)));
         loading.end();
         spare.ifPresent(SpareDataset::discard);

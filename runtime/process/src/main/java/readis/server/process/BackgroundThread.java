@@ -56,7 +56,7 @@ public final class BackgroundThread implements BackgroundWorker {
         try {
             return Background.failureOf(work);
         } catch (RuntimeException bug) {
-            LOG.warning("Work in the background has failed. This is a bug of Readis:", bug);
+            LOG.warning("A background task failed. This is a bug of Readis:", bug);
             return Optional.of(new IOException(bug));
         }
     }
@@ -84,7 +84,7 @@ public final class BackgroundThread implements BackgroundWorker {
         thread.shutdown();
         try {
             if (!thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warning("The disk is so slow that the server ends without it.");
+                LOG.warning("Timed out waiting for background disk I/O. Shutting down with work still pending.");
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

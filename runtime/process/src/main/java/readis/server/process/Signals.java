@@ -32,7 +32,7 @@ public final class Signals {
             }
             handle("HUP", () -> { });
         } catch (ReflectiveOperationException | RuntimeException kept) {
-            LOG.verbose("Signals are left to the JVM: {}", kept.toString());
+            LOG.verbose("Cannot install signal handlers, using the JVM's defaults: {}", kept.toString());
         }
     }
 

@@ -48,7 +48,7 @@ final class ReplicaSnapshotTarget implements SnapshotTarget {
     @Override
     public void close() {
         if (!isComplete) {
-            replication.handle(new ReplicationEvent.SnapshotFailed("The snapshot was given up."));
+            replication.handle(new ReplicationEvent.SnapshotFailed("The snapshot was aborted."));
         }
     }
 }

@@ -86,7 +86,8 @@ public final class ServerReplication implements Replication.Port {
             case ReplicationAction.ChangeRole change ->
                     change.master().ifPresent(_ -> control.unblocker().disconnectAll());
             case ReplicationAction.HoldWrites(boolean wanted) -> control.holdWrites(wanted);
-            case ReplicationAction.Answer _ -> throw new IllegalArgumentException("an answer is the reply of its command");
+            case ReplicationAction.Answer _ -> throw new IllegalArgumentException(
+                    "an Answer must be returned by its command");
             case ReplicationAction.Unblock(Session client, Reply reply) -> control.unblocker().serve(client, reply);
             case ReplicationAction.Connect(MasterAddress address) -> connect(address);
             case ReplicationAction.SendToMaster(Request request) -> master.ifPresent(link -> link.send(request));

@@ -162,7 +162,7 @@ class ServerTlsTest {
         "tls-key-file     | missing.key   | missing.key: No such file or directory",
         "tls-ca-cert-file | ''            | Either tls-ca-cert-file or tls-ca-cert-dir",
         "tls-ca-cert-dir  | missing       | missing: not a readable directory",
-        "tls-ciphers      | AES128-SHA256 | tls-ciphers allows nothing that the JDK enables"})
+        "tls-ciphers      | AES128-SHA256 | tls-ciphers matches nothing that is enabled in the JDK"})
     void aWrongSettingIsNamedAtStartUp(String name, String value, String message) {
         assertThatThrownBy(() -> new TlsHost("--" + name, value)).isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(message);

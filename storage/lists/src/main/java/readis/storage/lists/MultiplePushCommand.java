@@ -25,7 +25,7 @@ final class MultiplePushCommand {
     private static final Bytes LPUSH = Bytes.of("LPUSH");
     private static final Reply.Error NO_KEYS = Reply.error("ERR numkeys should be greater than 0");
     private static final Reply.Error TOO_MUCH =
-            Reply.error("ERR the elements are too many for so many lists: push them in several requests");
+            Reply.error("ERR the elements are too many for this number of lists: push them in several requests");
 
     /// The most data that one request may create, in bytes, including an overhead per element.
     private static final long MAX_BYTES = 512L << 20;

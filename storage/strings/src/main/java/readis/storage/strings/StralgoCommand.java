@@ -36,7 +36,7 @@ final class StralgoCommand {
 
     Command row() {
         return Command.named("stralgo").group("string").since("6.0.0").deprecated("7.0.0", "`LCS`")
-                .summary("Finds the longest common substring of two keys, or of two strings that the request has.")
+                .summary("Finds the longest common subsequence of two keys' values, or of two given strings.")
                 .complexity("O(N*M) where N and M are the lengths of s1 and s2, respectively")
                 .syntax("LCS <strings=KEYS key1:key key2:key | STRINGS string1 string2> [LEN] [IDX] "
                         + "[MINMATCHLEN min-match-len:integer] [WITHMATCHLEN]").arity(-2)

@@ -41,7 +41,7 @@ final class ReplicationTrial implements AutoCloseable {
         probing.interrupt();
         probing.join();
         if (probes.isEmpty()) {
-            throw new IOException("the load was over before the lag of " + replica.name() + " could be measured");
+            throw new IOException("the workload finished before the lag of " + replica.name() + " could be measured");
         }
         lags.add(Comparison.median(probes));
     }

@@ -85,10 +85,10 @@ final class TagTrial implements AutoCloseable {
     /// The results as a Markdown table of medians in ms.
     static String table(TagTrial redis, TagTrial readis) {
         return String.format(Locale.ROOT, """
-                | %,d keys are deleted | redis-server, by UNLINK | Readis, by INVALIDATE | times |
+                | deleting %,d keys | redis-server, by UNLINK | Readis, by INVALIDATE | Readis / redis-server |
                 |---|---|---|---|
                 %s%s""", KEYS, row("until the client has its reply", redis.waits, readis.waits),
-                row("by the command alone", redis.times, readis.times));
+                row("execution time only", redis.times, readis.times));
     }
 
     private static String row(String what, List<Double> redis, List<Double> readis) {

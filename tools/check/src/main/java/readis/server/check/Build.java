@@ -41,8 +41,8 @@ record Build(String command, Path folder, Duration timeout) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new IOException("the build was interrupted");
             }
-            status = process.exitStatus().orElseThrow(() ->
-                    new IOException("the build did not end " + deadline.within() + ". If it needs longer, raise --timeout"));
+            status = process.exitStatus().orElseThrow(() -> new IOException(
+                    "the build did not finish " + deadline.within() + ". If it needs longer, raise --timeout"));
         }
         if (status == 0) {
             return Optional.empty();
@@ -50,7 +50,7 @@ record Build(String command, Path folder, Duration timeout) {
         String text = output.text().isBlank() ? "It printed nothing, and exited with status " + status + "." : output.text();
         // The shell's own statuses: not executable, not found, and 128 plus a signal. A compiler may also use 255.
         if (status >= NOT_EXECUTABLE && status != 255) {
-            throw new IOException("the command of --build could not run: " + text.lines().toList().getLast());
+            throw new IOException("the --build command could not run: " + text.lines().toList().getLast());
         }
         return Optional.of(text);
     }

@@ -146,7 +146,8 @@ public final class CheckCommand implements Callable<Integer> {
         require(submissions != null || !regrades, "--regrade needs --class.");
         require(roster != null || column == null, "--column needs --roster.");
         require(column != null || !scales, "--scale needs --column.");
-        require(submission == null || (submissions == null && !resumes), "--submission excludes --class and --resume.");
+        require(submission == null || (submissions == null && !resumes),
+                "--submission cannot be combined with --class or --resume.");
         Daemons daemons = Daemons.adopt();
         try (Interruption _ = new Interruption()) {
             return submissions == null && submission == null ? checkProgram(stages, daemons)

@@ -40,8 +40,8 @@ record KeySteps(StageRun run) {
         new Received(all, Resp.encode(all), "").require("The array of all keys that SCAN has returned",
                 run.expectation(step.body()));
         if (calls < minCalls) {
-            throw new StageFailure("The iteration ended with call %s. COUNT must limit the work of each, whatever matches."
-                    .formatted(calls));
+            throw new StageFailure(("The iteration ended too early, at call %s. COUNT must limit the work of each call, "
+                    + "however few keys match.").formatted(calls));
         }
     }
 

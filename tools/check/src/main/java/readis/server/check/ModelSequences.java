@@ -96,7 +96,7 @@ record ModelSequences(Runner runner, Duration shrinkingTime, Function<List<Step>
         }
         Difference shortest = Shrinker.shrink(atTheEnd.orElse(first), Difference::sequence, retry);
         String summary = "-- a random sequence, shrunk from %s steps to %s%s --\n".formatted(all.size(),
-                shortest.sequence().size(), budget.isOver() ? ", until the time for that ran out" : "");
+                shortest.sequence().size(), budget.isOver() ? ", when shrinking timed out" : "");
         return subject.mismatch(summary, shortest);
     }
 

@@ -72,7 +72,7 @@ record RetrySteps(StageRun run, List<Step.Rule> nestedRules) {
                     "The reply to DEL `" + Resp.escape(Resp.text(key.reply())) + "`, which " + command + " has returned,",
                     _ -> Reply.integer(1));
         }
-        throw new StageFailure("The keys did not run out " + deadline.within() + ". Was a large snapshot loaded?");
+        throw new StageFailure("Not all keys could be deleted " + deadline.within() + ". Was a large snapshot loaded?");
     }
 
     private void drawAll(Step.Arguments step) throws IOException {

@@ -95,7 +95,7 @@ class CheckCommandTest {
     void aCompilerThatIsMissingOrKilledGivesNoMark() throws IOException {
         Files.writeString(Files.createDirectories(folder.resolve("class/ada")).resolve("a.c"), "");
         for (String build : List.of("no-such-compiler a.c", "kill -9 $$")) {
-            assertThat(runClass(1, build, "--stage=jm1", "--", "true")).contains("not graded: the command of --build");
+            assertThat(runClass(1, build, "--stage=jm1", "--", "true")).contains("not graded: the --build command");
             assertThat(folder.resolve("upload/roster.csv")).hasContent("ID,Lab\nada,\n");
             assertThat(folder.resolve("cards/ada/results.json")).doesNotExist();
         }
@@ -154,7 +154,7 @@ class CheckCommandTest {
     @Test
     void aBuildThatDoesNotEndIsStopped() {
         assertThatIOException().isThrownBy(new Build("sleep 600", folder, Duration.ofMillis(50))::run)
-                .withMessageContaining("did not end within 50 ms");
+                .withMessageContaining("did not finish within 50 ms");
     }
 
     @Test

@@ -168,7 +168,7 @@ class ModelSequencesTest {
     @Test
     void withoutTimeToShrinkTheFirstFailureIsReported() throws IOException {
         assertThat(check(Duration.ZERO, ModelSequencesTest::killAfterSave).orElseThrow())
-                .containsPattern("from (\\d+) steps to \\1, until the time").contains("> SAVE", "docs/07-persistence.md");
+                .containsPattern("from (\\d+) steps to \\1, when shrinking").contains("> SAVE", "docs/07-persistence.md");
     }
 
     @Test

@@ -153,7 +153,7 @@ public final class ClusterCommand implements Callable<Integer> {
         int port = Integer.parseInt(order);
         if (cluster.running().contains(port)) {
             cluster.kill(port);
-            return "%s is killed. Type it again to start it.".formatted(port);
+            return "%s was killed. Type its port again to restart it.".formatted(port);
         }
         cluster.start(port);
         return "%s is restarting.".formatted(port);

@@ -59,7 +59,8 @@ public final class LocalCluster implements AutoCloseable {
             List<Integer> there = files.map(file -> file.getFileName().toString()).filter(name -> name.matches("[0-9]{1,5}"))
                     .map(Integer::valueOf).sorted().toList();
             if (!there.isEmpty() && !there.equals(ports.stream().sorted().toList())) {
-                throw new IOException("%s has a cluster of %s nodes, %s to %s. Start just these, or choose another folder"
+                throw new IOException(("%s already has a cluster of %s nodes, on ports %s to %s. Use the same number of "
+                        + "nodes and the same ports, or choose another folder")
                         .formatted(folder, there.size(), there.getFirst(), there.getLast()));
             }
             for (int port : there) {
@@ -85,7 +86,7 @@ public final class LocalCluster implements AutoCloseable {
         for (LocalServer node : started) {
             if (node.process().waitFor(moment, TimeUnit.MILLISECONDS)) {
                 List<String> log = Files.readAllLines(node.log());
-                throw new IOException(node.name() + " has ended" + (log.isEmpty() ? "" : ": " + log.getLast()));
+                throw new IOException(node.name() + " has exited" + (log.isEmpty() ? "" : ": " + log.getLast()));
             }
         }
     }

@@ -91,7 +91,8 @@ public record LocalServer(String name, Process process, int port, Path log) impl
                 return;
             } catch (ConnectException notYet) {
                 if (!process.isAlive()) {
-                    throw new IOException(name + " ended before it listened, with status " + process.exitValue(), notYet);
+                    throw new IOException(
+                            name + " exited before accepting connections, with status " + process.exitValue(), notYet);
                 }
                 LockSupport.parkNanos(POLL_NANOS);
             }

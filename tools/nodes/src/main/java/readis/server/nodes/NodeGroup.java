@@ -28,7 +28,7 @@ public final class NodeGroup {
         List<NodeConfigFile> files = settings.stream().map(node -> read(node, settings)).toList();
         GroupRoles roles = new GroupRoles(files);
         roles.requireNoOverwrite();
-        System.out.printf("Starting %s servers. Ctrl-C ends them all.%n", settings.size());
+        System.out.printf("Starting %s servers. Ctrl-C stops them all.%n", settings.size());
         files.forEach(NodeGroup::prepare);
         roles.warnings().forEach(warning -> System.out.println("Warning: " + warning));
         return new NodeGroup().start(settings, files.stream().map(NodeConfigFile::path).toList());
@@ -103,10 +103,10 @@ public final class NodeGroup {
             for (NodeEndpoint node : endpoints.values()) {
                 System.out.printf("%5s   %s%n", node.port(), currentRole(node));
             }
-            System.out.println("The cluster serves.");
+            System.out.println("The cluster is ready.");
         } catch (IOException | InterruptedException failed) {
             if (!isStopping) {
-                System.err.println("The nodes form no cluster: " + failed.getMessage());
+                System.err.println("The nodes failed to form a cluster: " + failed.getMessage());
             }
         }
     }

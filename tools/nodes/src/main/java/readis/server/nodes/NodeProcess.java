@@ -60,7 +60,7 @@ final class NodeProcess {
     /// Throws if the node has exited, or exits within `moment` ms.
     void requireRunning(long moment) throws IOException, InterruptedException {
         if (process.waitFor(moment, TimeUnit.MILLISECONDS)) {
-            throw new IOException("node %s has ended".formatted(settings.port()));
+            throw new IOException("node %s has exited".formatted(settings.port()));
         }
     }
 
@@ -69,7 +69,7 @@ final class NodeProcess {
     /// @return its exit status
     int await() throws InterruptedException {
         int status = process.waitFor();
-        System.out.printf("%5s | has ended%s%n", settings.port(), status == 0 ? "" : " with status " + status);
+        System.out.printf("%5s | has exited%s%n", settings.port(), status == 0 ? "" : " with status " + status);
         return status;
     }
 }

@@ -5,6 +5,31 @@ import {amount, count, element, visible} from './dom.js';
 
 const PARTS = ['read', 'gates', 'command', 'propagate', 'write'];
 
+// What each gate checks. The REPL has the same table in GateDescriptions.java.
+const GATE_CONDITIONS = new Map([
+  ["words", "the subcommand exists and the number of arguments is valid"],
+  ["debug", "enable-debug-command allows this client to run DEBUG"],
+  ["password", "the client is authenticated"],
+  ["transaction", "the command is allowed inside MULTI"],
+  ["permissions", "the user's ACL rules allow the command, its keys and its channels"],
+  ["modules", "no module refuses the command, for example because of a namespace limit"],
+  ["slot", "the keys are in one hash slot, and this cluster node can serve the request"],
+  ["memory", "used memory is within maxmemory, or can be freed by eviction"],
+  ["disk", "saving snapshots and writing the AOF are not failing"],
+  ["read-only replica", "this is not a read-only replica, or a master below min-replicas-to-write"],
+  ["replicas", "all attached replicas are known to support hash field TTLs"],
+  ["subscriber", "the command is allowed while a RESP2 client is subscribed"],
+  ["monitor", "a client in MONITOR mode does not access the keyspace"],
+  ["stale replica", "the link to the master is up, or replica-serve-stale-data is yes"],
+  ["loading", "the data set is not being loaded"],
+  ["busy script", "no script is running past busy-reply-threshold"],
+  ["replica", "a replica's connection does not access the keyspace"],
+  ["injected fault", "no test has injected a fault for this command"],
+  ["pause", "clients are not paused for this command"],
+  ["queue", "no transaction is open, in which the command would be queued"],
+  ["snapshot", "a write need not wait for a running snapshot to save its key"],
+]);
+
 function nanos(number) {
   const [size, unit] = number < 1e3 ? [1, 'ns'] : number < 1e6 ? [1e3, 'µs'] : [1e6, 'ms'];
   return `${Number((number / size).toPrecision(3))} ${unit}`;
@@ -23,7 +48,7 @@ export function drawWay(reply) {
   const refused = way.gates.find(gate => !gate.passes);
   const steps = [
     ['Request', [amount(way['bytes-read'], 'byte')]],
-    ['Gates', refused ? [`stopped by “${refused.gate}”`] : [amount(way.gates.length, 'gate'), 'all passed'], way.gates.map(
+    ['Gates', refused ? refusal(refused.gate) : [amount(way.gates.length, 'gate'), 'all passed'], way.gates.map(
       gate => [`${gate.gate} `, element('i', {}, nanos(gate.nanoseconds))])],
     ['Command', refused ? ['does not run'] : [...way.lookups.map(lookUp), ...way.values.map(value)]],
     ['Changes', way.events.length + way.effects.length === 0 ? ['none'] : [
@@ -37,6 +62,8 @@ export function drawWay(reply) {
       element('h3', {}, title, ' ', element('span', {}, nanos(took[PARTS[index]]))),
       lines.map(line => element('p', {}, line)), more ? details(more) : []))));
 }
+
+const refusal = gate => [`stopped by “${gate}”`, `this gate checks that ${GATE_CONDITIONS.get(gate)}`];
 
 const details = lines => element('details', {}, element('summary', {}, 'Details'), lines.map(line => element('p', {}, line)));
 
