@@ -26,7 +26,7 @@ class DowngradeProperties {
     }
 
     /// The table of the RESP3 specification, written out: what each reply is for a client of the old dialect.
-    private static Reply inResp2(Reply reply) {
+    static Reply inResp2(Reply reply) {
         return switch (reply) {
             case Reply.Simple _, Reply.Error _, Reply.Int _, Reply.Bulk _, Reply.Null _, Reply.NullArray _,
                 Reply.None _ -> reply;

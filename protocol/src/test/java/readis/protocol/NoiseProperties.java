@@ -3,7 +3,6 @@ package readis.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Supplier;
 import net.jqwik.api.Arbitrary;
@@ -47,24 +46,8 @@ class NoiseProperties {
                 assertThat(Wire.hear(decoder, PERFECTLY_VALID)).isEqualTo(new Wire.Heard<>(List.of(), last));
             }
         } catch (RuntimeException thrown) {
-            fail("thrown at " + Wire.readable(noise), thrown);
+            fail("expected a result for " + Wire.readable(noise) + ", but the decoder threw " + thrown, thrown);
         }
-    }
-
-    /// Begins anew after nonsense, as if the rest of the stream could be trusted.
-    private static Wire.Decoder<Request> forgiving() {
-        return new Wire.Decoder<>() {
-            private Wire.Decoder<Request> decoder = Wire.requestDecoder();
-
-            @Override
-            public Decoded<Request> decode(ByteBuffer input) {
-                Decoded<Request> decoded = decoder.decode(input);
-                if (decoded instanceof Decoded.Malformed) {
-                    decoder = Wire.requestDecoder();
-                }
-                return decoded;
-            }
-        };
     }
 
     @Provide

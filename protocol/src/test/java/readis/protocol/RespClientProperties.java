@@ -9,6 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
 import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
 
 /// [RespClient] on a scripted connection.
@@ -30,18 +33,16 @@ class RespClientProperties {
         }, WireBuffer::clear);
     }
 
-    @Example
+    @Property
     @Law("PRO-2")
-    void repliesArriveOnceWhereverTheStreamIsCutOrTimesOut() throws IOException {
-        String stream = "+OK\r\n$2\r\nab\r\n";
-        for (int cut = 5; cut < stream.length(); cut++) {
-            RespClient client = reading(stream.substring(0, cut), "timeout", "", stream.substring(cut));
-
-            assertThat(client.receive()).isEqualTo(Reply.OK);
-            assertThatThrownBy(client::receive).hasMessage("timeout");
-            assertThat(client.receive()).isEqualTo(Reply.bulk("ab"));
-            assertThatThrownBy(client::receive).isInstanceOf(EOFException.class);
-        }
+    void repliesArriveOnceWhereverTheStreamIsCutOrTimesOut(@ForAll @IntRange(min = 5, max = 12) int cut) throws IOException {
+        String stream = "+OK\r\n$2\r\nab\r\n:1\r\n";
+        RespClient client = reading(stream.substring(0, cut), "timeout", "", stream.substring(cut));
+        assertThat(client.receive()).isEqualTo(Reply.OK);
+        assertThatThrownBy(client::receive).hasMessage("timeout");
+        assertThat(client.receive()).isEqualTo(Reply.bulk("ab"));
+        assertThat(client.receive()).isEqualTo(Reply.integer(1));
+        assertThatThrownBy(client::receive).isInstanceOf(EOFException.class);
     }
 
     @Example
