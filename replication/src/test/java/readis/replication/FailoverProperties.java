@@ -27,7 +27,13 @@ class FailoverProperties {
     /// FAILOVER starts after `before`, and runs during `faults`. Clients write to any server that accepts writes.
     ///
     /// @param timeout of FAILOVER, in ms
-    record Handover(Scenario before, OptionalLong timeout, List<Step> faults) {
+    record Handover(Scenario before, Optional<String> target, OptionalLong timeout, List<Step> faults) {
+        @Override
+        public String toString() {
+            return before + "\nthe replicas catch up\nwrite to database 0\na> FAILOVER"
+                    + target.map(host -> " TO " + host + " 6379").orElse("")
+                    + (timeout.isPresent() ? " TIMEOUT " + timeout.getAsLong() : "") + "\n" + Scenario.describe(faults);
+        }
     }
 
     @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
@@ -39,7 +45,7 @@ class FailoverProperties {
         List<String> expected = new ArrayList<>(run.server("a").writes());
         run.network().afterEach(() -> assertThat(writers(run)).hasSizeLessThan(2));
         write(run, new Step.Write(0, 1), expected);
-        run.server("a").failOver(handover.timeout());
+        run.server("a").failOver(handover.target(), handover.timeout());
         for (Step step : handover.faults()) {
             if (step instanceof Step.Write write) {
                 write(run, write, expected);
@@ -53,6 +59,24 @@ class FailoverProperties {
         }
         Coverage.require("completed", !run.server("a").node().isMaster(), 30);
         Coverage.require("timed out", run.server("a").node().isMaster(), 3);
+    }
+
+    /// The timeout passes while `b` lacks a write. Only a replica that has the write may take over.
+    @Property
+    @Law("REP-8")
+    void aTimeoutLosesNoWrite(@ForAll boolean namesTarget, @ForAll boolean hasCaughtUpSibling) {
+        Scenario.Run run = quiet(5);
+        run.server("c").follow(hasCaughtUpSibling ? "a" : "b");
+        run.settle();
+        run.network().isolate("b");
+        run.server("a").write(0, "acknowledged");
+        run.server("a").failOver(namesTarget ? Optional.of("b") : Optional.empty(), OptionalLong.of(2000));
+        run.network().pass(3000);
+        run.network().cut("b");
+        run.settle();
+        assertThat(writers(run).getFirst().writes())
+                .as("the master's data after FAILOVER%s TIMEOUT 2000, while b lags", namesTarget ? " TO b 6379" : "")
+                .isEqualTo(List.of("0 acknowledged"));
     }
 
     private static List<SimulatedServer> writers(Scenario.Run run) {
@@ -137,6 +161,8 @@ class FailoverProperties {
                 Arbitraries.just(new Step.Heal()));
         Arbitrary<OptionalLong> timeouts = Arbitraries.longs().between(1, 5000).optional(0.5)
                 .map(timeout -> timeout.map(OptionalLong::of).orElse(OptionalLong.empty()));
-        return Combinators.combine(Scenario.scenarios(), timeouts, faults.list().ofMaxSize(15)).as(Handover::new);
+        Arbitrary<Optional<String>> targets = Arbitraries.just("b").optional(0.5);
+        return Combinators.combine(Scenario.scenarios(), targets, timeouts, faults.list().ofMaxSize(15))
+                .as(Handover::new);
     }
 }

@@ -106,8 +106,9 @@ class GateProperties {
         assertThat(run(server, "EXISTS local remote")).isEqualTo(Reply.integer(0));
         assertThat(server.replication.replay(() -> run(server, "MGET local remote")))
                 .isEqualTo(new Reply.Array(List.of(Reply.NULL, role == Role.MASTER ? Reply.NULL : Reply.bulk("v"))));
-        assertThat(server.keyspace.diesAtOnce(1, 2)).isEqualTo(role == Role.MASTER);
-        assertThat(server.keyspace.mayEvict()).isEqualTo(role == Role.MASTER || !ignoresMaxmemory);
+        assertThat(server.keyspace.diesAtOnce(1, 2) ? "deleted" : "kept").as("a key that is given a deadline in the past")
+                .isEqualTo(role == Role.MASTER ? "deleted" : "kept");
+        assertThat(server.keyspace.mayEvict()).as("may evict").isEqualTo(role == Role.MASTER || !ignoresMaxmemory);
     }
 
     /// The master set TTLs and removed them in time. `CopiesProperties` does the same on complete servers.

@@ -12,6 +12,7 @@ import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
 
 /// One master and two replicas under network faults. The model is the list of the master's writes.
+/// [ScheduleProperties] adds other faults, and changes of role.
 @StatisticsReport(onFailureOnly = true)
 class HistoryProperties {
 
@@ -19,13 +20,8 @@ class HistoryProperties {
     @Law("REP-1")
     void aReplicaHasABeginningOfItsMastersHistory(@ForAll("scenarios") Scenario scenario) {
         Scenario.Run run = new Scenario.Run(scenario);
-        run.network().afterEach(() -> List.of("b", "c").forEach(replica -> {
-            List<String> all = run.server("a").writes();
-            List<String> applied = run.server(replica).writes();
-            if (!applied.equals(all.subList(0, Math.min(all.size(), applied.size())))) {
-                throw new AssertionError("%s applied %s, which is not a prefix of %s".formatted(replica, applied, all));
-            }
-        }));
+        run.network().afterEach(() -> List.of("b", "c")
+                .forEach(replica -> Histories.assertPrefix(run.server(replica), run.server("a"))));
         play(scenario, run);
     }
 
@@ -34,9 +30,10 @@ class HistoryProperties {
     void afterQuietTimeAllAreEqual(@ForAll("scenarios") Scenario scenario) {
         Scenario.Run run = new Scenario.Run(scenario);
         play(scenario, run);
-        assertThat(run.server("b").writes()).isEqualTo(run.server("a").writes());
-        assertThat(run.server("c").writes()).isEqualTo(run.server("a").writes());
-        assertThat(run.server("c").node().history().id()).isEqualTo(run.server("a").node().history().id());
+        Histories.assertEqual(run.server("b"), run.server("a"));
+        Histories.assertEqual(run.server("c"), run.server("a"));
+        assertThat(run.server("c").node().history().id()).as("the replication ID of c")
+                .isEqualTo(run.server("a").node().history().id());
     }
 
     /// Checks the generator: the laws above would say little if every replica synchronized only once.
@@ -50,8 +47,13 @@ class HistoryProperties {
     /// Plays the steps twice: during the first synchronization, and on established links.
     private static void play(Scenario scenario, Scenario.Run run) {
         for (int round = 0; round < 2; round++) {
-            scenario.steps().forEach(run::take);
-            run.settle();
+            try {
+                scenario.steps().forEach(run::take);
+                run.settle();
+            } catch (AssertionError violation) {
+                String moment = round == 0 ? "During the first sync" : "When the steps are repeated after the first sync";
+                throw new AssertionError(moment + ":\n" + violation.getMessage(), violation);
+            }
         }
     }
 

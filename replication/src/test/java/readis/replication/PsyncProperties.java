@@ -49,7 +49,9 @@ class PsyncProperties {
         server.call(1, "REPLCONF capa psync2");
         server.call(1, "PSYNC " + text(id, current) + " " + (offset + 1));
 
-        assertThat(server.read(1)).isEqualTo(isPartial ? "+CONTINUE " + current + "\r\n" + ours.substring(offset) : "");
+        assertThat(server.read(1))
+                .as("the reply to PSYNC after a sync at offset 100, DEL a, a promotion and DEL b; empty for a full sync")
+                .isEqualTo(isPartial ? "+CONTINUE " + current + "\r\n" + ours.substring(offset) : "");
         assertThat(server.info()).containsEntry("sync_partial_ok", isPartial ? "1" : "0")
                 .containsEntry("sync_full", isPartial ? "0" : "1")
                 .containsEntry("sync_partial_err", isPartial || id == Id.NONE ? "0" : "1");

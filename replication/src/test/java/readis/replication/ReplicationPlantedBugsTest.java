@@ -62,7 +62,7 @@ class ReplicationPlantedBugsTest {
     @Rejects("REP-6")
     void aPromotedReplicaKeepsItsId() {
         PlantedBug.in(ReplicaRole.class).replace("history.fork();", "")
-                .assertCaughtBy(PromotionProperties.class, "onlyWhatThePromotedReplicaLacksIsLost");
+                .assertCaughtBy(ScheduleProperties.class, "thePromotedReplicasWritesSurvive");
     }
 
     @Test

@@ -38,7 +38,9 @@ class ResyncProperties {
         network.heal();
         network.pass(10_000);
         assertThat(replica.writes()).isEqualTo(master.writes());
-        assertThat(master.node().masterRole().requests().partial()).isEqualTo(gap <= BACKLOG ? 1 : 0);
+        assertThat(master.node().masterRole().requests().partial())
+                .as("partial resyncs of a replica that missed %s bytes, with a backlog of %s", gap, BACKLOG)
+                .isEqualTo(gap <= BACKLOG ? 1 : 0);
     }
 
     /// Breaks the first connection at every byte of the handshake, the snapshot and the stream.

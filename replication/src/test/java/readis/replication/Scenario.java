@@ -155,7 +155,22 @@ record Scenario(long seed, boolean isDiskless, List<Step> steps) {
 
     @Override
     public String toString() {
-        return "seed " + seed + (isDiskless ? ", diskless\n" : ", by file\n")
-                + steps.stream().map(Step::toString).collect(Collectors.joining("\n"));
+        return "b replicates a, and c replicates b; repl-backlog-size 300, repl-timeout 5; "
+                + (isDiskless ? "diskless sync\n" : "sync by file\n") + describe(steps);
+    }
+
+    static String describe(List<Step> steps) {
+        return steps.stream().map(step -> switch (step) {
+            case Step.Write(int database, int count) ->
+                    (count == 1 ? "write" : "a transaction of " + count + " writes") + " to database " + database;
+            case Step.Pass(long milliseconds) -> milliseconds + " ms pass";
+            case Step.Cut(String server) -> "the connections of " + server + " break";
+            case Step.CutAfter(int bytes) -> "a connection will break after " + bytes + " bytes";
+            case Step.Isolate(String server) -> server + " is partitioned from the others";
+            case Step.Heal() -> "the network heals";
+            case Step.Pause(String replica, long milliseconds) -> replica + "> CLIENT PAUSE " + milliseconds;
+            case Step.Follow(String master) -> "c> REPLICAOF " + master + " 6379";
+            case Step.Restart(String replica) -> replica + " restarts without data, as a replica of a";
+        }).collect(Collectors.joining("\n"));
     }
 }

@@ -1,13 +1,18 @@
 package readis.replication;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import readis.persistence.Notices;
 import readis.persistence.rdb.ReplicationPosition;
 import readis.protocol.Bytes;
@@ -33,12 +38,22 @@ final class SimulatedServer {
 
     private static final long SECOND = 1000;
     private static final long LONGEST_LOAD = 2500;
-    private static final long PIECE = 7;
+
+    /// An RDB file.
+    record Saved(List<String> writes, Optional<ReplicationPosition> position) {
+        static final Saved NOTHING = new Saved(List.of(), Optional.empty());
+    }
+
+    /// Where a replica's full sync fails: before or after it has deleted its old data.
+    enum SyncFault { STORE, LOAD }
 
     private final String name;
     private final SimulatedNetwork network;
     private final RandomGenerator random;
+    private final ReplicationSettings configuration = ReplicationSettings.defaults();
     private final ReplicationNode node;
+    private final SimulatedSnapshots snapshots;
+    private final Set<SyncFault> faults = EnumSet.noneOf(SyncFault.class);
     private final Map<Long, SimulatedConnection> clients = new HashMap<>();
     private final List<Runnable> whileLoading = new ArrayList<>();
     private Optional<SimulatedConnection> master = Optional.empty();
@@ -49,9 +64,10 @@ final class SimulatedServer {
     private int pauses;
     private long nextClient = 1;
     private WireBuffer received = new WireBuffer();
-    private Optional<Bytes> direct = Optional.empty();
-    private Bytes file = Bytes.EMPTY;
-    private int cancelled;
+    private Optional<List<Request>> transaction = Optional.empty();
+    private long extraSnapshotMillis;
+    private int fullSyncs;
+    private boolean isFullSync;
     private int discarded;
     private final List<Long> fileReceivers = new ArrayList<>();
 
@@ -60,15 +76,52 @@ final class SimulatedServer {
         this.name = name;
         this.network = network;
         this.random = random;
-        ReplicationSettings known = ReplicationSettings.defaults();
         for (int i = 0; i < settings.length; i += 2) {
-            String setting = settings[i];
-            known.directives().stream().filter(directive -> directive.name().equals(setting)).findFirst().orElseThrow()
-                    .set(settings[i + 1]);
+            set(settings[i], settings[i + 1]);
         }
-        node = new ReplicationNode(known, () -> 6379, _ -> "", new PausableDataset(), random, Notices.NONE);
+        node = new ReplicationNode(configuration, () -> 6379, _ -> "", new PausableDataset(), random, Notices.NONE);
+        snapshots = new SimulatedSnapshots((delay, action) -> network.schedule(name, delay, action), random, this::handle);
         network.listen(name, Client::new);
         tick();
+    }
+
+    void set(String setting, String value) {
+        configuration.directives().stream().filter(directive -> directive.name().equals(setting)).findFirst().orElseThrow()
+                .set(value);
+    }
+
+    String name() {
+        return name;
+    }
+
+    SimulatedSnapshots snapshots() {
+        return snapshots;
+    }
+
+    void inject(SyncFault fault) {
+        faults.add(fault);
+    }
+
+    void slowDownSnapshots(long millis) {
+        extraSnapshotMillis = millis;
+    }
+
+    /// How many snapshots it has begun to receive.
+    int fullSyncs() {
+        return fullSyncs;
+    }
+
+    /// Whether its current link began with a partial resync.
+    boolean hasResumed() {
+        return node.hasMasterLink() && !isFullSync;
+    }
+
+    boolean hasIdOf(SimulatedServer other) {
+        return node.history().id().equals(other.node.history().id());
+    }
+
+    boolean isCaughtUpWith(SimulatedServer other) {
+        return node.hasMasterLink() && hasIdOf(other) && node.history().offset() == other.node.history().offset();
     }
 
     ReplicationNode node() {
@@ -87,18 +140,27 @@ final class SimulatedServer {
         });
     }
 
-    private void handle(ReplicationEvent event) {
+    void handle(ReplicationEvent event) {
         node.on(event, network.now()).forEach(this::perform);
+        snapshots.continueIfReady(node.masterRole().snapshots());
         if (node.replicaRole().isAckDue()) {
             handle(new ReplicationEvent.StreamGrew());
         }
     }
 
+    Saved save() {
+        return new Saved(List.copyOf(writes), position());
+    }
+
     /// Starts from the snapshot that `old` would save now.
     void startFrom(SimulatedServer old) {
-        writes = new ArrayList<>(old.writes);
-        old.position().ifPresent(saved -> database = saved.database());
-        handle(new ReplicationEvent.Started(old.position(), old.node.replicaRole().master()));
+        startFrom(old.save(), old.node.replicaRole().master());
+    }
+
+    void startFrom(Saved file, Optional<MasterAddress> replicaOf) {
+        writes = new ArrayList<>(file.writes());
+        file.position().ifPresent(saved -> database = saved.database());
+        handle(new ReplicationEvent.Started(file.position(), replicaOf));
     }
 
     Optional<ReplicationPosition> position() {
@@ -107,14 +169,29 @@ final class SimulatedServer {
 
     /// A client writes `words` to a database atomically.
     void write(int index, String... words) {
-        List<Effect> group = new ArrayList<>();
-        for (String word : words) {
-            writes.add(index + " " + word);
-            group.add(new Effect(index, Request.of("APPEND", word)));
+        write(Stream.of(words).map(word -> new Effect(index, Request.of("APPEND", word))).toList());
+    }
+
+    /// A client runs `APPEND word [value]` commands atomically.
+    void write(List<Effect> group) {
+        execute(group);
+        handle(new ReplicationEvent.StreamGrew());
+    }
+
+    /// Keeps only the hash of a value, so that snapshots and reports stay short.
+    private void execute(List<Effect> group) {
+        for (Effect effect : group) {
+            Request request = effect.request();
+            String hash = request.size() > 2 ? " #" + Integer.toHexString(request.word(2).hashCode()) : "";
+            writes.add(effect.database() + " " + request.word(1) + hash);
         }
         if (node.listens()) {
             node.on(group);
         }
+    }
+
+    void requestAcks() {
+        new ReplicaProgress(node, () -> Instant.ofEpochMilli(network.now()), Notices.NONE).requestAcks();
         handle(new ReplicationEvent.StreamGrew());
     }
 
@@ -149,8 +226,12 @@ final class SimulatedServer {
 
     /// FAILOVER, with an optional timeout in ms.
     void failOver(OptionalLong timeout) {
+        failOver(Optional.empty(), timeout);
+    }
+
+    void failOver(Optional<String> target, OptionalLong timeout) {
         OptionalLong deadline = timeout.isEmpty() ? timeout : OptionalLong.of(network.now() + timeout.getAsLong());
-        handle(new ReplicationEvent.FailoverWanted(Optional.empty(), deadline, false));
+        handle(new ReplicationEvent.FailoverWanted(target.map(host -> new MasterAddress(host, 6379)), deadline, false));
     }
 
     /// FAILOVER TO ... FORCE, with a timeout in ms.
@@ -170,6 +251,8 @@ final class SimulatedServer {
                     ReplicationAction.ForgetReplica _, ReplicationAction.Unblock _ -> { }
             case ReplicationAction.HoldWrites(boolean wanted) -> holdsWrites = wanted;
             case ReplicationAction.Connect(MasterAddress address) -> {
+                transaction = Optional.empty();
+                isFullSync = false;
                 MasterPeer peer = new MasterPeer();
                 peer.connection = network.connect(name, address.host(), peer);
                 master = Optional.of(peer.connection);
@@ -185,7 +268,11 @@ final class SimulatedServer {
                 master.ifPresent(SimulatedConnection::close);
                 master = Optional.empty();
             }
-            case ReplicationAction.ReceiveSnapshot _ -> received = new WireBuffer();
+            case ReplicationAction.ReceiveSnapshot _ -> {
+                received = new WireBuffer();
+                isFullSync = true;
+                fullSyncs++;
+            }
             case ReplicationAction.StoreSnapshot(ByteBuffer bytes) -> received.write(copy(bytes));
             case ReplicationAction.LoadSnapshot() -> fsyncAndLoad();
             case ReplicationAction.DiscardSnapshot() -> discarded++;
@@ -200,10 +287,11 @@ final class SimulatedServer {
                 clients.remove(replica).close();
                 handle(new ReplicationEvent.ClientLeft(replica));
             }
-            case ReplicationAction.BeginSnapshot(boolean isDiskless, _) -> beginSnapshot(isDiskless);
-            case ReplicationAction.CancelSnapshot(boolean isDiskless) -> cancel(isDiskless);
+            case ReplicationAction.BeginSnapshot(boolean isDiskless, SnapshotFilter filter) ->
+                    snapshots.begin(snapshot(filter), isDiskless, extraSnapshotMillis);
+            case ReplicationAction.CancelSnapshot(boolean isDiskless) -> snapshots.cancel(isDiskless);
             case ReplicationAction.SendSnapshotFile(long replica) -> {
-                clients.get(replica).send(ByteBuffer.wrap(file.toArray()));
+                clients.get(replica).send(ByteBuffer.wrap(snapshots.file().toArray()));
                 fileReceivers.add(replica);
             }
         }
@@ -215,67 +303,30 @@ final class SimulatedServer {
         return copy;
     }
 
+    /// As on a real connection, a transaction is queued until its EXEC, and lost if the link breaks first.
     private void apply(Request request) {
         switch (request.name().toString()) {
+            case "MULTI" -> transaction = transaction.or(() -> Optional.of(new ArrayList<>()));
+            case "EXEC" -> {
+                transaction.ifPresent(queued -> queued.forEach(this::run));
+                transaction = Optional.empty();
+            }
+            default -> transaction.ifPresentOrElse(queued -> queued.add(request), () -> run(request));
+        }
+    }
+
+    private void run(Request request) {
+        switch (request.name().toString()) {
             case "SELECT" -> database = Integer.parseInt(request.word(1).toString());
-            case "APPEND" -> writes.add(database + " " + request.word(1));
+            case "APPEND" -> execute(List.of(new Effect(database, request)));
             default -> { }
         }
     }
 
-    private Bytes snapshot() {
-        int selected = node.isMaster() ? 0 : database;
-        return Bytes.of(selected + "\n" + String.join("\n", writes));
-    }
-
-    private void beginSnapshot(boolean isDiskless) {
-        if (direct.isPresent()) {
-            return;
-        }
-        Bytes snapshot = snapshot();
-        handle(new ReplicationEvent.SnapshotBegan());
-        if (isDiskless) {
-            direct = Optional.of(snapshot);
-            passPiece(snapshot, 0);
-        } else {
-            int cancelledBefore = cancelled;
-            network.schedule(name, random.nextLong(LONGEST_LOAD), () -> {
-                if (cancelled == cancelledBefore) {
-                    file = snapshot;
-                    handle(new ReplicationEvent.SnapshotCompleted(snapshot.length()));
-                }
-            });
-        }
-    }
-
-    /// A server with save points finishes the file anyway.
-    private void cancel(boolean isDiskless) {
-        if (isDiskless) {
-            direct = Optional.empty();
-        } else if (random.nextBoolean()) {
-            cancelled++;
-            handle(new ReplicationEvent.SnapshotFailed("given up"));
-        }
-    }
-
-    /// An equal snapshot may be another transfer.
-    @SuppressWarnings("ReferenceEquality")
-    private void passPiece(Bytes snapshot, int from) {
-        network.schedule(name, 1, () -> {
-            if (direct.filter(current -> current == snapshot).isEmpty()) {
-                return;
-            }
-            int to = (int) Math.min(snapshot.length(), from + PIECE);
-            if (!node.masterRole().snapshots().isReadyForPiece()) {
-                passPiece(snapshot, from);
-            } else if (from < to) {
-                handle(new ReplicationEvent.SnapshotPiece(ByteBuffer.wrap(snapshot.slice(from, to).toArray())));
-                passPiece(snapshot, to);
-            } else {
-                direct = Optional.empty();
-                handle(new ReplicationEvent.SnapshotCompleted(0));
-            }
-        });
+    /// A master must send SELECT after a snapshot. A replica cannot, so its snapshot names the database.
+    private Bytes snapshot(SnapshotFilter filter) {
+        int selected = node.isMaster() ? 0 : position().map(ReplicationPosition::database).orElse(0);
+        return Bytes.of(selected + "\n" + (filter.hasData() ? String.join("\n", writes) : ""));
     }
 
     private void fsyncAndLoad() {
@@ -289,16 +340,24 @@ final class SimulatedServer {
 
     /// Loading takes a while, in which nothing is read from the master.
     private void load() {
+        if (faults.remove(SyncFault.STORE)) {
+            handle(new ReplicationEvent.SnapshotUnusable("the disk is full"));
+            return;
+        }
         handle(new ReplicationEvent.DatasetDiscarded());
         isLoading = true;
         writes = new ArrayList<>();
         byte[] snapshot = received.takeAll();
-        network.schedule(name, random.nextLong(LONGEST_LOAD), () -> {
-            List<String> lines = List.of(new String(snapshot).split("\n"));
-            database = Integer.parseInt(lines.getFirst());
-            writes = new ArrayList<>(lines.subList(1, lines.size()));
+        network.schedule(name, random.nextLong(LONGEST_LOAD) + extraSnapshotMillis, () -> {
             isLoading = false;
-            handle(new ReplicationEvent.SnapshotLoaded());
+            if (faults.remove(SyncFault.LOAD)) {
+                handle(new ReplicationEvent.SnapshotUnusable("wrong checksum"));
+            } else {
+                List<String> lines = new String(snapshot, StandardCharsets.UTF_8).lines().toList();
+                database = Integer.parseInt(lines.getFirst());
+                writes = new ArrayList<>(lines.subList(1, lines.size()));
+                handle(new ReplicationEvent.SnapshotLoaded());
+            }
             List<Runnable> missed = List.copyOf(whileLoading);
             whileLoading.clear();
             missed.forEach(Runnable::run);

@@ -1,0 +1,75 @@
+package readis.replication;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import readis.laws.Law;
+import readis.protocol.Bytes;
+import readis.protocol.Request;
+import readis.storage.Effect;
+
+/// Transactions that span the backlog's chunks of 4 KB, a buffer's chunks of 16 KB, and the stream's pieces of 256 KB.
+class LargeWriteProperties {
+
+    private static final long CATCH_UP = 30_000;
+
+    record Transaction(int writes, int bytesEach) {
+        @Override
+        public String toString() {
+            return writes + " writes of " + bytesEach + " bytes, twice; b replicates a, and c replicates b";
+        }
+    }
+
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("REP-1")
+    void aReplicaHasAPrefixOfLargeWrites(@ForAll("transactions") Transaction transaction, @ForAll boolean fitsInBacklog) {
+        Scenario.Run run = afterWriting(transaction, fitsInBacklog);
+        run.network().afterEach(() -> check(run, Histories::assertPrefix));
+        run.network().pass(CATCH_UP);
+    }
+
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("REP-2")
+    void largeWritesReachEveryReplica(@ForAll("transactions") Transaction transaction, @ForAll boolean fitsInBacklog) {
+        Scenario.Run run = afterWriting(transaction, fitsInBacklog);
+        run.network().pass(CATCH_UP);
+        check(run, Histories::assertEqual);
+    }
+
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("REP-5")
+    void aCutInALargeWriteDoesNoHarm(@ForAll("transactions") Transaction transaction, @ForAll boolean fitsInBacklog) {
+        Scenario.Run run = afterWriting(transaction, fitsInBacklog);
+        run.network().cutAfter(1 + 3L * transaction.writes() * transaction.bytesEach() / 2);
+        run.network().pass(CATCH_UP);
+        check(run, Histories::assertEqual);
+    }
+
+    private static void check(Scenario.Run run, BiConsumer<SimulatedServer, SimulatedServer> assertion) {
+        List.of("b", "c").forEach(replica -> assertion.accept(run.server(replica), run.server("a")));
+    }
+
+    private static Scenario.Run afterWriting(Transaction transaction, boolean fitsInBacklog) {
+        Scenario.Run run = new Scenario.Run(new Scenario(transaction.bytesEach(), false, List.of()));
+        Schedule.SERVERS.forEach(name -> run.server(name).set("repl-backlog-size", fitsInBacklog ? "2mb" : "1"));
+        run.settle();
+        Bytes value = Bytes.of("abcdefg".repeat(1 + transaction.bytesEach() / 7)).slice(0, transaction.bytesEach());
+        for (int round = 0; round < 2; round++) {
+            run.server("a").write(Stream.of(run.words(transaction.writes()))
+                    .map(word -> new Effect(1, Request.of(List.of(Bytes.of("APPEND"), Bytes.of(word), value)))).toList());
+        }
+        return run;
+    }
+
+    @Provide
+    Arbitrary<Transaction> transactions() {
+        return Arbitraries.of(new Transaction(1, 0), new Transaction(1, 4096), new Transaction(2, 20_000),
+                new Transaction(1, 600_000), new Transaction(300, 1000));
+    }
+}
