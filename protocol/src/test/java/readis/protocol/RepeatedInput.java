@@ -14,7 +14,8 @@ record RepeatedInput(String head, String unit, int count, String tail) {
     @Override
     public String toString() {
         return count == 0 ? quoted(head + tail)
-                : "%s + %s.repeat(%s) + %s".formatted(quoted(head), quoted(unit), count, quoted(tail));
+                : quoted(head) + " + " + quoted(unit) + ".repeat(" + count + ")"
+                        + (tail.isEmpty() ? "" : " + " + quoted(tail));
     }
 
     private static String quoted(String text) {

@@ -1,5 +1,7 @@
 package readis.replication;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 
 /// Assertions on the writes that [SimulatedServer]s have applied.
@@ -18,6 +20,19 @@ final class Histories {
         if (!replica.writes().equals(master.writes())) {
             throw mismatch(replica, "exactly the writes of " + master.name(), master.writes());
         }
+    }
+
+    static void assertConverged(SimulatedServer replica, SimulatedServer master) {
+        assertEqual(replica, master);
+        assertSameOffset(replica, master);
+    }
+
+    /// A wrong offset corrupts the data only if it is at the start of a command when the link breaks, so check it directly.
+    static void assertSameOffset(SimulatedServer replica, SimulatedServer master) {
+        assertThat(replica.node().history().offset())
+                .as("the offset of %s; unless it is that of %s, a resync skips or repeats writes",
+                        replica.name(), master.name())
+                .isEqualTo(master.node().history().offset());
     }
 
     static void assertKept(SimulatedServer master, List<String> earlier) {

@@ -59,6 +59,10 @@ class LargeWriteProperties {
         Scenario.Run run = new Scenario.Run(new Scenario(transaction.bytesEach(), false, List.of()));
         Schedule.SERVERS.forEach(name -> run.server(name).set("repl-backlog-size", fitsInBacklog ? "2mb" : "1"));
         run.settle();
+        // A full sync would hide a garbled stream. None is needed while the backlog has every byte.
+        if (fitsInBacklog) {
+            Schedule.SERVERS.forEach(name -> run.server(name).slowDownSnapshots(2 * CATCH_UP));
+        }
         Bytes value = Bytes.of("abcdefg".repeat(1 + transaction.bytesEach() / 7)).slice(0, transaction.bytesEach());
         for (int round = 0; round < 2; round++) {
             run.server("a").write(Stream.of(run.words(transaction.writes()))

@@ -131,6 +131,25 @@ class RecoveryProperties {
         assertThat(master.read(1)).as("what a replica gets after the restart").isEqualTo("+CONTINUE\r\n" + resp(expected));
     }
 
+    /// The second replica counts its offset from the one in +FULLRESYNC, as a real replica does.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("REP-5")
+    void aReplicaThatJoinsARunningSnapshotSkipsNoWrite(@ForAll @IntRange(max = 2) int writesBeforeJoining) {
+        ScriptedServer master = new ScriptedServer("repl-diskless-sync no");
+        master.askFullSync(1);
+        master.handle(new ReplicationEvent.SnapshotBegan());
+        Collections.nCopies(writesBeforeJoining, WRITE).forEach(master::write);
+        master.askFullSync(2);
+        String[] fullResync = master.read(2).strip().split(" ", -1);
+        master.handle(new ReplicationEvent.SnapshotCompleted(3));
+        master.replication.forget(master.session(2));
+        master.write(WRITE);
+        master.call(3, "PSYNC " + fullResync[1] + " " + (Long.parseLong(fullResync[2]) + 1));
+        assertThat(master.read(3).lines().filter("INCR"::equals).count())
+                .as("writes sent to a replica that joined a running snapshot, lost its link after it, and missed one more")
+                .isEqualTo(writesBeforeJoining + 1);
+    }
+
     enum SaveMoment { BETWEEN_COMMANDS, IN_SAVE, IN_FLUSHALL, IN_A_TRANSACTION, IN_THE_MASTERS_COMMAND }
 
     /// In the middle of a write no offset describes the data, so a resync from that file would skip or repeat writes.

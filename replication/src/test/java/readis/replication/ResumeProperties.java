@@ -42,7 +42,7 @@ class ResumeProperties {
             run.forEachReplica((replica, master) -> {
                 assertThat(replica.fullSyncs() - before.getOrDefault(replica, 0))
                         .as("full syncs of %s after \"%s\" and a partition of 2 s", replica.name(), change).isZero();
-                Histories.assertEqual(replica, master);
+                Histories.assertConverged(replica, master);
             });
         }
     }

@@ -2,11 +2,16 @@ package readis.replication;
 
 import static readis.replication.Operation.CUT;
 import static readis.replication.Operation.FAIL_LOAD;
+import static readis.replication.Operation.FAIL_SNAPSHOT;
+import static readis.replication.Operation.FAIL_STORE;
 import static readis.replication.Operation.ISOLATE;
 import static readis.replication.Operation.LARGE_WRITE;
 import static readis.replication.Operation.PAUSE;
+import static readis.replication.Operation.POSTPONE_SNAPSHOT;
 import static readis.replication.Operation.PROMOTE;
+import static readis.replication.Operation.REFUSE_SNAPSHOT;
 import static readis.replication.Operation.SETTLE;
+import static readis.replication.Operation.SLOW_DOWN;
 import static readis.replication.Operation.TAKE_OVER;
 import static readis.replication.Operation.TRANSACTION;
 import static readis.replication.Operation.UNTIL_LOADING;
@@ -19,6 +24,7 @@ import static readis.replication.Operation.WRITE;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
@@ -50,11 +56,18 @@ record Schedule(int timing, String masterOfC, boolean isDiskless, List<Step> ste
             List.of(PROMOTE, WAIT_100_MS),
             List.of(TAKE_OVER, WRITE, SETTLE));
 
+    /// These wait for a full sync, so they are tried only in the first situation, in which one is about to begin.
+    private static final Set<Operation> SNAPSHOT_FAULTS =
+            Set.of(SLOW_DOWN, POSTPONE_SNAPSHOT, REFUSE_SNAPSHOT, FAIL_SNAPSHOT, FAIL_STORE, FAIL_LOAD);
+
     /// Every fault, restart and change of role, on every server, in each of the [#SITUATIONS].
     static Arbitrary<Schedule> enumerated() {
         List<Schedule> schedules = new ArrayList<>();
         for (List<Operation> situation : SITUATIONS) {
             for (Step step : Operation.stepsOf(Kind.FAULT, Kind.RESTART, Kind.FOLLOW, Kind.PROMOTION)) {
+                if (SNAPSHOT_FAULTS.contains(step.operation()) && !situation.equals(SITUATIONS.getFirst())) {
+                    continue;
+                }
                 List<Step> steps = new ArrayList<>();
                 Stream.of(SETTLE, WRITE, SETTLE).forEach(operation -> steps.add(operation.on("b")));
                 situation.forEach(operation -> steps.add(operation.on("b")));

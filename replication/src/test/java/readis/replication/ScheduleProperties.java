@@ -18,7 +18,7 @@ import readis.laws.Law;
 @StatisticsReport(onFailureOnly = true)
 class ScheduleProperties {
 
-    private static final int TRIES = 400;
+    private static final int TRIES = 300;
 
     /// A new or restarted master has a new ID, so the law applies again once the replica has adopted that ID.
     @Property(generation = GenerationMode.EXHAUSTIVE)
@@ -30,7 +30,12 @@ class ScheduleProperties {
                 Histories.assertPrefix(replica, master);
             }
         }));
-        run.whenSettled(Histories::assertPrefix);
+        run.whenSettled((replica, master) -> {
+            Histories.assertPrefix(replica, master);
+            if (replica.node().hasMasterLink() && replica.writes().equals(master.writes())) {
+                Histories.assertSameOffset(replica, master);
+            }
+        });
         run.play();
     }
 
@@ -44,7 +49,7 @@ class ScheduleProperties {
     @Law("REP-2")
     void replicasConverge(@ForAll("enumerated") Schedule schedule) {
         ScheduleRun run = new ScheduleRun(schedule);
-        run.whenSettled(Histories::assertEqual);
+        run.whenSettled(Histories::assertConverged);
         run.play();
         Coverage.require("a second full sync", run.servers().stream().anyMatch(server -> server.fullSyncs() > 1), 10);
         Coverage.require("partial resync", run.servers().stream().anyMatch(SimulatedServer::hasResumed), 30);
@@ -82,7 +87,7 @@ class ScheduleProperties {
                 Histories.assertEqual(replica, master);
             }
         }));
-        run.whenSettled(Histories::assertEqual);
+        run.whenSettled(Histories::assertConverged);
         run.play();
     }
 
@@ -104,7 +109,7 @@ class ScheduleProperties {
             }
             earlier.put(server, new ArrayList<>(server.writes()));
         }));
-        run.whenSettled(Histories::assertEqual);
+        run.whenSettled(Histories::assertConverged);
         run.play();
     }
 

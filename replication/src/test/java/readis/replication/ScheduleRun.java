@@ -92,7 +92,10 @@ final class ScheduleRun {
         } catch (AssertionError violation) {
             throw new AssertionError(moment + ":\n" + violation.getMessage(), violation);
         } catch (RuntimeException thrown) {
-            throw new AssertionError(moment + ":\nexpected the servers to keep running, but one threw " + thrown, thrown);
+            AssertionError crash =
+                    new AssertionError(moment + ":\nexpected the servers to keep running, but one threw " + thrown, thrown);
+            crash.setStackTrace(thrown.getStackTrace());
+            throw crash;
         }
     }
 
