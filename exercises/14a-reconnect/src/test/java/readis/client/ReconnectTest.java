@@ -231,6 +231,20 @@ class ReconnectTest {
         assertThat(ask("GET k")).as("without followsRedirections").contains(MOVED);
     }
 
+    @Task(4)
+    @ParameterizedTest
+    @ValueSource(strings = {"MOVED", "ASK"})
+    void aRedirectedExecIsNotSentToTheOtherNode(String kind) {
+        Reply redirection = Reply.error(kind + " 7629 127.0.0.1:7001");
+        server.replies.putAll(Map.of("6379 INCR k", Reply.simple("QUEUED"), "6379 EXEC", redirection,
+                "7001 EXEC", Reply.error("ERR EXEC without MULTI")));
+        ask("MULTI");
+        ask("INCR k");
+        assertThat(ask("EXEC")).as("the reply to EXEC, whose commands are queued only at the first node")
+                .contains(redirection);
+        assertThat(server.received).containsExactly("MULTI", "INCR k", "EXEC");
+    }
+
     @Test
     @Task(2)
     void aLoginAndAVersionThatWereTypedAreRestoredToo() {
