@@ -27,7 +27,7 @@ import javax.tools.ToolProvider;
 /// Compiles sources inside this process, and tells what is wrong with them as a compiler on the command line would.
 final class Compilation {
 
-    private static final int MOST_ERRORS = 5;
+    static final int MOST_ERRORS = 5;
     private static final int MAX_SECONDS = 20;
     private static final String GAVE_UP = "the compiler ran out of time or memory. Simplify deeply nested expressions";
     /// Reused, because a new one opens and indexes every jar again. After a failure the compiler may still be using it.
@@ -67,10 +67,20 @@ final class Compilation {
             } else {
                 close(manager);
             }
-            return compiled || !errors.isEmpty() ? errors : List.of(new CompileError("", 0, 0, GAVE_UP, ""));
+            if (!errors.isEmpty()) {
+                List<CompileError> syntaxErrors = syntaxErrors(sources);
+                return syntaxErrors.isEmpty() ? errors : syntaxErrors;
+            }
+            return compiled ? List.of() : List.of(new CompileError("", 0, 0, GAVE_UP, ""));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    /// These are reported alone, because a method outside its class causes errors in every file that uses the class.
+    private static List<CompileError> syntaxErrors(List<Path> sources) {
+        return sources.stream().map(file -> Syntax.parse(file.toAbsolutePath().toString(), Sources.read(file)))
+                .flatMap(syntax -> syntax.errors().stream()).limit(MOST_ERRORS).toList();
     }
 
     private static void close(StandardJavaFileManager manager) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,8 +28,11 @@ final class Intake {
     private final Course course;
     private final Exercise exercise;
     private final Submission trusted;
+    private final ReservedClasses reservedClasses;
     private final List<StudentFile> unused = new ArrayList<>();
     private final List<StudentFile> otherWork = new ArrayList<>();
+    /// The added files that do not parse and that accepted code seems to use, each with the folder of that code.
+    private final SequencedMap<StudentFile, String> unparsed = new LinkedHashMap<>();
     private final Map<String, String> accepted = new TreeMap<>();
     /// The name in the submission of each accepted file.
     private final Map<String, String> origins = new TreeMap<>();
@@ -53,6 +57,7 @@ final class Intake {
         this.course = course;
         this.exercise = trusted.exercise();
         this.trusted = trusted;
+        this.reservedClasses = new ReservedClasses(trusted);
     }
 
     /// The graded tests together with the student's files.
@@ -71,6 +76,7 @@ final class Intake {
         for (StudentFile starter : starters.values()) {
             acceptStarterClass(starter, upload);
         }
+        acceptUnparsedIfNeeded();
         isUntouched = starters.values().stream().allMatch(starter -> starter.text().equals(accepted.get(starter.name()))
                 || ReleasedFiles.contains(exercise, accepted.get(starter.name())));
         notes.addAll(upload.notes(lacking));
@@ -80,6 +86,10 @@ final class Intake {
         unused.stream().collect(Collectors.groupingBy(this::whyUnused, LinkedHashMap::new,
                 Collectors.mapping(StudentFile::name, Collectors.toList())))
                 .forEach((reason, names) -> notes.addAll(SubmittedFiles.ignored(names, reason)));
+        return writeAccepted();
+    }
+
+    private Submission writeAccepted() {
         Path layer = trusted.work().resolve(FOLDER);
         accepted.forEach((name, text) -> Sources.write(layer.resolve(name), text));
         return trusted.with(exercise, layer);
@@ -90,7 +100,7 @@ final class Intake {
         return hasWork;
     }
 
-    /// Whether the graded files equal a starter to the letter. [#hasWork] overlooks imports and some syntax errors.
+    /// Whether the graded files equal a starter to the letter. [#hasWork] overlooks imports.
     boolean isUntouched() {
         return isUntouched;
     }
@@ -150,7 +160,8 @@ final class Intake {
     }
 
     private String whyUnused(StudentFile file) {
-        return reservedIn(file).map(type -> type + " cannot be replaced").orElse("the graded code does not use it");
+        return reservedClasses.declaredIn(file).map(type -> type + " cannot be replaced")
+                .orElse("the graded code does not use it");
     }
 
     /// A missing file is replaced by a fresh starter, never by the working copy, which the instructor may have solved.
@@ -183,7 +194,7 @@ final class Intake {
     }
 
     private void acceptWithDependencies(StudentFile file, String type, String folder) throws Rejected {
-        Optional<String> reserved = reservedIn(file);
+        Optional<String> reserved = reservedClasses.declaredIn(file);
         if (reserved.isPresent()) {
             throw new Rejected("%s declares %s, which cannot be replaced. Remove or rename that class".formatted(
                     file.name(), reserved.get()));
@@ -192,17 +203,41 @@ final class Intake {
         accepted.put(path, file.text());
         origins.put(path, file.name());
         for (StudentFile other : List.copyOf(unused)) {
-            if (file.uses(other) && isNew(other)) {
+            if (!file.uses(other) || !isNew(other)) {
+                continue;
+            }
+            if (other.parses()) {
                 if (isMisplaced(other, file)) {
                     other.wrongPackage(StudentFile.packageOf(type)).ifPresent(wrongPackages::add);
                 }
                 acceptWithDependencies(take(other.primaryType()), other.primaryType(), folder);
+            } else {
+                unparsed.putIfAbsent(other, folder);
             }
         }
     }
 
+    /// A scratch file may only share a name with something in the code, such as `Entry`. Then the code compiles without it.
+    private void acceptUnparsedIfNeeded() throws Rejected {
+        if (unparsed.isEmpty() || compiles(writeAccepted())) {
+            return;
+        }
+        while (!unparsed.isEmpty()) {
+            Map.Entry<StudentFile, String> next = unparsed.pollFirstEntry();
+            String type = next.getKey().primaryType();
+            if (isNew(next.getKey())) {
+                acceptWithDependencies(take(type), type, next.getValue());
+            }
+        }
+    }
+
+    private static boolean compiles(Submission submission) {
+        List<Path> files = List.copyOf(submission.files().values());
+        return Compilation.compile(files, ClassPath.current().all(), submission.classes()).isEmpty();
+    }
+
     private boolean isNew(StudentFile file) {
-        return unused.contains(file) && reservedIn(file).isEmpty()
+        return unused.contains(file) && reservedClasses.declaredIn(file).isEmpty()
                 && file.types().stream().noneMatch(exercise.stub()::contains)
                 && accepted.keySet().stream().noneMatch(path -> path.endsWith("/" + Sources.file(file.primaryType())));
     }
@@ -220,20 +255,5 @@ final class Intake {
         StudentFile file = Versions.only(type, declaring);
         notes.addAll(Versions.copies(file, declaring));
         return file;
-    }
-
-    private Optional<String> reservedIn(StudentFile file) {
-        return file.types().stream().filter(type -> !exercise.stub().contains(type) && isReserved(type)).findFirst();
-    }
-
-    /// A name with `$` could replace a nested class, and one such as `Math` would hide `java.lang`'s from the tests.
-    private boolean isReserved(String type) {
-        return type.contains("$") || trusted.has(type) || isOnClassPath(type)
-                || isOnClassPath("java.lang." + StudentFile.simpleName(type));
-    }
-
-    private static boolean isOnClassPath(String type) {
-        return Stream.of(".class", HandoutJars.WITHHELD)
-                .anyMatch(ending -> ClassLoader.getSystemResource(type.replace('.', '/') + ending) != null);
     }
 }

@@ -4,30 +4,27 @@ import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MemberSelectTree;
-import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreeScanner;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
-import javax.tools.ToolProvider;
+import javax.lang.model.SourceVersion;
 
 /// A submitted Java file, identified by the classes that it declares: a file name says nothing reliable about them.
+/// **A file that does not parse is still the student's work,** and is identified by its text and its name.
 ///
 /// @param name its path inside the submission
 /// @param types the full names of its top-level classes
 /// @param identifiers every name that its code mentions
 /// @param imports its imports, sorted
-/// @param classes the code of its classes, without comments and in a standard layout
+/// @param classes the code of its classes, without comments and in a standard layout; the whole text if it does not parse
+/// @param parses whether it has no [syntax errors][Syntax#errors]
 record StudentFile(String name, String text, List<String> types, Set<String> identifiers, List<String> imports,
-        String classes) {
+        String classes, boolean parses) {
 
     /// Without a processor path, javac searches every jar of the class path for plugins, for each file.
     static final List<String> PARSER_OPTIONS = List.of("-proc:none", "--processor-path", "");
@@ -36,21 +33,29 @@ record StudentFile(String name, String text, List<String> types, Set<String> ide
 
     /// Syntax errors are left for the compilation to report.
     static StudentFile parse(String name, String text) {
-        JavaFileObject source = SimpleJavaFileObject.forSource(URI.create("string:///Source.java"), text);
-        JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
-                .getTask(null, null, _ -> { }, PARSER_OPTIONS, null, List.of(source));
-        try {
-            CompilationUnitTree unit = task.parse().iterator().next();
-            String prefix = unit.getPackageName() == null ? "" : unit.getPackageName() + ".";
-            List<String> types = unit.getTypeDecls().stream().filter(ClassTree.class::isInstance)
-                    .map(type -> prefix + ((ClassTree) type).getSimpleName()).toList();
-            Set<String> identifiers = new HashSet<>();
-            new Identifiers().scan(unit, identifiers);
-            return new StudentFile(name, text, types, identifiers,
-                    unit.getImports().stream().map(String::valueOf).sorted().toList(), unit.getTypeDecls().toString());
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        Syntax syntax = Syntax.parse(name, text);
+        CompilationUnitTree unit = syntax.unit();
+        List<String> imports = unit.getImports().stream().map(String::valueOf).sorted().toList();
+        if (!syntax.errors().isEmpty()) {
+            SourceText source = SourceText.of(text);
+            return new StudentFile(name, text, intendedTypes(syntax, source), source.words(), imports, text, false);
         }
+        String prefix = unit.getPackageName() == null ? "" : unit.getPackageName() + ".";
+        List<String> types = unit.getTypeDecls().stream().filter(ClassTree.class::isInstance)
+                .map(type -> prefix + ((ClassTree) type).getSimpleName()).toList();
+        Set<String> identifiers = new HashSet<>();
+        new Identifiers().scan(unit, identifiers);
+        return new StudentFile(name, text, types, identifiers, imports, unit.getTypeDecls().toString(), true);
+    }
+
+    /// The error may be in the line that declares the class, so the file's name counts too. Text without braces is a note.
+    private static List<String> intendedTypes(Syntax syntax, SourceText source) {
+        Set<String> names = new LinkedHashSet<>(syntax.isCompactProgram() ? List.of() : source.topLevelClasses());
+        if (source.hasBraces() && SourceVersion.isIdentifier(syntax.baseName())) {
+            names.add(syntax.baseName());
+        }
+        String prefix = source.packageName().isEmpty() ? "" : source.packageName() + ".";
+        return names.stream().map(simpleName -> prefix + simpleName).toList();
     }
 
     static String simpleName(String type) {
@@ -72,7 +77,7 @@ record StudentFile(String name, String text, List<String> types, Set<String> ide
     }
 
     private boolean declares(String simpleName) {
-        return classes.contains(simpleName)
+        return parses && classes.contains(simpleName)
                 && Pattern.compile("\\b(class|interface|enum|record) " + Pattern.quote(simpleName) + "\\b").matcher(classes)
                         .find();
     }
@@ -82,9 +87,9 @@ record StudentFile(String name, String text, List<String> types, Set<String> ide
     }
 
     /// The error to report if this file has its classes in another package than `expected`, as when an IDE took `src` for
-    /// the root of the sources and rewrote the line.
+    /// the root of the sources and rewrote the line. Syntax errors come first.
     Optional<CompileError> wrongPackage(String expected) {
-        if (types.isEmpty() || packageOf(types.getFirst()).equals(expected)) {
+        if (!parses || types.isEmpty() || packageOf(types.getFirst()).equals(expected)) {
             return Optional.empty();
         }
         List<String> lines = text.lines().toList();

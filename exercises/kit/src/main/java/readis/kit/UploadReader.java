@@ -118,10 +118,10 @@ final class UploadReader implements Closeable {
         return contents.files();
     }
 
-    /// The Java files among `names` that can be read and have a wanted text.
-    List<StudentFile> parse(List<String> names, Predicate<String> isWantedText) {
+    /// The Java files among `names` that can be read and have a wanted name or text.
+    List<StudentFile> parse(List<String> names, Predicate<String> isWanted) {
         return names.stream().filter(name -> name.toLowerCase(Locale.ROOT).endsWith(".java") && !isLink(name))
-                .filter(name -> text(name).filter(isWantedText).isPresent())
+                .filter(name -> text(name).filter(text -> isWanted.test(name) || isWanted.test(text)).isPresent())
                 .map(name -> parsed.computeIfAbsent(name, _ -> StudentFile.parse(name, texts.get(name)))).toList();
     }
 

@@ -63,6 +63,7 @@ record WeekName(String syllabus, int number) {
     private static boolean holdsWeek(Path file, Weeks weeks) {
         String text = Files.isReadable(file) ? Sources.read(file) : "";
         String plain = text.startsWith("{\\rtf") ? RTF_MARKUP.matcher(text).replaceAll("") : text.replaceAll("[#*`\"']", "");
-        return tryToParse(plain.strip()).filter(week -> weeks.hasSyllabus(week.syllabus())).isPresent();
+        String withoutFinalPunctuation = plain.strip().replaceFirst("[.,:;!]$", "");
+        return tryToParse(withoutFinalPunctuation).filter(week -> weeks.hasSyllabus(week.syllabus())).isPresent();
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import readis.kit.RowResult.Status;
 import readis.report.Report.Item;
 import readis.report.ReportFiles;
@@ -31,6 +32,7 @@ record WeekStages(String title, List<String> selection, int maximum, Path reposi
     private static final int TIMEOUT_SECONDS = 5;
     private static final String DOES_NOT_COMPILE = "\nThe program does not compile:\n";
     private static final Pattern JAVAC_ERROR = Pattern.compile("(?m)^ *(?:\\./)?(.+?\\.java):(\\d{1,9}): error: (.*)");
+    private static final Pattern CLASS_NAME = Pattern.compile("\\b[A-Z]\\w*");
 
     /// The checker's `results.json`.
     record Results(String output, List<Stage> tests) {
@@ -83,17 +85,34 @@ record WeekStages(String title, List<String> selection, int maximum, Path reposi
     private RowResult result(Results card, String complaint) throws IOException {
         List<Item> items = card.tests().stream().map(Stage::item).toList();
         if (card.output().contains(DOES_NOT_COMPILE)) {
-            List<CompileError> errors = new ArrayList<>();
+            String output = card.output().substring(card.output().indexOf(DOES_NOT_COMPILE));
+            List<CompileError> errors = new ArrayList<>(strayMembers(output));
+            String hints = errors.stream().map(error -> "\n" + error.text("/").indent(2))
+                    .collect(Collectors.joining());
             for (MatchResult error : JAVAC_ERROR.matcher(card.output()).results().toList()) {
                 errors.add(new CompileError(inRepository(error.group(1)), Integer.parseInt(error.group(2)), 0,
                         error.group(3), ""));
             }
-            return new RowResult(name(), title, Status.DOES_NOT_COMPILE, items, card.output(), errors);
+            String advice = card.output().replace(DOES_NOT_COMPILE, DOES_NOT_COMPILE + hints);
+            return new RowResult(name(), title, Status.DOES_NOT_COMPILE, items, advice, errors);
         }
         Optional<String> failure = items.stream().filter(item -> !item.passed()).findFirst()
                 .map(item -> "%s%s\n%s %s\n\n%s".formatted(
                         complaint, card.output(), item.number(), item.title(), item.output()));
         return new RowResult(name(), title, Status.GRADED, items, failure.orElse(""), List.of());
+    }
+
+    /// Looks for a method outside its class in each class that javac mentions, because javac may blame only its users.
+    private List<CompileError> strayMembers(String compilerOutput) throws IOException {
+        List<CompileError> errors = new ArrayList<>();
+        for (String type : CLASS_NAME.matcher(compilerOutput).results().map(MatchResult::group).distinct().toList()) {
+            String name = inRepository(type + ".java");
+            Path file = repository.resolve(name);
+            if (Files.isRegularFile(file) && Files.isReadable(file)) {
+                errors.addAll(Syntax.parse(name, Sources.read(file)).strayMembers());
+            }
+        }
+        return errors;
     }
 
     /// The compiler runs in the outermost folder that has the program, which may be below `tiny`.

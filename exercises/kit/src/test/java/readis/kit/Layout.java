@@ -75,6 +75,7 @@ record Layout(boolean isClone, boolean isOnTiny, Set<Spot> versions, Set<Clutter
         NAMESAKE_OF_JDK_CLASS("class State { Missing missing; }", "State.java", "solution/State.java"),
         TINY_REDIS_AT_TOP("class TinyRedis { }", "TinyRedis.java"),
         SCRATCH("class Scratch { int", "Scratch.java", EXERCISE + PACKAGE + "Scratch.java"),
+        NAMESAKE_WITH_SYNTAX_ERROR("class Counter { } int one() { } }", "drafts/Counter.java"),
         HUGE_SOURCE(" ".repeat(Upload.MAX_SOURCE_BYTES + 1), "Data.java"),
         NOTES("Read chapter 3", "week.md", "Counter.md", "report.pdf"),
         HIDDEN_COPIES(ToyCourse.ANSWER, ".history/" + EXERCISE + COUNTER, EXERCISE + "target/" + COUNTER),

@@ -103,6 +103,17 @@ class WeekCommandTest {
                 .doesNotContain("99z");
     }
 
+    @Test
+    void aMethodOutsideAClassOfTinyRedisIsNamedFirst() throws Exception {
+        Sources.write(root.resolve("tiny/TinyRedis.java"), "void main() {\n    new Store().clear();\n}\n");
+        Sources.write(root.resolve("tiny/Store.java"), "class Store {\n}\nvoid clear() { }\n");
+        Sources.write(root.resolve("tiny/Scratch.java"), "void draft() { }\n");
+        Job job = run();
+        assertThat(job.status()).isOne();
+        assertThat(job.commands()).noneMatch(command -> command.contains("Scratch")).first().asString()
+                .startsWith("::error file=tiny/Store.java,line=3::the method clear is outside the class.");
+    }
+
     /// The starter without a semicolon still has the starter's syntax tree.
     @Test
     void aCompileErrorFailsAndIsAnnotatedAtItsLine() throws Exception {

@@ -102,7 +102,7 @@ class WeeksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"distributed-6\n", "# Week 3", "99",
+    @ValueSource(strings = {"distributed-6\n", "# Week 3", "Week 3.\n", "99",
         "{\\rtf1\\ansi{\\fonttbl{\\f0\\fswiss Helvetica;}}\n{\\*\\expandedcolortbl;;}\n\\f0\\fs24 \\cf0 3\\\n}"})
     void aMisnamedFileMayHoldItsWeekInAnyForm(String text) {
         Sources.write(root.resolve("week.md"), text);
@@ -110,7 +110,8 @@ class WeeksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "Read chapter 3", "# Week 3\n\n- ask about task 2", "{\\rtf1\\ansi\\fs24 my notes}"})
+    @ValueSource(strings = {"", "Read chapter 3", "Read chapter 3.", "# Week 3\n\n- ask about task 2",
+        "{\\rtf1\\ansi\\fs24 my notes}"})
     void notesAreNoMisnamedFile(String text) {
         Sources.write(root.resolve("week.md"), text);
         assertThat(chosenWeek()).isEmpty();
