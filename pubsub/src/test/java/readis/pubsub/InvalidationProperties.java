@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,7 +20,6 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.lifecycle.BeforeTry;
 import readis.laws.Law;
-import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.ReplyText;
 import readis.protocol.Request;
@@ -30,13 +30,13 @@ import readis.protocol.command.CommandFlag;
 import readis.protocol.command.InfoPage;
 import readis.protocol.command.KeySpec;
 import readis.protocol.command.Session;
-import readis.storage.KeyspaceEvent;
 
 /// What invalidates a tracked key besides a write: a full tracking table, expiry and flushes.
 class InvalidationProperties {
 
     private static final int READER = 1;
     private static final int OTHER = 2;
+    private static final int WRITER = 3;
 
     private Studio server;
     private boolean isInTransaction;
@@ -53,22 +53,48 @@ class InvalidationProperties {
         server.speak(READER, RespVersion.RESP3);
     }
 
+    /// NOLOOP does not hide these invalidations, although the client's own read causes them.
     @Property(tries = 100)
-    void aFullTableInvalidatesItsOldestKeys(@ForAll @Size(max = 10) List<@IntRange(max = 4) Integer> reads,
-            @ForAll @IntRange(max = 3) int limit) {
+    @Law("PUB-6")
+    void aFullTableInvalidatesItsOldestKeys(@ForAll @Size(max = 10) List<@IntRange(max = 4) Integer> keysRead,
+            @ForAll @IntRange(max = 3) int limit, @ForAll boolean noLoop) {
         server.messages().tracking().limit().set("" + limit);
-        List.of(READER, OTHER).forEach(client -> server.ask(client, "CLIENT TRACKING ON"));
+        List.of(READER, OTHER).forEach(client -> server.ask(client, "CLIENT TRACKING ON" + (noLoop ? " NOLOOP" : "")));
         SequencedSet<Integer> table = new LinkedHashSet<>();
-        for (int key : reads) {
+        for (int key : keysRead) {
             List.of(READER, OTHER, OTHER).forEach(client -> server.ask(client, "GET " + key));
             table.add(key);
 
-            assertThat(invalidated()).isEqualTo(
-                    limit > 0 && table.size() > limit ? List.of("[" + table.removeFirst() + "]") : List.of());
+            assertThat(invalidated()).as("keys invalidated by GET %s, with tracking-table-max-keys %s", key, limit)
+                    .isEqualTo(limit > 0 && table.size() > limit ? List.of("[" + table.removeFirst() + "]") : List.of());
             assertThat(info()).contains(entry("tracking_total_keys", "" + table.size()),
                     entry("tracking_total_items", "" + 2 * table.size()));
         }
         assertThat(server.heard(OTHER)).as("a RESP2 connection has no push messages").isEmpty();
+    }
+
+    /// One MGET names more keys than a round may remove from the table.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("PUB-6")
+    void aKeyIsInvalidatedEitherEarlyOrAtItsChange(@ForAll @IntRange(max = 2) int limit,
+            @ForAll boolean isLimitSetAfterRead, @ForAll @IntRange(min = READER, max = OTHER) int client) {
+        List<String> keys = IntStream.range(0, 150).mapToObj(String::valueOf).toList();
+        server.speak(OTHER, RespVersion.RESP3);
+        server.messages().tracking().limit().set(isLimitSetAfterRead ? "0" : "" + limit);
+        for (int reader : List.of(READER, OTHER)) {
+            server.ask(reader, "CLIENT TRACKING ON NOLOOP");
+            server.ask(reader, "MGET " + String.join(" ", keys));
+        }
+        server.messages().tracking().limit().set("" + limit);
+        server.messages().beforeSleep();
+        server.messages().beforeSleep();
+        assertThat(info().get("tracking_total_keys")).as("keys tracked two rounds after an MGET of 150")
+                .isEqualTo("" + (limit == 0 ? keys.size() : limit));
+
+        keys.forEach(key -> server.ask(WRITER, "INCR " + key));
+        List<String> pushes = server.heard(client).stream().map(Transcript::text).toList();
+        keys.forEach(key -> assertThat(Collections.frequency(pushes, "invalidate [" + key + "]"))
+                .as("invalidations of the key %s, after MGET 0 ... 149 and an INCR of each", key).isEqualTo(1));
     }
 
     @Example
@@ -108,17 +134,6 @@ class InvalidationProperties {
     }
 
     @Example
-    @Law("PUB-6")
-    void aChangeOutsideAnyCommandIsNotTheLastClientsOwn() {
-        Stream.of("CLIENT TRACKING ON NOLOOP", "GET k").forEach(line -> server.ask(READER, line));
-        Tracking tracking = server.messages().tracking();
-        tracking.on(new KeyspaceEvent(KeyspaceEvent.Kind.STREAM_GROUP, "xgroup-create", 0, Bytes.of("k")));
-        assertThat(invalidated()).isEmpty();
-        tracking.on(new KeyspaceEvent(KeyspaceEvent.Kind.EVICTED, "evicted", 0, Bytes.of("k")));
-        assertThat(invalidated()).containsExactly("[k]");
-    }
-
-    @Example
     void aFlushEmptiesTheTableAndASwapDoesNot() {
         Stream.of("FLUSHALL", "CLIENT TRACKING ON", "GET k", "SWAPDB 0 1").forEach(line -> server.ask(READER, line));
         assertThat(invalidated()).isEmpty();
@@ -135,11 +150,13 @@ class InvalidationProperties {
         Session session = inScript ? server.session(READER).forScript() : server.session(READER);
         Stream.of("GET a", "GET b").forEach(line -> server.ask(session, line));
         server.ask(OTHER, "MSET a 1 b 1");
-        assertThat(invalidated()).isEqualTo(inTransaction || inScript ? List.of("[a]", "[b]") : List.of("[a]"));
+        assertThat(invalidated()).as("keys invalidated after CLIENT CACHING YES, GET a, GET b and MSET a 1 b 1")
+                .isEqualTo(inTransaction || inScript ? List.of("[a]", "[b]") : List.of("[a]"));
     }
 
     /// The commands that a read-only script calls are tracked, not the keys that it declares.
     @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("PUB-6")
     void onlyTheKeysOfAReadCommandAreTracked(@ForAll boolean isReadOnly, @ForAll boolean isScript,
             @ForAll boolean isPubSub) {
         server.ask(READER, "CLIENT TRACKING ON");
@@ -152,11 +169,12 @@ class InvalidationProperties {
     }
 
     @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("PUB-6")
     void aReadIsForgottenWithItsMode(@ForAll boolean switchesToBcast) {
         Stream.of("CLIENT TRACKING ON", "GET k", "CLIENT TRACKING OFF",
                 switchesToBcast ? "CLIENT TRACKING ON BCAST PREFIX x" : "GET k").forEach(line -> server.ask(READER, line));
         server.ask(OTHER, "SET k v");
-        assertThat(invalidated()).isEmpty();
+        assertThat(invalidated()).as("keys invalidated after GET k, CLIENT TRACKING OFF and SET k v").isEmpty();
     }
 
     @Example

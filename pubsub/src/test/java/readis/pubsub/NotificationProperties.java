@@ -34,18 +34,22 @@ class NotificationProperties {
 
     @Property
     @Law("PUB-5")
-    void whatIsNamedIsTold(@ForAll("letters") String letters, @ForAll("events") List<KeyspaceEvent> events) {
-        Statistics.label("told").collect(areTold(letters, events) > 0);
+    void whatIsNamedIsTold(@ForAll("letters") String previous, @ForAll("letters") String letters,
+            @ForAll("events") List<KeyspaceEvent> events) {
+        int published = areTold(previous, letters, events);
+        Statistics.label("told").collect(published > 0);
         Statistics.label("told").coverage(seen -> seen.check(true).percentage(share -> share > 20));
     }
 
     /// How many messages there were.
-    private static int areTold(String letters, List<KeyspaceEvent> events) {
+    private static int areTold(String previous, String letters, List<KeyspaceEvent> events) {
         Keyspace keyspace = new Keyspace(new SipHash(1, 2), _ -> false);
         List<String> heard = new ArrayList<>();
         PubSub messages = new PubSub(keyspace, (_, message) -> heard.add(shown(message)),
                 _ -> Optional.empty(), _ -> false);
         Directive<?> directive = messages.directives().getFirst();
+        directive.set(previous);
+        events.forEach(messages.notifications()::on);
         directive.set(letters);
         messages.join(new Session(1, true), Subject.PATTERN, Bytes.of("__key*@3__:*"));
         KeyspaceNotifications notifications = messages.notifications();

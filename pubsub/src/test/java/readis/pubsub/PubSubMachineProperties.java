@@ -19,7 +19,8 @@ class PubSubMachineProperties {
     @Property
     @Law("PUB-1")
     void aMessageReachesThoseWhoListen(@ForAll("conversations") List<Step> steps) {
-        Statistics.label("somebody heard").collect(hearsWhatTheModelSays(steps));
+        boolean hasPushes = hearsWhatTheModelSays(steps);
+        Statistics.label("somebody heard").collect(hasPushes);
         Statistics.label("somebody heard").coverage(seen -> seen.check(true).percentage(share -> share > 30));
     }
 
@@ -39,7 +40,7 @@ class PubSubMachineProperties {
         }
         for (int client = 1; client <= 3; client++) {
             assertThat(studio.heard(client).stream().map(PubSubMachineProperties::message).toList())
-                    .as("what %d heard of %s", client, steps).isSorted();
+                    .as("the messages at client %s, numbered from 101 as they were published", client).isSorted();
         }
     }
 
@@ -84,11 +85,12 @@ class PubSubMachineProperties {
             if (step.line().equals(Step.LEAVE)) {
                 model.leave(step.client());
             } else {
-                assertThat(reply).as("%s in %s", step, steps).isEqualTo(model.ask(step.client(), step.line()));
+                assertThat(reply).as("the reply to %s", step).withRepresentation(Transcript.REPLIES)
+                        .isEqualTo(model.ask(step.client(), step.line()));
             }
             for (int client = 1; client <= 3; client++) {
                 List<Reply> heard = sorted(studio.heard(client));
-                assertThat(heard).as("what %d hears after %s in %s", client, step, steps)
+                assertThat(heard).as("pushes to client %s after %s", client, step).withRepresentation(Transcript.REPLIES)
                         .isEqualTo(sorted(model.heard(client)));
                 anything |= !heard.isEmpty();
             }

@@ -27,8 +27,16 @@ record Step(int client, String line) {
                 Tuple.of(2, lines("PUBSUB NUMSUB %s", channels())),
                 Tuple.of(1, lines("PUBSUB SHARDNUMSUB %s", channels())),
                 Tuple.of(1, Arbitraries.of("PUBSUB NUMPAT", LEAVE)));
-        return Combinators.combine(Arbitraries.integers().between(1, 3), lines).as(Step::new)
-                .list().ofMaxSize(40).withSizeDistribution(RandomDistribution.uniform());
+        return conversations(lines);
+    }
+
+    /// Each step can shrink to nothing, because jqwik shortens a list mainly at its ends.
+    static Arbitrary<List<Step>> conversations(Arbitrary<String> lines) {
+        Arbitrary<Boolean> kept = Arbitraries.frequency(Tuple.of(1, false), Tuple.of(99, true));
+        return Combinators.combine(kept, Arbitraries.integers().between(1, 3), lines)
+                .as((isKept, client, line) -> isKept ? List.of(new Step(client, line)) : List.<Step>of())
+                .list().ofMaxSize(40).withSizeDistribution(RandomDistribution.uniform())
+                .map(steps -> steps.stream().flatMap(List::stream).toList());
     }
 
     private static Arbitrary<String> lines(String form, Arbitrary<String> words) {

@@ -48,6 +48,7 @@ class TrackingOptionsProperties extends TrackingClients {
         server.messages().beforeSleep();
         Reply invalidation = new Reply.Push(List.of(Reply.bulk("invalidate"), Reply.array(Reply.bulk(key))));
         assertThat(Set.copyOf(server.heard(model.redirects() ? TARGET : READER))).as("%s with %s", key, model)
+                .withRepresentation(Transcript.REPLIES)
                 .isEqualTo(isReported ? Set.of(invalidation) : Set.of());
         assertThat(server.heard(model.redirects() ? READER : TARGET)).isEmpty();
     }

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
@@ -19,19 +17,21 @@ import readis.protocol.RespVersion;
 /// Laws PUB-6 and PUB-7: clients that keep copies hear when one is out of date, and nothing else.
 class TrackingProperties {
 
-    private static final String SLEEP = "(sleeps)";
+    private static final String SLEEP = Transcript.ROUND;
 
     @Property(tries = 500)
     @Law("PUB-6")
     void readersHearOfChanges(@ForAll("conversations") List<Step> steps) {
-        Statistics.label("somebody heard").collect(hearsWhatTheModelSays(steps));
+        boolean hasPushes = hearsWhatTheModelSays(steps);
+        Statistics.label("somebody heard").collect(hasPushes);
         Statistics.label("somebody heard").coverage(seen -> seen.check(true).percentage(share -> share > 20));
     }
 
     @Property(tries = 500)
     @Law("PUB-7")
     void changesAreGatheredByPrefix(@ForAll("broadcasts") List<Step> steps) {
-        Statistics.label("somebody heard").collect(hearsWhatTheModelSays(steps));
+        boolean hasPushes = hearsWhatTheModelSays(steps);
+        Statistics.label("somebody heard").collect(hasPushes);
         Statistics.label("somebody heard").coverage(seen -> seen.check(true).percentage(share -> share > 20));
     }
 
@@ -51,7 +51,8 @@ class TrackingProperties {
             }
             for (int client = 1; client <= 3; client++) {
                 List<Reply> heard = studio.heard(client);
-                assertThat(heard).as("what %d hears after %s in %s", client, step, steps).isEqualTo(model.heard(client));
+                assertThat(heard).as("pushes to client %s after %s", client, step).withRepresentation(Transcript.REPLIES)
+                        .isEqualTo(model.heard(client));
                 anything |= !heard.isEmpty();
             }
         }
@@ -76,7 +77,6 @@ class TrackingProperties {
                 Tuple.of(2, Arbitraries.of("CLIENT CACHING YES", "CLIENT CACHING NO", SLEEP)),
                 Tuple.of(5, key.map(name -> "GET " + name)), Tuple.of(1, key.map(name -> "MGET c " + name)),
                 Tuple.of(5, key.map(name -> "SET " + name + " x")), Tuple.of(2, key.map(name -> "DEL " + name)));
-        return Combinators.combine(Arbitraries.integers().between(1, 3), lines).as(Step::new)
-                .list().ofMaxSize(40).withSizeDistribution(RandomDistribution.uniform());
+        return Step.conversations(lines);
     }
 }
