@@ -9,14 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import readis.persistence.Notices;
+import readis.protocol.Bytes;
 import readis.simulation.SimulatedConnection;
 import readis.simulation.SimulatedNetwork;
 import readis.storage.Keyspace;
 import readis.storage.SipHash;
+import readis.storage.Value;
 
-/// A real [Cluster] on a [SimulatedNetwork]. Its dataset is reduced to a replication offset.
+/// A real [Cluster] on a [SimulatedNetwork]. Of its data, replicas copy only the replication offset.
 final class BusNode implements ServerWithoutClients, ClusterNetwork {
-
 
     private static final long TICK = 100;
 
@@ -26,9 +27,12 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
     private final Cluster cluster;
     private final Map<Long, SimulatedConnection> connections = new HashMap<>();
     private final Map<Long, byte[]> unsent = new HashMap<>();
+    private Optional<NodeCommands> commands = Optional.empty();
+    private Optional<String> replicationSource = Optional.empty();
     private long writes;
     private long lastCopy;
     private boolean isRoundRunning;
+    private boolean isPaused;
 
     /// @param file its `nodes.conf`
     BusNode(String host, String file, long writes, BusSimulation world, Random random) {
@@ -36,10 +40,12 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
         this.writes = writes;
         this.world = world;
         network = world.network();
-        cluster = new Cluster(this, this, new Keyspace(new SipHash(1, 2), _ -> false),
+        cluster = new Cluster(this, this, new Keyspace(new SipHash(1, 2), deadline -> network.now() > deadline),
                 () -> Instant.ofEpochMilli(network.now()), random, Notices.NONE);
         cluster.context().settings().isEnabled().set("yes");
         cluster.context().settings().nodeTimeout().set(String.valueOf(world.timeout()));
+        world.settings().forEach((name, value) -> cluster.directives().stream()
+                .filter(setting -> setting.name().equals(name)).findFirst().orElseThrow().set(value));
         network.listen(host, this::accept);
         try {
             cluster.begin(file);
@@ -51,6 +57,17 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
 
     Cluster cluster() {
         return cluster;
+    }
+
+    /// They are set up at the first use, because most runs need none.
+    NodeCommands commands() {
+        commands = commands.or(() -> Optional.of(new NodeCommands(cluster)));
+        return commands.orElseThrow();
+    }
+
+    /// The host that this node has told its server to replicate.
+    Optional<String> replicationSource() {
+        return replicationSource;
     }
 
     /// CLUSTER FAILOVER FORCE, which only a replica accepts. The election is scheduled now and starts as the round ends.
@@ -73,7 +90,7 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
     private void copyData() {
         Optional<ClusterNode> master = cluster.context().map().myself().master();
         if (master.isEmpty()) {
-            writes += cluster.context().health().isUp() ? 1 : 0;
+            writes += cluster.context().health().isUp() && !isPaused ? 1 : 0;
             return;
         }
         world.reachable(host, master.get().ip()).filter(other -> !other.cluster.isReplica()).ifPresent(other -> {
@@ -99,7 +116,11 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
 
     @Override
     public void connect(long link, String ip, int port) {
-        connections.put(link, network.connect(host, ip, new Outbound(link)));
+        if (world.isUnroutable(host, ip)) {
+            cluster.bus().closed(link);
+        } else {
+            connections.put(link, network.connect(host, ip, new Outbound(link)));
+        }
     }
 
     @Override
@@ -170,6 +191,31 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
         public void connected() {
             handle(() -> cluster.bus().connected(number, host));
         }
+    }
+
+    @Override
+    public void follow(String master, int port) {
+        replicationSource = Optional.of(master);
+    }
+
+    @Override
+    public void promote() {
+        replicationSource = Optional.empty();
+    }
+
+    @Override
+    public void holdWrites(boolean wanted) {
+        isPaused = wanted;
+    }
+
+    @Override
+    public Bytes payload(Value value) {
+        return commands().payload(value);
+    }
+
+    @Override
+    public MigrationPool migrationPool() {
+        return new DirectMigrationPool((target, _) -> world.nodes().get(target).commands(), false);
     }
 
     @Override

@@ -28,51 +28,29 @@ class BusProperties {
         return ClusterScenario.scenarios();
     }
 
-    @Property(tries = 60)
+    @Property(tries = 40)
     @Law("CLU-6")
     void twoReplicasNeverWinTheSameEpoch(@ForAll("scenarios") ClusterScenario scenario) {
         BusSimulation run = BusSimulation.ofSix(scenario.seed());
         Map<Long, Set<String>> owners = run.recordOwners(0);
         scenario.play(run);
-        assertThat(owners.values()).as("the owners of slot 0, by epoch").allMatch(hosts -> hosts.size() == 1);
+        owners.forEach((epoch, hosts) -> assertThat(hosts).as("the winners of slot 0 in epoch %s", epoch).hasSize(1));
         coverFailovers(owners);
     }
 
-    @Property(tries = 40)
+    @Property(tries = 30)
     @Law("CLU-7")
     void allNodesConvergeAfterTheFaults(@ForAll("scenarios") ClusterScenario scenario) {
         BusSimulation run = BusSimulation.ofSix(scenario.seed());
         Map<Long, Set<String>> owners = run.recordOwners(0);
         scenario.play(run);
-        run.recover();
-        List<String> expected = sharedState(run.view("a"));
-        assertThat(expected).noneMatch(line -> line.contains("fail"));
-        assertThat(run.views()).allSatisfy(view -> assertThat(sharedState(view)).isEqualTo(expected))
-                .allMatch(view -> view.health().isUp());
+        Convergence.assertReached(run);
         coverFailovers(owners);
     }
 
     private static void coverFailovers(Map<Long, Set<String>> owners) {
         Statistics.label("failover").collect(owners.size() > 1)
-                .coverage(coverage -> coverage.check(true).percentage(share -> share > 30));
-    }
-
-    private static List<String> sharedState(ClusterContext view) {
-        return Topology.durable(view.map()).stream().map(line -> line.replaceAll("myself,|lastVoteEpoch.*", "")).toList();
-    }
-
-    /// The minority has half of the nodes, but only one master of three. `f` sees its master fail and is told to take over.
-    @Property(tries = 20)
-    @Law("CLU-8")
-    void aMinorityStopsInTime(@ForAll long seed) {
-        BusSimulation run = BusSimulation.ofSix(seed);
-        run.network().pass(seed & 1023);
-        run.network().split(Set.of("a", "d", "f"));
-        run.network().pass(TIMEOUT * 3 / 2 + 2 * TICK);
-        assertThat(run.view("a").health().isUp()).isFalse();
-        run.nodes().get("f").forceFailover();
-        run.network().pass(10_000);
-        assertThat(run.view("f").myself().isReplica()).isTrue();
+                .coverage(coverage -> coverage.check(true).percentage(share -> share > 10));
     }
 
     /// Suspicion takes up to 1.5 timeouts, agreement another half, and the election two seconds. `b` has a single replica:

@@ -20,7 +20,7 @@ final class BusSimulation {
 
     static final long TIMEOUT = 2000;
 
-    private static final Topology SIX = Topology.of("a master - 1 0-5460", "b master - 2 5461-10922",
+    static final Topology SIX = Topology.of("a master - 1 0-5460", "b master - 2 5461-10922",
             "c master - 3 10923-16383", "d slave a 0", "e slave a 0", "f slave b 0");
 
     private final Random random;
@@ -29,10 +29,12 @@ final class BusSimulation {
     private final Map<String, BusNode> nodes = new LinkedHashMap<>();
     private final Map<String, String> disks = new TreeMap<>();
     private final Map<String, Long> writes = new HashMap<>();
+    private final Map<String, String> settings = new TreeMap<>();
+    private boolean dropsRoutes;
     private long messages;
     private long bytes;
 
-    private BusSimulation(long seed, long timeout) {
+    BusSimulation(long seed, long timeout) {
         random = new Random(seed);
         network = new SimulatedNetwork(random);
         this.timeout = timeout;
@@ -62,7 +64,7 @@ final class BusSimulation {
         return run;
     }
 
-    private void start(String host, String file) {
+    void start(String host, String file) {
         nodes.put(host, new BusNode(host, file, writes.getOrDefault(host, 0L), this, new Random(random.nextLong())));
     }
 
@@ -75,11 +77,29 @@ final class BusSimulation {
         }
     }
 
-    /// Heals the network, restarts every crashed node, and lets half a minute pass.
-    void recover() {
+    /// Restarts a crashed node at another address.
+    void move(String host, String newHost) {
+        start(newHost, disks.remove(host));
+    }
+
+    /// Heals the network, and restarts every crashed node.
+    void endFaults() {
         network.heal();
         disks.keySet().stream().filter(host -> !nodes.containsKey(host)).toList().forEach(this::crashOrRestart);
-        network.pass(30_000);
+    }
+
+    /// The settings with which nodes start from now on, by name.
+    Map<String, String> settings() {
+        return settings;
+    }
+
+    /// From now on, an attempt to connect across a partition fails at once.
+    void dropRoutes() {
+        dropsRoutes = true;
+    }
+
+    boolean isUnroutable(String from, String to) {
+        return dropsRoutes && !network.connects(from, to);
     }
 
     SimulatedNetwork network() {

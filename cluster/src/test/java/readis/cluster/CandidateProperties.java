@@ -25,6 +25,11 @@ class CandidateProperties {
     private static final Topology FAILED = Topology.SMALL.with("a master,fail - 1 0-1");
 
     record Vote(String voter, long epoch) {
+
+        @Override
+        public String toString() {
+            return voter + " votes in epoch " + epoch;
+        }
     }
 
     private static ScriptedNode candidate(Topology topology) {

@@ -48,14 +48,14 @@ class ClusterPlantedBugsTest {
     @Rejects("CLU-6")
     void aMasterVotesTwiceInAnEpoch() {
         PlantedBug.in(VoteGranting.class).replace("epochs.lastVote() == epochs.current()", "false")
-                .assertCaughtBy(ElectionExplorationTest.class, "noInterleavingElectsTwoReplicasInOneEpoch");
+                .assertCaughtBy(ElectionSafetyProperties.class, "noInterleavingElectsTwoReplicasInOneEpoch");
     }
 
     @Test
     @Rejects("CLU-6")
     void aRestartForgetsTheVote() {
         PlantedBug.in(NodesReader.class).replace("map.epochs().recordVote(value);", "{ }")
-                .assertCaughtBy(ElectionExplorationTest.class, "noInterleavingElectsTwoReplicasInOneEpoch");
+                .assertCaughtBy(ElectionSafetyProperties.class, "noInterleavingElectsTwoReplicasInOneEpoch");
     }
 
     @Test
@@ -76,7 +76,7 @@ class ClusterPlantedBugsTest {
     @Rejects("CLU-8")
     void suspectedMastersCountAsReachable() {
         PlantedBug.in(ClusterHealth.class).replace("ClusterNode::isReachable", "node -> !node.is(NodeFlag.FAIL)")
-                .assertCaughtBy(BusProperties.class, "aMinorityStopsInTime");
+                .assertCaughtBy(MinorityProperties.class, "aMinorityRefusesWritesAndElectsNoReplica");
     }
 
     @Test

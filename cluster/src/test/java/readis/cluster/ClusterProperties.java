@@ -30,7 +30,7 @@ class ClusterProperties {
     // CLU-1
 
     /// The model: CRC16 by bitwise long division, without a table.
-    private static int bitwiseSlot(Bytes key) {
+    static int bitwiseSlot(Bytes key) {
         int remainder = 0;
         for (byte next : key.toArray()) {
             for (int bit = Byte.SIZE - 1; bit >= 0; bit--) {
@@ -47,14 +47,15 @@ class ClusterProperties {
         String inside = Bytes.owning(tag).toLatin1().replaceAll("[{}]", "");
         String outside = Bytes.owning(rest).toLatin1().replaceAll("[{}]", "");
         int expected = bitwiseSlot(Bytes.ofLatin1(inside.isEmpty() ? outside + "{}" : inside));
-        assertThat(HashSlot.of(Bytes.ofLatin1(outside + "{" + inside + "}"))).isEqualTo(expected);
+        Bytes key = Bytes.ofLatin1(outside + "{" + inside + "}");
+        assertThat(HashSlot.of(key)).as("the slot of %s", key).isEqualTo(expected);
     }
 
     @Property(generation = GenerationMode.EXHAUSTIVE)
     @Law("CLU-1")
     void theTagLiesBetweenTheFirstBraces(@ForAll("braces") String key) {
         String hashed = key.replaceFirst("^[^{]*\\{([^}]+)}.*", "$1");
-        assertThat(HashSlot.of(Bytes.of(key))).isEqualTo(bitwiseSlot(Bytes.of(hashed)));
+        assertThat(HashSlot.of(Bytes.of(key))).as("the slot of %s", key).isEqualTo(bitwiseSlot(Bytes.of(hashed)));
     }
 
     @Provide
@@ -106,6 +107,12 @@ class ClusterProperties {
 
     /// A write to `key` that starts at `node`, or the next step in migrating the key's slot to `node`.
     record Step(String key, int node, boolean isMove) {
+
+        @Override
+        public String toString() {
+            return isMove ? "next step in migrating the slot of %s (to node %s, if it is not migrating)".formatted(key, node)
+                    : "SET %s, starting at node %s".formatted(key, node);
+        }
     }
 
     @Provide
@@ -128,7 +135,7 @@ class ClusterProperties {
                 expected.put(step.key(), value);
             }
             expected.forEach((key, value) -> {
-                assertThat(cluster.follow(step.node(), "GET", key)).isEqualTo(Reply.bulk(value));
+                assertThat(cluster.follow(step.node(), "GET", key)).as("GET %s", key).isEqualTo(Reply.bulk(value));
                 assertThat(cluster.nodes().stream().filter(node -> node.keyspace().databases().getFirst()
                         .contents().value(Bytes.of(key)).isPresent()).count()).as("nodes that hold %s", key).isOne();
             });

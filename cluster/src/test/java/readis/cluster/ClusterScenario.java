@@ -1,10 +1,13 @@
 package readis.cluster;
 
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Tuple;
 
 /// A sequence of faults and operator commands for [BusSimulation#ofSix].
@@ -16,6 +19,18 @@ record ClusterScenario(long seed, List<Step> steps) {
 
     /// @param pause the milliseconds until the next step
     record Step(Action action, List<String> hosts, long pause) {
+
+        @Override
+        public String toString() {
+            String names = String.join(" ", hosts);
+            String event = switch (action) {
+                case PARTITION -> "isolate " + names;
+                case HEAL -> "heal";
+                case FORCE_FAILOVER -> names + "> CLUSTER FAILOVER FORCE";
+                case CRASH_OR_RESTART -> "crash, or restart if crashed: " + names;
+            };
+            return event + "; wait " + pause + " ms";
+        }
     }
 
     /// Favors the faults that lead to an election, and pauses that end before, during and after one.
@@ -25,13 +40,20 @@ record ClusterScenario(long seed, List<Step> steps) {
                 Tuple.of(2, steps(Action.HEAL, "")),
                 Tuple.of(3, steps(Action.FORCE_FAILOVER, "a d e", "d e", "d", "b f")),
                 Tuple.of(3, steps(Action.CRASH_OR_RESTART, "a", "b", "c c", "b b", "d", "e")));
-        return Combinators.combine(Arbitraries.longs(), steps.list().ofMinSize(2).ofMaxSize(8)).as(ClusterScenario::new)
+        // A smaller seed is no simpler, so it is not shrunk.
+        return Combinators.combine(Arbitraries.randomValue(Random::nextLong),
+                steps.list().ofMaxSize(9).withSizeDistribution(RandomDistribution.uniform())).as(ClusterScenario::new)
                 .withoutEdgeCases();
     }
 
     private static Arbitrary<Step> steps(Action action, String... groups) {
         return Combinators.combine(Arbitraries.of(groups), Arbitraries.of(30L, 500L, 3500L, 7000L, 10_000L))
                 .as((hosts, pause) -> new Step(action, List.of(hosts.split(" ")), pause));
+    }
+
+    @Override
+    public String toString() {
+        return "start " + BusSimulation.SIX + steps.stream().map(step -> "\n" + step).collect(Collectors.joining());
     }
 
     void play(BusSimulation run) {

@@ -104,7 +104,8 @@ class FailureDetectionProperties {
         node.tick(1999);
         assertThat(node.isUp()).as("up within two seconds of a restart").isFalse();
         node.tick(1);
-        assertThat(node.isUp()).isEqualTo(2 * (1 + Collections.frequency(others, "")) > 1 + others.size()
+        assertThat(node.isUp()).as("whether a serves requests, with the map %s", topology)
+                .isEqualTo(2 * (1 + Collections.frequency(others, "")) > 1 + others.size()
                 && !(requiresCoverage && (hasGap || others.contains(",fail"))));
     }
 
@@ -116,8 +117,8 @@ class FailureDetectionProperties {
         node.tick(0);
         Stream.of("b", "c").forEach(peer -> node.from(peer).send(MessageType.PONG));
         node.tick(TIMEOUT - 1);
-        assertThat(node.isUp()).isEqualTo(!isMaster);
+        assertThat(node.isUp()).as("whether it serves within a node timeout of rejoining").isEqualTo(!isMaster);
         node.tick(1);
-        assertThat(node.isUp()).isTrue();
+        assertThat(node.isUp()).as("whether it serves a node timeout after rejoining").isTrue();
     }
 }

@@ -44,7 +44,7 @@ class RoutingProperties {
         return Arbitraries.of("GET #0here", "GET #0gone", "SET #0here 1", "SET #0gone 1", "MGET #0here #0too",
                 "MGET #0here #0gone", "MGET #0gone #0gone", "MGET #0gone #0gone2", "MGET #0here #1", "SPUBLISH #0news 1",
                 "MIGRATE b 1 #0gone 0 1", "RESTORE-ASKING #0gone", "GET #0here;GET #0gone", "SET #0here 1;GET #0here",
-                "GET #0here;GET #1");
+                "GET #0here;GET #1", "MSET #0here 1 #1 1 #0too 1", "GET #0here;GET #1;GET #0too", "RENAME #0here #1");
     }
 
     @Property(generation = GenerationMode.EXHAUSTIVE)

@@ -165,6 +165,7 @@ final class ScriptedNode implements ServerWithoutClients, ClusterNetwork {
     /// The rows of other modules that routing treats specially.
     private static List<Command> otherRows() {
         return Stream.of(Command.named("exec"), Command.named("replicaof"), Command.named("failover"),
+                Command.named("eval").arity(4).keys(KeySpec.at(3, "RW access update")),
                 Command.named("spublish").arity(3).flags(CommandFlag.PUBSUB).keys(KeySpec.at(1, "not_key")),
                 Command.named("restore-asking").arity(2).flags(CommandFlag.WRITE, CommandFlag.ASKING)
                         .keys(KeySpec.at(1, "OW update")))

@@ -1,50 +1,34 @@
 package readis.cluster;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
-import readis.persistence.FunctionLibraries;
 import readis.persistence.Notices;
-import readis.persistence.Persistence;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
-import readis.protocol.command.CommandException;
-import readis.protocol.command.CommandTable;
-import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
 import readis.storage.HandClock;
 import readis.storage.Keyspace;
 import readis.storage.SipHash;
-import readis.storage.Storage;
 import readis.storage.Value;
 
 /// A node of a cluster without a server around it: a keyspace, its commands, and the gate.
 final class SimulatedNode implements ServerWithoutClients {
 
-    private static final long LONGEST_STRING = 1 << 20;
-
     private final int port;
     private final SimulatedCluster others;
     private final Keyspace keyspace = new Keyspace(new SipHash(1, 2), _ -> false);
-    private final Persistence persistence;
-    private final CommandTable table;
+    private final NodeCommands commands;
     private final Cluster cluster;
     private String file = "";
 
     SimulatedNode(int port, SimulatedCluster others, HandClock clock) {
         this.port = port;
         this.others = others;
-        Storage storage = new Storage(keyspace, clock, new SplittableRandom(port), () -> LONGEST_STRING, () -> { });
-        persistence = new Persistence("7.2.4", keyspace, storage.encodings(), clock, FunctionLibraries.NONE);
         cluster = new Cluster(this, SilentNetwork.NOWHERE, keyspace, clock, new SplittableRandom(port), Notices.NONE);
         cluster.context().settings().isEnabled().set("yes");
-        table = new CommandTable(Stream.of(storage.commands(), persistence.commands(), cluster.commands())
-                .flatMap(List::stream).toList());
+        commands = new NodeCommands(cluster);
     }
 
     Cluster cluster() {
@@ -71,17 +55,7 @@ final class SimulatedNode implements ServerWithoutClients {
 
     /// Runs a request, unless the gate has an answer to it.
     Reply call(Session session, Request request) {
-        Command command = table.find(request).orElseThrow();
-        if (cluster.gates().check(session, command, request) instanceof Gate.Verdict.Answer(Reply answer)) {
-            return answer;
-        }
-        try {
-            return command.handler().orElseThrow().handle(session, request);
-        } catch (CommandException refused) {
-            return refused.error();
-        } finally {
-            cluster.flush();
-        }
+        return commands.call(session, request);
     }
 
     @Override
@@ -106,28 +80,12 @@ final class SimulatedNode implements ServerWithoutClients {
 
     @Override
     public Bytes payload(Value value) {
-        return persistence.payload(value);
+        return commands.payload(value);
     }
 
-    /// A line to another node of the same simulation.
     @Override
     public MigrationPool migrationPool() {
-        return new MigrationPool() {
-            @Override
-            public Connection connection(String host, int target, int timeout) {
-                return new DirectConnection(others, others.node(target));
-            }
-
-            @Override
-            public void closeIdle() {
-                // there is nothing to close
-            }
-
-            @Override
-            public int count() {
-                return 0;
-            }
-        };
+        return new DirectMigrationPool((_, target) -> others.node(target).commands, others.losesAnswers());
     }
 
     /// These nodes know each other from the beginning, and need not talk.
@@ -158,48 +116,6 @@ final class SimulatedNode implements ServerWithoutClients {
         @Override
         public Optional<String> normalized(String text) {
             return Optional.of(text);
-        }
-    }
-
-    private static final class DirectConnection implements MigrationPool.Connection {
-
-        private final SimulatedCluster cluster;
-        private final SimulatedNode target;
-        private final Session session = new Session(1, true);
-        private final List<Reply> replies = new ArrayList<>();
-
-        private DirectConnection(SimulatedCluster cluster, SimulatedNode target) {
-            this.cluster = cluster;
-            this.target = target;
-        }
-
-        @Override
-        public long database() {
-            return 0;
-        }
-
-        @Override
-        public void selected(long database) {
-            // there is only one
-        }
-
-        @Override
-        public void send(List<Request> requests) {
-            requests.forEach(request -> replies.add(target.call(session, request)));
-        }
-
-        @Override
-        public Reply receive() throws IOException {
-            if (cluster.losesAnswers()) {
-                throw new MigrationPool.TimedOutException();
-            }
-            return Optional.ofNullable(replies.isEmpty() ? null : replies.removeFirst())
-                    .orElseThrow(() -> new IOException("nothing was asked"));
-        }
-
-        @Override
-        public void close() {
-            replies.clear();
         }
     }
 }

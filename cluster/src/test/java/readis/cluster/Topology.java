@@ -29,8 +29,21 @@ record Topology(List<String> lines) {
         return new Topology(List.copyOf(byName.values()));
     }
 
+    List<String> names() {
+        return lines.stream().map(line -> line.split(" ", 2)[0]).toList();
+    }
+
+    @Override
+    public String toString() {
+        return String.join(", ", lines);
+    }
+
     static String id(String name) {
         return "0".repeat(RandomId.LENGTH - name.length()) + name;
+    }
+
+    static String name(String id) {
+        return id.replaceFirst("^0+", "");
     }
 
     String file(String myself) {
