@@ -24,7 +24,7 @@ public interface SnapshotFormat {
 
             @Override
             public void next(Sink sink) {
-                throw new IllegalStateException("there is nothing left to write");
+                throw new IllegalStateException("all is written");
             }
         };
 

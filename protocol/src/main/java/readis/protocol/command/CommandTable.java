@@ -74,7 +74,7 @@ public final class CommandTable {
         for (Command row : rows) {
             if (!row.name().matches("[!-~&&[^A-Z|]]+")) {
                 throw new IllegalArgumentException("no command can be called '" + row.name()
-                        + "': a name must be printable ASCII without upper-case letters, spaces or '|'");
+                        + "': a name has small letters, and neither blanks nor bars");
             }
             if (commands.containsKey(row.name()) || called.containsKey(row.name()) || !names.add(row.name())) {
                 throw new IllegalArgumentException("the command '" + row.name() + "' exists already");

@@ -98,7 +98,7 @@ public final class Syntax {
             matcher.region(matcher.end(), matcher.regionEnd());
         }
         if (matcher.regionStart() != matcher.regionEnd()) {
-            throw new IllegalArgumentException("invalid command syntax at character " + matcher.regionStart() + ": " + text);
+            throw new IllegalArgumentException("not a syntax from character " + matcher.regionStart() + ": " + text);
         }
         symbols.add(new Symbol(Kind.END, ""));
         return symbols;
@@ -214,7 +214,7 @@ public final class Syntax {
 
     private void require(boolean condition) {
         if (!condition) {
-            throw new IllegalArgumentException("invalid command syntax at symbol " + position + " of " + symbols);
+            throw new IllegalArgumentException("not a syntax at symbol " + position + " of " + symbols);
         }
     }
 }

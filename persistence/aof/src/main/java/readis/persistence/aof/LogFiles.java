@@ -50,7 +50,7 @@ final class LogFiles {
         } catch (ManifestException senseless) {
             throw hopeless(senseless.getMessage());
         } catch (UncheckedIOException unseen) {
-            throw hopeless("Fatal error: can't check which AOF files exist: " + unseen.getCause().getMessage());
+            throw hopeless("Fatal error: can't tell which files there are: " + unseen.getCause().getMessage());
         } catch (IOException unreadable) {
             throw hopeless("Fatal error: can't open the AOF manifest file for reading: " + unreadable.getMessage());
         }
