@@ -18,7 +18,7 @@ final class GateDescriptions {
             entry("slot", "the keys are in one hash slot, and this cluster node can serve the request"),
             entry("memory", "used memory is within maxmemory, or can be freed by eviction"),
             entry("disk", "saving snapshots and writing the AOF are not failing"),
-            entry("read-only replica", "this is not a read-only replica, or a master below min-replicas-to-write"),
+            entry("read-only replica", "this is neither a read-only replica nor a master below min-replicas-to-write"),
             entry("replicas", "all attached replicas are known to support hash field TTLs"),
             entry("subscriber", "the command is allowed while a RESP2 client is subscribed"),
             entry("monitor", "a client in MONITOR mode does not access the keyspace"),

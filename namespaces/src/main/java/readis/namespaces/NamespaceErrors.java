@@ -24,8 +24,7 @@ final class NamespaceErrors {
 
     static Reply.Error exists(Namespace namespace) {
         return Reply.error("ERR the namespace '%s' exists already, as database %s: use NSLIMIT to change its limits"
-                .formatted(
-                namespace.name(), namespace.database()));
+                .formatted(namespace.name(), namespace.database()));
     }
 
     static Reply.Error missingHome(String name) {
@@ -45,8 +44,7 @@ final class NamespaceErrors {
 
     static Reply.Error tooManyKeys(Namespace namespace) {
         return Reply.error("NSFULL the namespace '%s' has a key limit of %s: delete keys, or raise MAXKEYS with NSLIMIT"
-                .formatted(
-                namespace.name(), namespace.limits().keys()));
+                .formatted(namespace.name(), namespace.limits().keys()));
     }
 
     static Reply.Error tooMuchMemory(Namespace namespace) {

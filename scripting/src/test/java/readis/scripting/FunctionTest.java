@@ -59,8 +59,8 @@ class FunctionTest {
         load("local json redis.register_function('f', function() json = json or cjson.new() return json.encode({1}) end)");
         assertThat(workshop.ask("FCALL", "f", "0")).isEqualTo(Reply.bulk("[1]"));
         assertThat(workshop.ask("FCALL", "f", "0").toString()).contains("cannot be used after the script that created it");
-        assertThat(workshop.eval("for i = 1, 2000 do cjson.new() end")
-                .toString()).contains("too many cjson.new() instances");
+        assertThat(workshop.eval("for i = 1, 2000 do cjson.new() end").toString())
+                .contains("too many cjson.new() instances");
         assertThat(workshop.eval("return cjson.new().encode({1})")).isEqualTo(Reply.bulk("[1]"));
     }
 

@@ -52,7 +52,7 @@ record LooseJavaFiles(Exercise exercise) implements ClassFolder.LooseFiles {
             return encodedName(file);
         }
         if (name.group(1).isEmpty()) {
-            throw new KitException("%s has no student's name. %s, or name them STUDENT_%s".formatted(
+            throw new KitException("%s is not named after a student. %s, or name them STUDENT_%s".formatted(
                     file, ADVICE, file.getFileName()));
         }
         return name.group(1);

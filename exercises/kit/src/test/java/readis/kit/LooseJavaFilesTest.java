@@ -40,7 +40,7 @@ class LooseJavaFilesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "HashSlot.java;SlotRouter.java                | has no student's name",
+        "HashSlot.java;SlotRouter.java                | is not named after a student",
         "1_ada_HashSlot.java;2_ada_SlotRouter.java    | no two have the same student's name",
         "ada_HashSlot.java;ada/SlotRouter.java        | has loose files besides"})
     void namesThatDoNotIdentifyAStudentAreAnError(String files, String error) {

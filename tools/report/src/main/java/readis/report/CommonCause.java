@@ -39,7 +39,6 @@ record CommonCause(List<String> causes, long count, int submissions) {
 
     List<String> lines() {
         return causes.stream().map(cause -> "%s of %s submissions got no points for the same reason: %s"
-                .formatted(count, submissions,
-                cause)).toList();
+                .formatted(count, submissions, cause)).toList();
     }
 }

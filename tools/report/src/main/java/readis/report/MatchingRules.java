@@ -63,9 +63,8 @@ final class MatchingRules {
         if (!Canvas.isAnonymous(student)) {
             return Optional.empty();
         }
-        return Optional.of(
-                Match.none(
-                        "Canvas's anonymous grading hides who submitted it. Turn that off, and export both files again."));
+        return Optional.of(Match.none(
+                "Canvas's anonymous grading hides who submitted it. Turn that off, and export both files again."));
     }
 
     /// Two parts of the label point at different students.

@@ -113,7 +113,7 @@ record ReturnedCards(ClassList list, ResultsFolder results, Consumer<String> out
         }
         Map<String, byte[]> files = name.get().platform().feedback(name.get(), work, card);
         return !files.isEmpty() ? files
-                : leaveOut(members, "the card must have the file type of an upload, and none is a zip, source or text file");
+                : leaveOut(members, "Canvas can return a card only to a student who uploaded a zip, source or text file");
     }
 
     private long submissionsWith(ExportName name) {

@@ -75,7 +75,7 @@ class ReturnedCardsTest {
         assertThat(instructor.returnedCards()).containsOnlyKeys("card_17_901_card.zip/card.txt",
                 "card_17_901_card.zip/card-transcript.txt", "card_18_903_card.txt");
         assertThat(instructor.returnedCards().get("card_18_903_card.txt")).startsWith("score 20").endsWith("> PING");
-        assertThat(instructor.says("not returned ngcy_19", "the file type of an upload")).isTrue();
+        assertThat(instructor.says("not returned ngcy_19", "a zip, source or text file")).isTrue();
     }
 
     @Test

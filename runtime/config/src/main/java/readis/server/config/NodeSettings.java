@@ -85,9 +85,9 @@ public record NodeSettings(int port, boolean isReplica, String shard, List<Confi
             throw refusal(file, place, "some nodes have a 'shard', and others have none");
         }
         masters.entrySet().stream().filter(shard -> shard.getValue() != 1).findFirst().ifPresent(shard -> {
-            throw refusal(file, place, "there are %s masters%s, but there must be exactly one. Give all nodes but one "
+            throw refusal(file, place, "there are %s masters%s, but there must be exactly one. Give the replicas "
                     .formatted(shard.getValue(), shard.getKey().isEmpty() ? "" : " in shard " + shard.getKey())
-                    + "'role: replica'.");
+                    + "'role: replica', and the master 'role: master'.");
         });
     }
 

@@ -16,7 +16,7 @@ const GATE_CONDITIONS = new Map([
   ["slot", "the keys are in one hash slot, and this cluster node can serve the request"],
   ["memory", "used memory is within maxmemory, or can be freed by eviction"],
   ["disk", "saving snapshots and writing the AOF are not failing"],
-  ["read-only replica", "this is not a read-only replica, or a master below min-replicas-to-write"],
+  ["read-only replica", "this is neither a read-only replica nor a master below min-replicas-to-write"],
   ["replicas", "all attached replicas are known to support hash field TTLs"],
   ["subscriber", "the command is allowed while a RESP2 client is subscribed"],
   ["monitor", "a client in MONITOR mode does not access the keyspace"],
