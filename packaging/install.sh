@@ -35,7 +35,7 @@ install() {
     trap - EXIT
     remove_older "$folder"
     set_up_service
-    say "installed $("$installed" --version) as $installed. Its manual: man readis"
+    say "installed $("$installed" --version) as $installed. For the manual, run: man readis"
     case :$PATH: in *":$prefix/bin:"*) ;; *) say "to run it by name, add $prefix/bin to PATH" ;; esac
 }
 

@@ -133,7 +133,7 @@ class ServeCommand implements Callable<Integer> {
         List<NodeSettings> complete = nodes.stream().map(node -> node.with(overrides)).toList();
         complete.forEach(node -> load(newServer(), node.resolvedLines(), arguments));
         if (arguments.has(Flag.CHECK_CONFIG)) {
-            System.out.printf("All settings of %s servers can be used.%n", complete.size());
+            System.out.printf("The settings of all %s servers are valid.%n", complete.size());
             return CommandLine.ExitCode.OK;
         }
         return NodeGroup.serve(complete);
@@ -142,7 +142,7 @@ class ServeCommand implements Callable<Integer> {
     private int check(ServerArguments arguments) {
         List<ConfigurationLine> lines = arguments.lines(System.in);
         load(newServer(), lines, arguments);
-        System.out.printf("All %s settings can be used.%n", lines.size());
+        System.out.printf("All %s settings are valid.%n", lines.size());
         return CommandLine.ExitCode.OK;
     }
 

@@ -184,7 +184,7 @@ class ServeCommandTest {
         Path file = Files.writeString(directory.resolve("redis.conf"), "port 0\nlogfile " + log + "\n");
         Process fine = start(file.toString(), "--check-config");
         try (BufferedReader output = fine.inputReader()) {
-            assertThat(output.lines()).containsExactly("All 3 settings can be used.");
+            assertThat(output.lines()).containsExactly("All 3 settings are valid.");
             assertThat(statusOf(fine)).isZero();
         }
         assertThat(log).doesNotExist();

@@ -74,7 +74,7 @@ record Listing(int line, Verb verb, String file, List<String> members, List<Stri
             List<String> members = NAME.matcher(deletion.group(2)).results().map(name -> name.group(1)).toList();
             return new Listing(line, Verb.DELETE, deletion.group(1), members, List.of());
         }
-        throw new IllegalArgumentException(line + ": not a caption of a listing; see docs/CONTRIBUTING.md");
+        throw new IllegalArgumentException(line + ": invalid listing caption; see docs/CONTRIBUTING.md");
     }
 
     private static List<String> block(List<String> lines, int caption, String language) {

@@ -216,7 +216,7 @@ class ProgramTest {
             **In `Counter.java`, change `reset`:**~```diff~-    reset();~```         | matches 0 places
             **In `Counter.java`, change `reset`:**~```diff~count = 0;~```            | starts with +, - or a space
             **In `Counter.java`, delete `total`.**                                   | total matches 0 places
-            **In `Counter.java`, remove `count`.**                                   | not a caption
+            **In `Counter.java`, remove `count`.**                                   | invalid listing caption
             **Add to `Counter.java`:**~Some text.                                    | a java block must follow
             **Add to `Other.java`:**~```java~int x;~```                              | Other.java does not exist yet
             **Create `Counter.java`:**~```java~int x;~```                            | Counter.java exists

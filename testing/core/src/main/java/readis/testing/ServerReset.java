@@ -33,7 +33,7 @@ final class ServerReset {
 
     /// One of the commands that have waited may be another CLIENT PAUSE.
     private static void endPause(TestRedis redis) {
-        ServerGroup.await("a failover, a shutdown or a client still pauses the server", () -> {
+        ServerGroup.await("the server is still paused by a failover, a shutdown or a client", () -> {
             if (!redis.server().isPaused()) {
                 return true;
             }

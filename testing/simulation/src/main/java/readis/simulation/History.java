@@ -110,7 +110,8 @@ final class History {
             if (!sent.containsKey(token)) {
                 violate(operation, "with the append " + token + ", which was refused or never sent");
             } else if (known != null && !known.equals(previous)) {
-                violate(operation, "with the append " + token + " after " + previous + ", but it was made after " + known);
+                violate(operation, "with the append " + token + " after " + previous
+                        + ", although it was first seen after " + known);
             }
             previous = token;
         }

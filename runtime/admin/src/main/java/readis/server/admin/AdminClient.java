@@ -224,7 +224,7 @@ final class AdminClient implements ClientConnection, AutoCloseable {
     }
 
     private void disconnect() {
-        fail("The client of this page was disconnected.");
+        fail("This page was disconnected from the server.");
         client.ifPresent(services.clients().lifecycle()::disconnect);
         client = Optional.empty();
     }

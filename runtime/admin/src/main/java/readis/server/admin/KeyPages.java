@@ -46,7 +46,7 @@ final class KeyPages {
                 ? client.ask("TAGKEYS", query.required("tag"), cursor(query), "MATCH", pattern, "COUNT", count(query))
                 : client.ask("TAGSCAN", cursor(query), "MATCH", pattern, "COUNT", count(query));
         if (isError(reply, "ERR unknown command")) {
-            throw new AdminException(AdminException.NOT_FOUND, "The module for tags is not loaded.");
+            throw new AdminException(AdminException.NOT_FOUND, "The tagging module is not loaded.");
         }
         Bytes cursor = Excerpt.bytes(items(answer(reply)).get(0));
         List<Bytes> names = items(items(reply).get(1)).stream().map(Excerpt::bytes).toList();

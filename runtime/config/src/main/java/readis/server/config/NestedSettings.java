@@ -51,6 +51,6 @@ final class NestedSettings {
 
     private static String write(String setting, String value) {
         String scalar = value.matches("-?\\w[\\w.-]*") ? value : "'" + value.replace("'", "''") + "'";
-        return "Write at the top level: " + setting + ": " + scalar;
+        return "Use this at the top level: " + setting + ": " + scalar;
     }
 }

@@ -44,7 +44,7 @@ final class ComparisonCommands {
                         .keys(KeySpec.at(1, "RW delete variable_flags")
                                 .varying(request -> request.size() == 2 ? "RM delete" : "RW delete"))
                         .flags(WRITE, FAST).runs(this::deleteIf),
-                row("delifeq", "9.0.0", "Deletes a key if it holds the given string. A command of Valkey.")
+                row("delifeq", "9.0.0", "Deletes a key if it holds the given string. A Valkey command.")
                         .syntax("key value").keys(KeySpec.at(1, "RM delete")).flags(WRITE, FAST).runs(this::deleteIfEqual));
     }
 

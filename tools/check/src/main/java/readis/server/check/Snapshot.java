@@ -135,7 +135,7 @@ final class Snapshot {
             walk(snapshot, parts);
         } catch (IOException corrupt) {
             int valid = parts.isEmpty() ? 0 : (int) parts.getLast().to();
-            throw new StageFailure("The snapshot is not a valid RDB file: %s\nIts first %s bytes are valid. Then come: %s"
+            throw new StageFailure("The snapshot is not a valid RDB file: %s\nIts first %s bytes are valid. Next bytes: %s"
                     .formatted(corrupt.getMessage(), valid, Resp.escape(snapshot.substring(valid))));
         }
     }

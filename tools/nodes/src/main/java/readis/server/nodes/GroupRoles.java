@@ -34,8 +34,8 @@ final class GroupRoles {
         String files = nodes.stream().flatMap(node -> node.roleFiles().stream()).map(Path::toString)
                 .collect(Collectors.joining("\n  "));
         return """
-                By the saved roles, node %s is the master. It may start without the data of its last run, and overwrite \
-                the data stored by %s. No file was changed.
+                According to the saved roles, node %s is the master. It may start without the data of its last run, \
+                and overwrite the data stored by %s. No file was changed.
                 To choose a master, make sure that the YAML file declares the node whose data you want to keep as the \
                 master, with the same 'appendonly' as in its last run. Then remove these files, which hold the saved roles:
                   %s""".formatted(master.node().port(), ports(overwritten), files);

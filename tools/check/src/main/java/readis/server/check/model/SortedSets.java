@@ -22,7 +22,7 @@ record SortedSets(Keys keys) {
             case "ZSCORE" -> score(find(key).byMember(), request.word(2));
             case "ZRANK" -> rank(find(key).inOrder(), request.word(2));
             case "ZRANGE" -> Script.bulks(IndexRange.of(request).select(find(key).inOrder()));
-            default -> throw new IllegalArgumentException("not a command of sorted sets: " + request.name());
+            default -> throw new IllegalArgumentException("not a sorted set command: " + request.name());
         };
     }
 
