@@ -76,7 +76,7 @@ final class IgnoredSettings {
                 switched("io-threads-do-reads", false, "there is only one thread").immutable(),
                 processors("server_cpulist"), processors("bio_cpulist"), processors("aof_rewrite_cpulist"),
                 processors("bgsave_cpulist"),
-                switched("dynamic-hz", true, "periodic tasks do not slow down as clients are added"));
+                switched("dynamic-hz", true, "`hz` is never adjusted to the number of clients"));
     }
 
     private static List<Directive<?>> process() {
