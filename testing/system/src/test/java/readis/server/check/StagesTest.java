@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.build.RedisPrograms;
 import readis.seed.Seed;
@@ -76,6 +77,28 @@ class StagesTest {
     @Tag("slow")
     List<DynamicTest> everyStageDetectsItsFault() {
         return checkAll(stage -> faulty(stage, Duration.ofSeconds(2)), failure -> assertThat(failure).isPresent());
+    }
+
+    /// Each row rewrites requests so that the server contradicts a stage's text, but not in the stage's first example.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            sf6 | ^(RPUSH \\S+) (\\S+) (\\S+)$ | $1 $3 $2
+            jp1 | ^(LPOP \\S+) 1$              | $1
+            ec3 | ^LPUSH                       | RPUSH
+            um0 | ^XREAD                       | XREAD COUNT 1
+            mk1 | ^(SET \\S+ \\d+)\\.\\d+      | $1
+            fp0 | ^WATCH \\S+ (.+)             | WATCH $1
+            lg6 | ^(ZADD \\S+ \\d+)\\.\\d+     | $1
+            tn5 | ^GEOADD \\S+                 | $0 CH
+            cr3 | ^GEOADD \\S+                 | $0 NX
+            uv9 | >                            | resetpass >
+            hz3 | >                            | resetpass >
+            """)
+    @Tag("ci")
+    void aStageChecksMoreThanItsFirstExample(String id, String request, String replacement) throws IOException {
+        Program.Launcher server = (flags, _) -> new FaultyProxy(new Fault("request", request, replacement), flags);
+        assertThat(new Checker(server, InProcessReadis.LAUNCHER, seed, GENEROUS).check(new Selection().stage(id)))
+                .hasValueSatisfying(report -> assertThat(report.outcome()).contains("is wrong"));
     }
 
     @Test

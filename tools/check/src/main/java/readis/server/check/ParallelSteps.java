@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -24,6 +26,8 @@ final class ParallelSteps implements Closeable {
     }
 
     private final StageRun run;
+    /// How often the current senders have received each reply, in its printed form.
+    private final Map<String, Integer> replyCounts = new ConcurrentHashMap<>();
     private List<Sender> senders = List.of();
     private volatile boolean isStopped;
 
@@ -37,14 +41,15 @@ final class ParallelSteps implements Closeable {
                 new Step.Rule("-- clients? (\\d)(?: to (\\d) each)? sends? (.*) up to (\\d+) times --", this::sendMany),
                 new Step.Rule("-- each sends (.*) as often --", this::sendAsOften),
                 new Step.Rule("-- clients (\\d) to (\\d) keep sending (.*) --", this::keepSending),
-                new Step.Rule("-- they stop --", _ -> stop()));
+                new Step.Rule("-- they stop --", _ -> stop()),
+                new Step.Rule("-- no reply to the repeated request came twice --", _ -> expectDistinctReplies()));
     }
 
     private void sendMany(Step.Arguments step) throws IOException {
         List<Integer> clients = connect(step);
         Deadline end = Deadline.after(MAX_DURATION);
         int limit = step.number(4);
-        senders = new ArrayList<>();
+        resetSenders();
         for (int client : clients) {
             senders.add(start(client, step.text(3), step.body(), sent -> sent < limit && !end.isOver()));
         }
@@ -54,7 +59,7 @@ final class ParallelSteps implements Closeable {
     private void sendAsOften(Step.Arguments step) throws IOException {
         List<Sender> earlier = senders;
         Deadline end = Deadline.after(run.checker().timeout().plus(MAX_DURATION));
-        senders = new ArrayList<>();
+        resetSenders();
         for (Sender sender : earlier) {
             int count = sender.sent().join();
             senders.add(start(sender.client(), step.text(1), step.body(), sent -> sent < count && !end.isOver()));
@@ -65,7 +70,7 @@ final class ParallelSteps implements Closeable {
     /// Returns once every client has had a reply, so that they are all busy during the next step.
     private void keepSending(Step.Arguments step) throws IOException {
         isStopped = false;
-        senders = new ArrayList<>();
+        resetSenders();
         for (int client : connect(step)) {
             CompletableFuture<Integer> firstReply = new CompletableFuture<>();
             Sender sender = start(client, step.text(3), step.body(), sent -> {
@@ -75,6 +80,11 @@ final class ParallelSteps implements Closeable {
             senders.add(sender);
             CompletableFuture.anyOf(firstReply, sender.sent().exceptionally(_ -> 0)).join();
         }
+    }
+
+    private void resetSenders() {
+        senders = new ArrayList<>();
+        replyCounts.clear();
     }
 
     private void stop() {
@@ -113,6 +123,15 @@ final class ParallelSteps implements Closeable {
             received.require("The reply to request %s of client %s, `%s`, which should match `%s`,".formatted(
                     values.of("i"), values.of("client"), values.show(command), values.show(reply.getFirst())), expectation);
         }
+        replyCounts.merge(String.join(" ", Resp.show(received.reply())), 1, Integer::sum);
+    }
+
+    private void expectDistinctReplies() {
+        replyCounts.forEach((reply, count) -> {
+            if (count > 1) {
+                throw new StageFailure("Each request must get a different reply, but %s got %s.".formatted(count, reply));
+            }
+        });
     }
 
     /// Waits for the clients, and binds `{total}` to the number of their requests.

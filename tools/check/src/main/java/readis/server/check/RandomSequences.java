@@ -97,7 +97,7 @@ final class RandomSequences {
             transcript.add(received.reply());
             if (!received.satisfies(actual -> nearest(model, actual))) {
                 needsRestart = !received.isComplete();
-                StageFailure failure = received.mismatch("The last reply", Resp.encode(nearest(model, received.reply())));
+                StageFailure failure = received.mismatch("The last reply", nearest(model, received.reply()));
                 return Optional.of(new Difference(sequence.subList(0, i + 1), transcript, failure.getMessage()));
             }
         }

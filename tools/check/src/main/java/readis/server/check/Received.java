@@ -1,6 +1,7 @@
 package readis.server.check;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import readis.protocol.Reply;
@@ -37,7 +38,7 @@ record Received(Reply reply, String bytes, String problem) {
     /// @param subject what was being read, such as "The reply to client 1"
     void require(String subject, Expectation expectation) {
         if (!satisfies(expectation)) {
-            throw mismatch(subject, Resp.encode(expectation.nearest(reply)));
+            throw mismatch(subject, expectation.nearest(reply));
         }
     }
 
@@ -49,16 +50,19 @@ record Received(Reply reply, String bytes, String problem) {
             require(subject, expectation);
             return;
         }
-        String indent = "\n" + " ".repeat("  expected  ".length());
-        boolean isWellFormed = isComplete() && Resp.encode(reply).equals(bytes) && !(reply instanceof Reply.Error);
-        throw new StageFailure(verdict(subject) + "\n  expected  " + String.join(indent, allowed) + "\n  received  "
-                + (isWellFormed ? String.join(indent, Resp.show(reply)) : ByteDiff.show(bytes)));
+        Optional<String> lengths = ReplyNotation.hasOpenArray(allowed) ? Optional.empty()
+                : wrongLength(subject, expectation.nearest(reply));
+        throw showingBoth(lengths.orElse(verdict(subject)), allowed);
     }
 
     /// Like [#require], and names a wrong command in words, which are easier to compare than its bytes.
     void requireCommand(String subject, List<String> words) {
         String sent = Resp.items(reply).stream().map(Resp::text).collect(Collectors.joining(" "));
-        require(sent.isBlank() ? subject : subject + ", `" + Resp.escape(sent) + "`,", Expectation.command(words));
+        Expectation command = Expectation.command(words);
+        if (!satisfies(command)) {
+            String named = sent.isBlank() ? subject : subject + ", `" + Resp.escape(sent) + "`,";
+            throw mismatch(named, Resp.encode(command.nearest(reply)));
+        }
     }
 
     /// Accepts any complete value.
@@ -69,11 +73,28 @@ record Received(Reply reply, String bytes, String problem) {
         require(subject, actual -> actual);
     }
 
+    /// Compares the elements if an array has the wrong length, and otherwise the bytes.
+    StageFailure mismatch(String subject, Reply expected) {
+        return wrongLength(subject, expected).map(verdict -> showingBoth(verdict, Resp.show(expected)))
+                .orElseGet(() -> mismatch(subject, Resp.encode(expected)));
+    }
+
     /// A dropped connection gets no comparison of bytes, which would suggest a mistake in the reply.
     StageFailure mismatch(String subject, String expected) {
         return new StageFailure(verdict(subject) + "\n" + (isDropped()
                 ? "It must keep the connection open, even after an error. Look for an uncaught exception in its output."
                 : ByteDiff.draw(expected, bytes)));
+    }
+
+    private Optional<String> wrongLength(String subject, Reply expected) {
+        return LengthDiff.describe(expected, reply).map(lengths -> subject + " is wrong: " + lengths + ".");
+    }
+
+    private StageFailure showingBoth(String verdict, List<String> expected) {
+        String indent = "\n" + " ".repeat("  expected  ".length());
+        boolean isWellFormed = isComplete() && Resp.encode(reply).equals(bytes) && !(reply instanceof Reply.Error);
+        return new StageFailure(verdict + "\n  expected  " + String.join(indent, expected) + "\n  received  "
+                + (isWellFormed ? String.join(indent, Resp.show(reply)) : ByteDiff.show(bytes)));
     }
 
     private String verdict(String subject) {

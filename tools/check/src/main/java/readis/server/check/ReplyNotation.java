@@ -14,9 +14,10 @@ record ReplyNotation(Values values) {
 
     private static final Pattern TAGGED = Pattern.compile("\\(([a-z ]+)\\) ?(.*)");
     private static final Pattern WILDCARD = Pattern.compile("\\.\\.\\.|<replid>|<offset>");
-    private static final String OPEN_ERROR = "\\(error\\) (.*?) ?\\.\\.\\.$";
+    private static final String OPEN_ERROR = "\\(error\\) (.*?)( ?)\\.\\.\\.$";
     private static final Pattern CHOICE =
-            Pattern.compile("( *\\d+[)~] )*(\\((integer from|one of|any \\w+|number)\\).*|" + OPEN_ERROR + ")");
+            Pattern.compile("( *\\d+[)~] )*(\\((integer from|one of|any \\w+|array \\w+|number)\\).*|" + OPEN_ERROR + ")");
+    private static final Pattern OPEN_ARRAY = Pattern.compile("( *\\d+[)~] )*(\\.\\.\\.|\\(array \\w+\\).*)");
     private static final long CLOCK_TOLERANCE_MILLIS = 60_000;
 
     /// Whether a part of the reply is one of several values, so that no single one of them may be shown as expected.
@@ -24,10 +25,17 @@ record ReplyNotation(Values values) {
         return lines.stream().anyMatch(CHOICE.asMatchPredicate());
     }
 
+    /// Whether an array in the reply may have further elements, so that no length may be shown as expected.
+    static boolean hasOpenArray(List<String> lines) {
+        return lines.stream().anyMatch(OPEN_ARRAY.asMatchPredicate());
+    }
+
     /// Rewrites an error whose text is free, or free after its first word, so that it cannot be read as a literal reply.
     static String inWords(String line) {
-        return Pattern.compile(OPEN_ERROR).matcher(line).replaceFirst(error ->
-                error.group(1).isEmpty() ? "any error" : "any error that begins with $1");
+        return Pattern.compile(OPEN_ERROR).matcher(line).replaceFirst(error -> {
+            String space = error.group(2).isEmpty() ? "" : " and a space";
+            return error.group(1).isEmpty() ? "any error" : "any error that begins with $1" + space;
+        });
     }
 
     Expectation parse(List<String> lines) {
@@ -55,6 +63,7 @@ record ReplyNotation(Values values) {
             case "error" -> Reply.error(fit(rest, Resp.text(actual)));
             case "any reply" -> actual instanceof Reply.None ? Reply.OK : actual;
             case "any integer" -> actual instanceof Reply.Int ? actual : Reply.integer(1);
+            case "any string" -> Resp.bulk(Resp.text(actual));
             case "integer from" -> Reply.integer(inRange(values.words(rest), actual));
             case "one of" -> Resp.bulk(oneOf(values.words(rest), Resp.text(actual)));
             case "any array" -> new Reply.Array(Resp.items(actual));

@@ -90,10 +90,27 @@ class CatalogTest {
     void aCommandThatMayFailWithAnyTextMustAlsoSucceed() {
         assertThat(stages).allSatisfy(stage -> {
             Map<Boolean, List<String>> commands = stage.steps().stream().filter(step -> step.line().matches("\\d?> [A-Z].*"))
-                    .collect(Collectors.partitioningBy(step -> step.body().equals(List.of("(error) ERR ...")),
+                    .collect(Collectors.partitioningBy(CatalogTest::acceptsAnyErrText,
                             Collectors.mapping(step -> step.line().split(" ", -1)[1], Collectors.toList())));
             assertThat(commands.get(true)).as(stage.name()).isSubsetOf(commands.get(false));
         });
+    }
+
+    /// Otherwise `-ERR: refused` fails a stage that asks only for an error that begins with `ERR`.
+    @Test
+    void anErrorNeedsASpaceAfterItsCodeOnlyIfThePageSaysSo() {
+        Pattern codeAndSpace = Pattern.compile("\\(error\\) (\\w+) \\.\\.\\.");
+        for (Stage stage : stages) {
+            String taught = stages.subList(0, stages.indexOf(stage) + 1).stream()
+                    .filter(earlier -> earlier.track().equals(stage.track()))
+                    .map(Stage::specification).collect(Collectors.joining());
+            codeAndSpace.matcher(stage.section()).results().forEach(error ->
+                    assertThat(taught).as(stage.name()).contains("`-" + error.group(1) + "`, a space"));
+        }
+    }
+
+    private static boolean acceptsAnyErrText(Step step) {
+        return String.join("\n", step.body()).matches("\\(error\\) ERR ?\\.\\.\\.");
     }
 
     /// Without ACL, whose subcommands differ in length.

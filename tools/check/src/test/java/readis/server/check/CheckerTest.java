@@ -27,6 +27,41 @@ class CheckerTest {
     }
 
     @Test
+    void anErrorMayEndOrContinueDirectlyAfterItsCode() throws IOException {
+        assertThat(check("we1", sends("+OK\r\n*0\r\n-ERR\r\n"))).isEmpty();
+        assertThat(check("we1", sends("+OK\r\n*0\r\n-ERR: refused\r\n"))).isEmpty();
+        assertThat(check("we1", sends("+OK\r\n*0\r\n-refused\r\n"))).contains("any error that begins with ERR\n");
+    }
+
+    @Test
+    void anArrayOfTheWrongLengthIsCountedAndShown() throws IOException {
+        assertThat(outcome("> EXEC\n1) OK\n2) (nil)", "*3\r\n+OK\r\n$-1\r\n:7\r\n")).startsWith("""
+                The reply to client 1 is wrong: expected 2 elements, received 3.
+                  expected  1) OK
+                            2) (nil)
+                  received  1) OK
+                            2) (nil)
+                            3) (integer) 7
+                """);
+        assertThat(outcome("> EXEC\n1) OK\n2) 1) (any integer)", "*2\r\n+OK\r\n*0\r\n"))
+                .contains("expected 1 element, received 0, in the array at 2).", "2) 1) (any integer)", "2) (empty array)");
+    }
+
+    @Test
+    void anArrayThatMayHaveFurtherElementsIsNotCounted() throws IOException {
+        assertThat(check("ql6", sends("*2\r\n$5\r\nflags\r\n*2\r\n$1\r\na\r\n$1\r\nb\r\n")))
+                .contains("2) (array with) \"nopass\"").doesNotContain("element");
+    }
+
+    @Test
+    void aReplyThatTwoClientsReceiveIsNamed() throws IOException {
+        String steps = "-- clients 1 to 2 each send GET key up to 1 times --\n(any string)\n"
+                + "-- no reply to the repeated request came twice --";
+        assertThat(outcome("> SET key a\nOK\n" + steps, (_, _) -> new ThreadedServer(ThreadedServer.Locking.PER_REQUEST)))
+                .startsWith("Each request must get a different reply, but 2 got \"a\".");
+    }
+
+    @Test
     void aRangeIsShownWithBothEnds() throws IOException {
         String transcript = "```transcript\n> EXEC\n1) OK\n2) (integer from) 3400000 to 4000000\n```";
         Stage stage = new Stage("ttl", "", new Stage.Track("", ""), transcript, List.of());
@@ -114,6 +149,15 @@ class CheckerTest {
         assertThat(check("rg2", floods("$500000000\r\n", "x"))).contains("longer than 2 MB").hasSizeLessThan(1000);
         assertThat(check("rg2", floods("*2000000000\r\n", ":1\r\n"))).contains("longer than 2 MB");
         assertThat(check("rg2", floods("", "*1\r\n"))).contains("not valid RESP");
+    }
+
+    private static String outcome(String steps, String replies) throws IOException {
+        return outcome(steps, (_, _) -> OneClientServer.start(sends(replies)));
+    }
+
+    private static String outcome(String steps, Program.Launcher server) throws IOException {
+        Stage stage = new Stage("own", "", new Stage.Track("", ""), "```transcript\n" + steps + "\n```", List.of());
+        return new Checker(server, server, Seed.random().nextLong(), GENEROUS).check(stage).orElseThrow().outcome();
     }
 
     private static String expectedEcho(long seed) throws IOException {

@@ -151,7 +151,7 @@ class FailureReportTest {
         assertThat(report("> GET\n(error) READONLY...\n", ERROR).outcome())
                 .contains("expected  any error that begins with READONLY\n");
         assertThat(report("> EXEC\n1) OK\n2) (error) ERR ...\n", "*0\r\n").outcome())
-                .contains("2) any error that begins with ERR\n");
+                .contains("2) any error that begins with ERR and a space\n");
         assertThat(report("> GET\n(error) ERR no such key\n", OK).outcome()).contains("expected  -ERR no such key\\r\\n");
     }
 
