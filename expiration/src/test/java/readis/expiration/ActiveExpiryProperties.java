@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import net.jqwik.api.Arbitraries;
@@ -27,7 +26,7 @@ import readis.storage.SipHash;
 import readis.storage.Step;
 import readis.storage.strings.StringValue;
 
-/// The search for dead keys that nobody touches: whom it buries, how long it takes, and that nobody notices.
+/// The search for dead keys that nobody touches: how long it takes, and that nobody notices.
 class ActiveExpiryProperties {
 
     private static final long NANOS_A_TICK = 100_000_000;
@@ -71,12 +70,6 @@ class ActiveExpiryProperties {
     }
 
     @Property(tries = 200)
-    @Law("EXP-8")
-    void allTheDeadAreBuriedAndNobodyElse(@ForAll("graveyards") Graveyard graveyard) {
-        buriesTheDead(graveyard, ActiveExpiry::slow);
-    }
-
-    @Property(tries = 200)
     @Law("EXP-9")
     void aCycleEndsWhenItsTimeIsOver(@ForAll("graveyards") Graveyard graveyard) {
         keepsToItsTime(graveyard, site -> site.expiry(graveyard, () -> site.nanos));
@@ -89,20 +82,6 @@ class ActiveExpiryProperties {
             ActiveExpiry expiry = new ActiveExpiry(talk.keyspace(), talk.clock()::millis, () -> 0, () -> 10);
             return expiry::slow;
         });
-    }
-
-    static void buriesTheDead(Graveyard graveyard, Consumer<ActiveExpiry> cycle) {
-        Site site = new Site(graveyard);
-        ActiveExpiry expiry = site.expiry(graveyard, () -> 0);
-        buriesTheDead(graveyard, site, () -> cycle.accept(expiry));
-    }
-
-    private static void buriesTheDead(Graveyard graveyard, Site site, Runnable cycle) {
-        for (int i = 0; i <= graveyard.dead() + graveyard.alive(); i++) {
-            cycle.run();
-        }
-        assertThat(site.database.size()).isEqualTo(graveyard.alive());
-        assertThat(site.database.volatileSize()).isEqualTo(graveyard.alive());
     }
 
     /// Neither cycle takes longer than it may and one sample more.

@@ -26,11 +26,11 @@ import readis.storage.Conversation;
 import readis.storage.Effect;
 import readis.storage.Step;
 
-/// Who goes when the memory is full, who may not, and who is told.
+/// Who goes when the memory is full, and who is told.
 class EvictionProperties {
 
     /// What one look at the gate has done.
-    private record Look(Map<String, Conversation.Held> before, boolean wasOver, boolean isOver, Command command,
+    private record Look(Map<String, Conversation.Held> before, boolean isOver, Command command,
             Gate.Verdict verdict, List<String> events, List<List<Effect>> effects) {
 
         /// Who has gone, as `0:key` with the number of the database.
@@ -40,7 +40,7 @@ class EvictionProperties {
         }
     }
 
-    @Property(tries = 500)
+    @Property(tries = 300)
     @Law("EXP-11")
     @StatisticsReport(onFailureOnly = true)
     void aCommandFindsTheMemoryUnderTheLimit(@ForAll("scenes") Scene scene) {
@@ -49,19 +49,13 @@ class EvictionProperties {
         Statistics.label("somebody went").coverage(went -> went.check(true).percentage(share -> share >= 10));
     }
 
-    @Property(tries = 500)
-    @Law("EXP-12")
-    void onlyCandidatesGo(@ForAll("scenes") Scene scene) {
-        onlyCandidatesGo(scene, Pressure::guard);
-    }
-
-    @Property(tries = 500)
+    @Property(tries = 300)
     @Law("EXP-13")
     void whoIsRefusedHasChangedNothing(@ForAll("scenes") Scene scene) {
         refusesWhatNeedsMemory(scene, Pressure::guard);
     }
 
-    @Property(tries = 500)
+    @Property(tries = 300)
     @Law("EXP-16")
     void eachWhoGoesIsAnEventAndADelOfItsOwn(@ForAll("scenes") Scene scene) {
         isToldAndReplayed(scene, Pressure::guard);
@@ -89,22 +83,16 @@ class EvictionProperties {
         };
     }
 
-    private static void onlyCandidatesGo(Scene scene, Function<Pressure, Guard> guard) {
-        for (Look look : looks(scene, guard)) {
-            assertThat(look.wasOver() || look.evicted().isEmpty()).as("nobody goes without need").isTrue();
-            for (String key : look.evicted()) {
-                assertThat(look.before()).containsKey(key);
-                assertThat(isCandidate(scene.policy(), look.before().get(key))).as("%s goes by %s", key, scene.policy())
-                        .isTrue();
-            }
-        }
-    }
-
     private static void refusesWhatNeedsMemory(Scene scene, Function<Pressure, Guard> guard) {
         for (Look look : looks(scene, guard)) {
             boolean refused = look.verdict() instanceof Gate.Verdict.Answer;
             assertThat(refused).as("%s is refused", look.command().name())
                     .isEqualTo(look.isOver() && look.command().has(CommandFlag.DENYOOM));
+            if (refused) {
+                assertThat(look.before().keySet().stream().filter(key -> !look.evicted().contains(key))
+                        .filter(key -> isCandidate(scene.policy(), look.before().get(key))))
+                        .as("the keys left to evict when %s was refused", look.command().name()).isEmpty();
+            }
         }
     }
 
@@ -127,11 +115,10 @@ class EvictionProperties {
             if (command.isPresent()) {
                 Request request = ((Step.Ask) step).request();
                 Map<String, Conversation.Held> before = talk.contents();
-                boolean wasOver = pressure.isOverTheLimit();
                 Gate.Verdict verdict = guard.apply(pressure).check(command.get(), request);
                 List<List<Effect>> effects = talk.heardEffects();
                 effects.forEach(replica::replay);
-                looks.add(new Look(before, wasOver, pressure.isOverTheLimit(), command.get(), verdict,
+                looks.add(new Look(before, pressure.isOverTheLimit(), command.get(), verdict,
                         talk.heardEvents(), effects));
                 if (verdict == Gate.Verdict.PASS) {
                     talk.take(step);

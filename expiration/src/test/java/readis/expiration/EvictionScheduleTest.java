@@ -114,19 +114,6 @@ class EvictionScheduleTest {
     }
 
     @Test
-    @Law("EXP-12")
-    void aKeyThatLostItsTtlInThePoolIsNotEvicted() {
-        start("volatile-ttl", ClockDeadlines::new);
-        set("maxmemory", eviction.usedMemory() - 1);
-        eviction.check(true);
-        IntStream.range(0, KEYS - 1).forEach(i -> database.given("PERSIST " + i));
-        set("maxmemory", 1);
-
-        assertThat(eviction.check(true)).isEqualTo(new Gate.Verdict.Answer(Errors.OUT_OF_MEMORY));
-        assertThat(evicted()).isLessThanOrEqualTo(2);
-    }
-
-    @Test
     void loweringTheLimitEvictsWithoutACommandAndRemovingItStops() {
         start("allkeys-lru", ClockDeadlines::new);
         assertThat(eviction.hasLimit()).isFalse();

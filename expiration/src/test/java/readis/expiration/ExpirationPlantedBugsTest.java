@@ -62,7 +62,7 @@ class ExpirationPlantedBugsTest {
     @Rejects("EXP-8")
     void onlyTheFirstDatabaseIsSampled() {
         PlantedBug.in(ActiveExpiry.class).replace("(nextDatabase + 1) % databases.size()", "0")
-                .assertCaughtBy(ActiveExpiryScheduleTest.class, "everyDatabaseGetsItsTurn");
+                .assertCaughtBy(ActiveExpiryScenarioProperties.class, "exactlyTheExpiredKeysAreDeleted");
     }
 
     @Test
@@ -90,7 +90,7 @@ class ExpirationPlantedBugsTest {
     @Rejects("EXP-12")
     void volatileRandomEvictsAnyKey() {
         PlantedBug.in(Selection.class).replace("anyKey(policy.isForMortals(), random)", "anyKey(false, random)")
-                .assertCaughtBy(EvictionProperties.class, "onlyCandidatesGo");
+                .assertCaughtBy(EvictionCandidateProperties.class, "onlyCandidatesAreEvictedAndOnlyAboveTheLimit");
     }
 
     @Test

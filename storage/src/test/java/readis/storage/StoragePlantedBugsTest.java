@@ -14,7 +14,7 @@ class StoragePlantedBugsTest {
     void lazyExpiryPropagatesNoDel() {
         PlantedBug.in(Database.class)
                 .replace("\"DEL\"), key))); keyspace.countDeath();", "\"GET\"), key))); keyspace.countDeath();")
-                .assertCaughtBy(BurialProperties.class, "theDeadLeaveBeforeTheCommandActs");
+                .assertCaughtBy(AllCommandsProperties.class, "anExpiredKeyIsMissingAndItsDelComesFirst");
     }
 
     @Test

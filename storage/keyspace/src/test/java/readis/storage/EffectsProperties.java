@@ -109,6 +109,7 @@ class EffectsProperties {
 
     /// An empty group stands for a new reader, which knows no database yet.
     @Property(tries = 200, edgeCases = EdgeCasesMode.NONE)
+    @Law("STO-7")
     void aReaderGetsItsEffectsAtomicallyAndInTheirDatabases(@ForAll("groups") List<List<Effect>> groups,
             @ForAll boolean isLog) {
         Audience reader = isLog ? Audience.LOG : Audience.REPLICAS;

@@ -33,6 +33,11 @@ class DictScanProperties {
     /// @param residents how many keys are there from the first call to the last
     /// @param visitors how many more there shall be before each call, the first included
     private record Walk(int residents, List<Integer> visitors) {
+        @Override
+        public String toString() {
+            return "%s keys stay; before each call of scan, the number of other keys becomes the next of %s"
+                    .formatted(residents, visitors);
+        }
     }
 
     @Property(tries = 500)
@@ -61,7 +66,9 @@ class DictScanProperties {
             resized |= dict.buckets() != buckets;
             assertThat(++calls).as("calls").isLessThan(10_000);
         } while (cursor != 0);
-        assertThat(seen).containsAll(residents).doesNotHaveDuplicates();
+        assertThat(residents.stream().filter(key -> !seen.contains(key))).as("the keys that the scan missed").isEmpty();
+        Set<Bytes> distinct = new HashSet<>();
+        assertThat(seen.stream().filter(key -> !distinct.add(key))).as("the keys that the scan returned twice").isEmpty();
         return resized;
     }
 
