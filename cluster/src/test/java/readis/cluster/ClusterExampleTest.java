@@ -11,9 +11,10 @@ import static readis.cluster.MessageType.UPDATE;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The masters `a`, `b` and `c` have the config epochs 1, 2 and 3, and `d` and `e` are replicas of `a`. To keep the run
-/// short, each master owns one slot: `a` has 2326, the slot of the key `ann`, and `b` has 8955, that of `bob`. The node
-/// timeout is 2000 ms, and `cluster-require-full-coverage` is off. A message arrives only when the test delivers it.
+/// `a`, `b` and `c` are masters, and `d` and `e` are replicas of `a`. To keep the run short, each master owns one slot:
+/// `a` has 2326, the slot of the key `ann`, and `b` has 8955, that of `bob`. Their *config epochs*, the versions of these
+/// claims, are 1, 2 and 3. The node timeout is 2000 ms, and `cluster-require-full-coverage` is off.
+/// A message arrives only when the test delivers it.
 /// Then `a` stalls, and a replica replaces it.
 class ClusterExampleTest {
 

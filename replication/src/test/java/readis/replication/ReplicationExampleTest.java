@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 import readis.simulation.SimulatedNetwork;
 
 /// A master and its replica run on a simulated network, and have finished their first full sync. Their data set is a list
-/// of words: the write `APPEND tea` in database 0 adds `0 tea`. So far, the stream holds one PING of 14 bytes.
-/// Then the link breaks, and the replica resumes.
+/// of words: the write `APPEND tea`, which is not Redis's APPEND, adds `0 tea` in database 0. So far, the stream holds
+/// one PING of 14 bytes. Then the link breaks, and the replica resumes.
 class ReplicationExampleTest {
 
     private final SimulatedNetwork network = new SimulatedNetwork(new Random(1));

@@ -124,6 +124,51 @@ class SourceInChromiumTest {
     }
 
     @Test
+    void steppingKeepsTheSentenceInViewAndCollapsesTheMethodsThatDoNotRun() {
+        openExample();
+        assertThat(page.locator("[data-method=scan] pre")).isVisible();
+        press("ArrowRight", 8);
+        assertThat(page.locator("#sentence")).hasText("Each price gets its tax.");
+        assertThat(page.locator("#sentence")).isInViewport();
+        assertThat(page.locator("[data-method=scan] pre")).isHidden();
+        page.locator("#whole-moment").click();
+        assertThat(page.locator("[data-method=scan] pre")).isVisible();
+    }
+
+    @Test
+    void thePlayerOpensFoldsAndShowsAnOutcomeOnlyAfterItsCall() {
+        openExample();
+        page.locator("#player button:text('4 steps are in folded methods')").click();
+        assertThat(page.locator("#open-folds")).isHidden();
+        press("ArrowRight", 9);
+        assertThat(page.locator(".running")).containsText("return price / 10");
+        assertThat(page.locator(".shown span:has-text('gross 11')")).isHidden();
+        press("ArrowRight", 1);
+        assertThat(page.locator(".shown span:has-text('gross 11')")).isVisible();
+    }
+
+    @Test
+    void aMethodShowsOneCallAtATime() {
+        openExample();
+        page.locator("[aria-label='Next call of add']:visible").click();
+        assertThat(page.locator("[data-method=add] .calls span:visible")).hasText("call 2 of 2 on left");
+        assertThat(page.locator(".ran:has-text('total +=') samp:visible")).containsText("total 12 → 34");
+    }
+
+    @Test
+    void aReloadAfterAnEditShowsTheFailedAssertion(@TempDir Path folder) throws IOException {
+        SmallBook edited = SmallExample.in(folder);
+        edited.write();
+        open(edited.site().resolve(SmallExample.PAGE).toString());
+        press("ArrowRight", 3);
+        page.evaluate("scrollTo(0, document.body.scrollHeight)");
+        edited.edit(SmallExample.TILL, ": tax(20)", ": tax(30)");
+        edited.write();
+        page.reload();
+        assertThat(page.locator(".failed")).isInViewport();
+    }
+
+    @Test
     void theSwitchAndTheMomentSurviveBack() {
         openExample();
         page.locator("#unfold").check();

@@ -7,8 +7,9 @@
   const player = document.getElementById("player");
   const moments = all("option", player ?? document.head).map(option => option.value);
 
-  // Step 0 is the whole moment. The state is saved because Back loads a page from the disk again.
-  const state = { open: [], moment: moments[0], step: 0 };
+  // Step 0 is the whole moment, and `calls` has the reader's choice for each moment and method.
+  // The state is saved because Back loads a page from the disk again.
+  const state = { open: [], moment: moments[0], step: 0, calls: {} };
   const withStorage = action => { try { action(sessionStorage); } catch { /* the browser forbids storage */ } };
   const save = () => withStorage(storage => storage.setItem(location.pathname, JSON.stringify(state)));
   withStorage(storage => Object.assign(state, JSON.parse(storage.getItem(location.pathname))));
@@ -16,6 +17,7 @@
   function noteFolds() {
     state.open = folds.filter(fold => fold.open).map(fold => fold.id);
     unfold.checked = state.open.length === folds.length;
+    if (player) offerFolds();
     save();
   }
 
@@ -27,7 +29,8 @@
   }
 
   const numberOf = step => Number(step.dataset.step);
-  const stepsOf = moment => all(`.values[data-moment="${moment}"] samp`).sort((a, b) => numberOf(a) - numberOf(b));
+  const stepsOf = (moment, root) =>
+    all(`.values[data-moment="${moment}"] samp`, root).sort((a, b) => numberOf(a) - numberOf(b));
   const isUnfolded = step => !step.closest("details:not([open])");
 
   // A statement's values are in its last line.
@@ -37,14 +40,55 @@
     return lines;
   }
 
-  // Of each method its latest call, and of each statement its latest execution.
-  function latest(steps) {
-    let kept = [];
-    for (const step of steps) {
-      const replaced = step.classList.contains("entry") ? step.closest("pre") : step.parentNode;
-      kept = [...kept.filter(earlier => !replaced.contains(earlier)), step];
-    }
-    return kept;
+  const methods = all("[data-method]");
+  const methodOf = step => step.closest("[data-method]");
+  const callOf = step => Number(step.dataset.call);
+  const captionOf = method => method?.querySelector(`.calls[data-moment="${state.moment}"]`);
+  const stepsIn = method => stepsOf(state.moment, method);
+  const foldedSteps = () => stepsOf(state.moment).filter(step => !isUnfolded(step));
+  const isSoFar = step => state.step ? numberOf(step) <= state.step : step.classList.contains("summary");
+  const isUnfinished = step => step.dataset.inner > 0 && state.step <= numberOf(step) + Number(step.dataset.inner);
+
+  // While stepping, it is the call that ran last, if there is one yet.
+  function shownCall(method) {
+    if (state.step) return stepsIn(method).filter(isSoFar).map(callOf).at(-1);
+    return state.calls[state.moment + method.id] ?? Number(captionOf(method).dataset.opening);
+  }
+
+  // Returns the steps to show.
+  function showCall(method) {
+    const call = shownCall(method);
+    all("span", captionOf(method)).forEach((text, index) => text.hidden = index !== call);
+    return stepsIn(method).filter(step => callOf(step) === call && isSoFar(step));
+  }
+
+  // The first call follows the last.
+  function moveCall(method, direction) {
+    const count = all("span", captionOf(method)).length;
+    const call = ((shownCall(method) ?? -direction) + direction + count) % count;
+    const top = method.getBoundingClientRect().top;
+    state.calls[state.moment + method.id] = call;
+    show(state.moment, state.step && numberOf(stepsIn(method).find(step => callOf(step) === call)));
+    scrollBy(0, method.getBoundingClientRect().top - top);
+  }
+
+  function callButton(method, direction, textContent, word) {
+    const ariaLabel = `${word} call of ${method.dataset.method}`;
+    const onclick = () => moveCall(method, direction);
+    return Object.assign(document.createElement("button"), { textContent, ariaLabel, onclick });
+  }
+
+  function offerFolds() {
+    const count = foldedSteps().length;
+    Object.assign(document.getElementById("open-folds"),
+      { hidden: count === 0, textContent: `${count} steps are in folded methods: open them` });
+  }
+
+  function openFolds() {
+    const folded = foldedSteps().map(methodOf);
+    folded.forEach(fold => fold.open = true);
+    player.querySelector("[data-move='1']").focus({ preventScroll: true });
+    (all(".running").at(-1) ?? folded[0]).scrollIntoView({ block: state.step ? "center" : "start" });
   }
 
   function setClass(name, elements) {
@@ -54,7 +98,7 @@
 
   function announce(current, count) {
     const status = player.querySelector("[role=status]");
-    const node = current?.querySelector("em")?.textContent ?? "";
+    const node = captionOf(current && methodOf(current))?.querySelector("span:not([hidden]) em")?.textContent ?? "";
     status.textContent = current ? `#${state.step} of ${count} ${node}` : `${count} steps`;
     const textContent = current ? linesOf(current).reverse().map(line => line.innerText).join(" ") : "";
     status.append(Object.assign(document.createElement("span"), { className: "unseen", textContent }));
@@ -64,23 +108,33 @@
     Object.assign(state, { moment, step });
     const steps = stepsOf(moment);
     const current = steps[step - 1];
-    const shown = current ? latest(steps.slice(0, step)) : steps;
+    const story = document.querySelector(`.moment[data-moment="${moment}"]`);
+    const shown = [...stepsIn(story).filter(isSoFar), ...methods.filter(captionOf).flatMap(showCall)];
     all("[data-moment]").forEach(part => part.hidden = part.dataset.moment !== moment);
     all("[data-choose]").forEach(button => button.ariaPressed = button.dataset.choose === moment);
     player.querySelector("select").value = moment;
-    document.body.classList.toggle("stepping", Boolean(current));
-    setClass("latest", current ? shown : []);
+    document.getElementById("sentence").innerHTML = story.querySelector(".sentence").innerHTML;
+    document.body.classList.toggle("in-steps", Boolean(current));
+    setClass("idle", current ? [...methods, ...all("section.step")].filter(part => !captionOf(part)) : []);
+    setClass("shown", shown);
+    setClass("unfinished", current ? shown.filter(isUnfinished) : []);
+    setClass("now", current ? [current] : []);
     setClass("ran", shown.flatMap(linesOf));
     setClass("running", current ? linesOf(current) : []);
     announce(current, steps.length);
+    offerFolds();
     save();
   }
 
   function showAndScroll(moment, step) {
     show(moment, step);
     const target = all(".running").at(-1) ?? document.querySelector(".moment:not([hidden])");
-    const { top, bottom } = target.getBoundingClientRect();
-    if (top < innerHeight * 0.15 || bottom > innerHeight * 0.75) target.scrollIntoView({ block: step ? "center" : "start" });
+    const free = innerHeight - player.offsetHeight;
+    const { top } = target.getBoundingClientRect();
+    const { bottom } = (document.querySelector(".now") ?? target).getBoundingClientRect();
+    if (top > innerHeight * 0.15 && bottom < free * 0.9) return;
+    if (step) scrollBy(0, Math.max(top - free * 0.4, bottom - free * 0.9));
+    else target.scrollIntoView();
   }
 
   // Passes over the steps in folded methods, and continues into the neighbouring moment.
@@ -99,10 +153,14 @@
     all("[data-move]").forEach(button => button.addEventListener("click", () => move(Number(button.dataset.move))));
     player.querySelector("select").addEventListener("change", event => showAndScroll(event.target.value, 0));
     document.getElementById("whole-moment").addEventListener("click", () => show(state.moment, 0));
+    document.getElementById("open-folds").addEventListener("click", openFolds);
+    all(".calls:has(span + span)").forEach(caption => caption.prepend(
+      callButton(caption.parentNode, -1, "‹", "Previous"), callButton(caption.parentNode, 1, "›", "Next")));
     addEventListener("keydown", event => {
       const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
       const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
-      if (!direction || hasModifier || event.target.matches("#search, select, [tabindex='0']")) return;
+      const isTaken = event.defaultPrevented || event.target.matches("#search, select, [tabindex='0']:not(#sentence)");
+      if (!direction || hasModifier || isTaken) return;
       event.preventDefault();
       move(direction);
     });
@@ -110,7 +168,7 @@
     const isNewRun = state.run !== player.dataset.run;
     const newFailure = isNewRun && document.getElementById("failure");
     const opening = document.querySelector(".moment:not([hidden])").dataset.moment;
-    state.run = player.dataset.run;
+    if (isNewRun) Object.assign(state, { run: player.dataset.run, calls: {} });
     show(newFailure || !moments.includes(state.moment) ? opening : state.moment, isNewRun ? 0 : state.step);
     // The browser restores the scroll position of a reloaded page until it has loaded.
     if (newFailure) addEventListener("load", () => requestAnimationFrame(() => newFailure.scrollIntoView()));

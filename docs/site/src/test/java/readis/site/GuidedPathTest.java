@@ -43,7 +43,7 @@ class GuidedPathTest {
     @Test
     void usage() {
         assertThat(page.select(".broken")).isEmpty();
-        assertThat(beside(page, 0, "total +=")).containsExactly("total 1 → 12; gross 11", "total 12 → 34; gross 22");
+        assertThat(beside(page, 0, "total +=")).containsExactly("total 1 → 12", "total 12 → 34");
     }
 
     @Test
@@ -63,18 +63,20 @@ class GuidedPathTest {
     void withoutScriptsTheFirstMomentShowsOnlyTheLinesThatRan() {
         assertThat(page.select("[data-moment]:not([hidden])").eachAttr("data-moment")).containsOnly("0");
         assertThat(page.select("#step-1-add .ran").eachAttr("data-line")).containsExactly("16", "17", "18", "19", "20");
-        assertThat(page.select("#step-1-add [data-moment=0] samp")).isNotEmpty().allMatch(step -> step.hasClass("summary"));
+        assertThat(page.select("#step-1-add .calls:not([hidden]) > :not([hidden])").text()).isEqualTo("call 1 of 2 on left");
+        assertThat(page.select("#step-1-add .shown span").eachText())
+                .containsExactly("price 10", "price 10", "tax(price) 1", "gross 11", "total 1 → 12");
     }
 
     @Test
     void aStatementOfSeveralLinesIsOneStepWithTheResultsOfItsCalls() {
         assertThat(beside(page, 0, "+ tax(price)"))
-                .containsExactly("price 10; tax(price) 1; gross 11", "price 20; tax(price) 2; gross 22");
+                .containsExactly("tax(price) 1; gross 11", "tax(price) 2; gross 22");
     }
 
     @Test
     void theLastStatementOfALoopDoesNotChangeItsVariable() {
-        assertThat(beside(page, 0, "add(price)")).containsExactly("price 10", "price 20");
+        assertThat(beside(page, 0, "add(price)")).containsExactly("", "price 20");
     }
 
     @Test
@@ -97,7 +99,7 @@ class GuidedPathTest {
     void aLambdasResultIsNotShownAsItsMethods(@TempDir Path folder) throws IOException {
         Document path = afterEdit(folder, "return price / 10;",
                 "return java.util.List.of(price).stream().mapToInt(net -> net / 2).sum() / 5;");
-        assertThat(beside(path, 2, "return java")).containsExactly("price 20; returns 2", "net 20; the lambda returns 10");
+        assertThat(beside(path, 2, "return java")).containsExactly("returns 2", "net 20; the lambda returns 10");
     }
 
     @Test
@@ -109,7 +111,7 @@ class GuidedPathTest {
                     Till till = this;
                     till.unused = price;
                     till = till.next;""");
-        assertThat(beside(path, 2, "till.unused")).containsExactly("price 20; till.unused 0 → 20");
+        assertThat(beside(path, 2, "till.unused")).containsExactly("till.unused 0 → 20");
         assertThat(beside(path, 2, "till =")).containsExactly("till right → null");
     }
 
@@ -120,7 +122,7 @@ class GuidedPathTest {
 
     @Test
     void anExceptionEndsEachMethodThatItLeaves() {
-        assertThat(beside(page, 1, "add(price)")).containsExactly("price -1; throws IllegalArgumentException");
+        assertThat(beside(page, 1, "add(price)")).containsExactly("throws IllegalArgumentException");
     }
 
     @Test
@@ -143,15 +145,47 @@ class GuidedPathTest {
                     }
                 }""");
         assertThat(beside(path, 2, "return tax(0)")).containsExactly("throws IllegalStateException");
-        assertThat(beside(path, 2, "unused =")).containsExactly("price 20; unused 0 → 20");
-        assertThat(beside(path, 2, "return price")).containsExactly("price 20; returns 2");
+        assertThat(beside(path, 2, "unused =")).containsExactly("unused 0 → 20");
+        assertThat(beside(path, 2, "return price")).containsExactly("returns 2");
+    }
+
+    @Test
+    void aValueThatCouldMisleadIsLeftOut(@TempDir Path folder) throws IOException {
+        Document path = afterEdit(folder, "int tax(int price) {\n        return price / 10;", """
+                Object note = "old";
+                java.util.List<Integer> taxed = new java.util.ArrayList<>();
+                java.util.List<Integer> taxed() { return taxed; }
+                int tax(int price) {
+                    boolean skipped = price < 0 && total > 5;
+                    boolean evaluated = price > 0 && total > 5;
+                    Object chosen = price < 0 ? note : "other";
+                    note = java.util.Objects.requireNonNullElse(new Object(), note);
+                    taxed().add(price);
+                    try {
+                        return unused >= 0 ? price / 10 : 0;
+                    } finally {
+                        unused++;
+                    }""");
+        assertThat(beside(path, 2, "boolean skipped")).containsExactly("price 20; skipped false");
+        assertThat(beside(path, 2, "boolean evaluated")).containsExactly("price 20; total 0; evaluated false");
+        assertThat(beside(path, 2, "Object chosen")).containsExactly("price 20; chosen \"other\"");
+        assertThat(beside(path, 2, "note =")).containsExactly("");
+        assertThat(beside(path, 2, "taxed().add")).containsExactly("taxed() [] → [20]");
+        assertThat(beside(path, 2, "return unused")).containsExactly("unused 0", "returns 2");
+    }
+
+    @Test
+    @Tag("slow")
+    void aFarOrNegatedTimeCountsFromTheStart(@TempDir Path folder) throws IOException {
+        Document path = afterEdit(folder, "int fee", "long later = now + 3_600_000, wait = 4 - now;\nint fee");
+        assertThat(beside(path, 2, "long later")).containsExactly("later start+3600005 ms; wait -start-1 ms");
     }
 
     @Test
     void valuesAreReadableAndLookingChangesNone() {
         assertThat(beside(page, 2, "Receipt scan")).containsExactly("code \"<b>\\r\"; now start+5 ms");
         assertThat(beside(page, 2, "return new")).singleElement().asString().endsWith("returns Receipt(\"60+2\")");
-        assertThat(page.select("#step-1-tax .entry em").eachText()).containsExactly("on left", "on left", "on right");
+        assertThat(page.select("#step-1-tax .calls em").eachText()).containsExactly("on left", "on left", "on right");
     }
 
     @Test
@@ -159,7 +193,7 @@ class GuidedPathTest {
         Document broken = afterEdit(folder, "price / 10", "price / 5");
         assertThat(broken.select(".broken").text()).contains("The example fails", "<34>", "<37>");
         assertThat(broken.select(".moment h3").eachText()).containsExactly("1. A sale");
-        assertThat(beside(broken, 0, "return price")).containsExactly("price 10; returns 2", "price 20; returns 4");
+        assertThat(beside(broken, 0, "return price")).containsExactly("returns 2", "returns 4");
     }
 
     @Test

@@ -50,12 +50,12 @@ final class Inspector {
         }
     }
 
-    /// The texts of these variables in the innermost frame, without those that are out of scope or have no text.
+    /// The texts of these variables in the innermost frame, without those that are out of scope. A text may be empty.
     Map<String, String> variables(List<String> names) {
         Map<String, Value> values = new HashMap<>();
         names.forEach(name -> find(frames().getFirst(), name).ifPresent(found -> values.put(name, found.value())));
         Map<String, String> texts = new HashMap<>();
-        values.forEach((name, value) -> text(value).ifPresent(text -> texts.put(name, text)));
+        values.forEach((name, value) -> texts.put(name, text(value).orElse("")));
         return texts;
     }
 
@@ -99,7 +99,8 @@ final class Inspector {
             case VoidValue _ -> Optional.empty();
             case ByteValue one -> Optional.of(ValueText.character(Byte.toUnsignedInt(one.value())));
             case CharValue one -> Optional.of(ValueText.character(one.value()));
-            case LongValue number when number.value() > ValueText.LARGEST_PLAIN_NUMBER -> ask("describeNumber", number);
+            case LongValue number when Math.abs(number.value()) > ValueText.LARGEST_PLAIN_NUMBER ->
+                    ask("describeNumber", number);
             case PrimitiveValue primitive -> Optional.of(primitive.toString());
             default -> ask("describe", value);
         };

@@ -34,6 +34,7 @@ record ReadisValues(ValueText text) {
             Map.entry("readis.storage.Dict$Entry", "key"),
             Map.entry("readis.storage.Effect", "request"),
             Map.entry("readis.storage.strings.StringValue$Number", "number"),
+            Map.entry("readis.storage.strings.StringValue$Text", "array"),
             Map.entry("readis.transactions.Transaction$Queued", "request"));
 
     String of(Object value, int level) {
@@ -50,6 +51,7 @@ record ReadisValues(ValueText text) {
             case "readis.protocol.Payload" -> ofPayload(value);
             case "readis.protocol.RequestLimits" -> "";
             case "readis.protocol.command.Session" -> "client " + read(value, "id");
+            case "readis.storage.strings.RawString" -> quoted(slice(value, "array", 0, "length"));
             case "readis.storage.strings.StringValue$Embedded" -> text.of(ByteBuffer.allocate(Long.BYTES)
                     .order(ByteOrder.LITTLE_ENDIAN).putLong(0, (long) read(value, "packed"))
                     .limit((int) read(value, "length")));

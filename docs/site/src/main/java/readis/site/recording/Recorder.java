@@ -83,7 +83,7 @@ public final class Recorder implements AutoCloseable {
             VirtualMachine debugged = connector.accept(options);
             VMStartEvent started = (VMStartEvent) debugged.eventQueue().remove().iterator().next();
             Map<String, Statements> sources = sources(example);
-            Recording traced = new Tracer(example, sources, started.thread()).run();
+            Recording traced = new Tracer(example, new Bytecode(classes, sources), started.thread()).run();
             jvm.waitFor();
             return withOutcome(traced, example, sources.get(example.className()));
         } finally {

@@ -8,6 +8,7 @@ import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
@@ -17,6 +18,7 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
+import com.sun.source.util.TreePath;
 import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
 import java.io.IOException;
@@ -42,7 +44,7 @@ final class Statements {
 
     /// @param text a variable with any fields after it, such as `replica.sent`, or a call; empty if it is not to be shown
     /// @param method the name of the called method; empty for a variable
-    record Expression(String text, String method, boolean isInLambda) {
+    record Expression(String text, String method, boolean isInLambda, Use use) {
 
         boolean isCall() {
             return !method.isEmpty();
@@ -99,6 +101,7 @@ final class Statements {
         /// The first line of the statement that is being scanned.
         private int current;
         private boolean isInHeader;
+        private TreePath path = new TreePath(unit);
 
         @Override
         public Void scan(Tree tree, Boolean isInLambda) {
@@ -116,7 +119,9 @@ final class Statements {
                 extendTo(line);
             }
             isInHeader = !(tree instanceof BlockTree || tree instanceof ClassTree);
+            path = new TreePath(path, tree);
             super.scan(tree, isInLambda || tree instanceof LambdaExpressionTree);
+            path = path.getParentPath();
             current = outer;
             isInHeader = wasInHeader;
             return null;
@@ -146,13 +151,15 @@ final class Statements {
         }
 
         private void add(String text, String method, boolean isInLambda) {
-            byFirstLine.get(current).expressions().add(new Expression(text, method, isInLambda));
+            byFirstLine.get(current).expressions().add(new Expression(text, method, isInLambda, Use.at(path)));
         }
 
         @Override
         public Void visitVariable(VariableTree variable, Boolean isInLambda) {
             scanOperands(variable.getInitializer(), isInLambda);
-            add(variable.getName().toString(), "", isInLambda);
+            if (!(variable.getInitializer() instanceof LiteralTree)) {
+                add(variable.getName().toString(), "", isInLambda);
+            }
             return null;
         }
 
@@ -176,7 +183,7 @@ final class Statements {
             scan(whole, isInLambda);
             List<Expression> found = byFirstLine.get(current).expressions();
             if (whole instanceof MethodInvocationTree && !found.isEmpty()) {
-                found.add(new Expression("", found.removeLast().method(), isInLambda));
+                add("", found.removeLast().method(), isInLambda);
             }
         }
 

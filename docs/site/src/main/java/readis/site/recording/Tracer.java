@@ -1,7 +1,9 @@
 package readis.site.recording;
 
-import com.sun.jdi.AbsentInformationException;
+import static readis.site.recording.Bytecode.isIn;
+
 import com.sun.jdi.Location;
+import com.sun.jdi.Method;
 import com.sun.jdi.ReferenceType;
 import com.sun.jdi.StackFrame;
 import com.sun.jdi.ThreadReference;
@@ -17,17 +19,22 @@ import com.sun.jdi.request.EventRequest;
 import com.sun.jdi.request.EventRequestManager;
 import com.sun.jdi.request.ExceptionRequest;
 import com.sun.jdi.request.MethodExitRequest;
-import java.lang.classfile.Opcode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import readis.site.recording.Invocation.Call;
 import readis.site.recording.Recording.Step;
 import readis.site.recording.Statements.Statement;
 
-/// Follows an example's thread with a breakpoint on each line of the moments and of the path's methods.
+/// Follows an example's thread with a breakpoint on each line of the moments and of the path's methods, and
+/// where these read variables.
 ///
 /// Events are slow, so they are on only while needed: the path's breakpoints during a moment, and the returns of methods
 /// while a method of the path runs.
@@ -36,16 +43,20 @@ final class Tracer {
     /// These end the recording of an endless loop, on the path or below it.
     private static final int MOST_STEPS = 1500;
     private static final int MOST_EVENTS_PER_STEP = 20_000;
+    private static final Pattern RETURNS_A_CONSTANT =
+            Pattern.compile("return (true|false|null|-?\\d+|Optional\\.empty\\(\\)|(\\w+\\.)+[A-Z_]+);");
     private static final List<String> LIBRARIES = List.of("java.*", "jdk.*", "sun.*", "org.*");
     /// Suspending the whole JVM is slower: each time, it pins all objects and classes known to the debugger.
     /// Other threads keep running, so they must not change the values that are shown.
     private static final int SUSPEND_POLICY = EventRequest.SUSPEND_EVENT_THREAD;
 
     private final Example example;
-    private final Map<String, Statements> sources;
+    private final Bytecode bytecode;
     private final ThreadReference thread;
     private final EventRequestManager requests;
     private final List<EventRequest> pathBreakpoints = new ArrayList<>();
+    private final Set<Location> lineStarts = new HashSet<>();
+    private final Map<Location, Set<String>> reads = new HashMap<>();
     private final List<EventRequest> exits;
     private final Inspector inspector;
     private final Deque<Invocation> stack = new ArrayDeque<>();
@@ -56,11 +67,10 @@ final class Tracer {
     private int moment;
     private int eventsInStep;
 
-    /// @param sources of the test and the path, by the name of their class
     /// @param thread the main thread of a JVM that is suspended at its start
-    Tracer(Example example, Map<String, Statements> sources, ThreadReference thread) {
+    Tracer(Example example, Bytecode bytecode, ThreadReference thread) {
         this.example = example;
-        this.sources = sources;
+        this.bytecode = bytecode;
         this.thread = thread;
         requests = thread.virtualMachine().eventRequestManager();
         MethodExitRequest returns = requests.createMethodExitRequest();
@@ -71,7 +81,7 @@ final class Tracer {
         exits = List.of(returns, exceptions);
         exits.forEach(request -> request.setSuspendPolicy(SUSPEND_POLICY));
         inspector = new Inspector(thread, exits);
-        for (String name : sources.keySet()) {
+        for (String name : bytecode.sources().keySet()) {
             awaitClasses(name);
             awaitClasses(name + "$*");
         }
@@ -110,38 +120,27 @@ final class Tracer {
     }
 
     private void setBreakpoints(ReferenceType type) {
-        for (Location location : linesOf(type)) {
+        Set<Location> stops = new HashSet<>();
+        for (Location location : Bytecode.linesOf(type)) {
             if (example.moments().stream().anyMatch(lines -> isIn(lines, location)) && !location.method().isSynthetic()) {
                 breakpoint(location).enable();
             } else if (example.methods().stream().anyMatch(lines -> isIn(lines, location))) {
-                addPathBreakpoint(location);
-                restOfLine(location).ifPresent(this::addPathBreakpoint);
+                stops.add(location);
+                bytecode.restOfLine(location).ifPresent(stops::add);
             }
         }
+        lineStarts.addAll(stops);
+        for (Method method : stops.stream().map(Location::method).distinct().toList()) {
+            Map<Location, Set<String>> ofMethod = bytecode.reads(method);
+            reads.putAll(ofMethod);
+            stops.addAll(ofMethod.keySet());
+        }
+        stops.forEach(this::addPathBreakpoint);
     }
 
     private void addPathBreakpoint(Location location) {
         pathBreakpoints.add(breakpoint(location));
         pathBreakpoints.getLast().setEnabled(isInMoment);
-    }
-
-    /// Where a line's own statement begins, if the line begins with the [end of a block][#endsBlock].
-    private Optional<Location> restOfLine(Location start) {
-        if (!endsBlock(start) || text(start).equals("}")) {
-            return Optional.empty();
-        }
-        Opcode first = beginsWith(start, Opcode.GOTO) ? Opcode.GOTO : Opcode.IINC;
-        return Optional.ofNullable(start.method().locationOfCodeIndex(start.codeIndex() + first.sizeIfFixed()))
-                .filter(rest -> rest.lineNumber() == start.lineNumber() && !linesOf(start.declaringType()).contains(rest));
-    }
-
-    /// javac's own classes, such as the table of a `switch`, have lines but are not in the source.
-    private static List<Location> linesOf(ReferenceType type) {
-        try {
-            return type.allLineLocations().stream().filter(line -> !line.method().isStaticInitializer()).toList();
-        } catch (AbsentInformationException generated) {
-            return List.of();
-        }
     }
 
     private BreakpointRequest breakpoint(Location location) {
@@ -151,41 +150,13 @@ final class Tracer {
         return request;
     }
 
-    private static String outerClass(Location location) {
-        return location.declaringType().name().replaceFirst("\\$.*", "");
-    }
-
-    private static boolean isIn(Lines lines, Location location) {
-        return lines.contains(location.lineNumber()) && lines.className().equals(outerClass(location));
-    }
-
-    private Statements source(Location location) {
-        return sources.get(outerClass(location));
-    }
-
-    /// The jump at the end of a block has the line of its brace. In `} else if (...) {`, that condition does not run.
-    /// The increment of a `for` counts as the end of its block too, so that its header shows the value that it compares.
-    private boolean endsBlock(Location location) {
-        String line = text(location);
-        return line.equals("}") || line.startsWith("}") && beginsWith(location, Opcode.GOTO)
-                || line.startsWith("for (") && beginsWith(location, Opcode.IINC);
-    }
-
-    private String text(Location location) {
-        return source(location).strippedLine(location.lineNumber());
-    }
-
-    private static boolean beginsWith(Location location, Opcode opcode) {
-        return Byte.toUnsignedInt(location.method().bytecodes()[(int) location.codeIndex()]) == opcode.bytecode();
-    }
-
     /// A moment ends at its closing brace. Its own statements are steps without values.
     private void onTest(Location location) {
         Lines method = example.moments().stream().filter(lines -> isIn(lines, location)).findFirst().orElseThrow();
         moment = example.moments().indexOf(method);
         isInMoment = location.lineNumber() < method.last();
         pathBreakpoints.forEach(request -> request.setEnabled(isInMoment));
-        Optional<Lines> statement = source(location).at(location.lineNumber()).map(Statement::lines);
+        Optional<Lines> statement = bytecode.source(location).at(location.lineNumber()).map(Statement::lines);
         if (!statement.equals(statementOfTest)) {
             statement.ifPresent(lines -> steps.add(new Step(moment, lines, false, "", List.of())));
         }
@@ -193,6 +164,15 @@ final class Tracer {
     }
 
     private void onPath(Location location) {
+        if (lineStarts.contains(location)) {
+            onLine(location);
+        }
+        if (!stack.isEmpty()) {
+            stack.peek().addReads(reads.getOrDefault(location, Set.of()));
+        }
+    }
+
+    private void onLine(Location location) {
         int depth = inspector.frames().size();
         // In a recursion, only the handler's line shows which of the method's calls has caught an exception.
         if (!stack.isEmpty() && stack.peek().depth() > depth) {
@@ -201,8 +181,8 @@ final class Tracer {
         if (stack.isEmpty() || stack.peek().depth() < depth) {
             enter(location, depth);
         }
-        Optional<Statement> statement = source(location).at(location.lineNumber());
-        if (endsBlock(location)) {
+        Optional<Statement> statement = bytecode.source(location).at(location.lineNumber());
+        if (bytecode.endsBlock(location)) {
             stack.element().endStatement();
         } else if (statement.isPresent() && stack.element().moveTo(statement.get(), location.codeIndex())) {
             addStep(statement.get());
@@ -211,10 +191,14 @@ final class Tracer {
 
     private void enter(Location location, int depth) {
         boolean isLambda = location.method().isSynthetic();
-        stack.push(new Invocation(inspector, depth, isLambda, stack.isEmpty() ? inspector.node() : stack.peek().node()));
+        Lines method = example.methods().stream().filter(lines -> isIn(lines, location)).findFirst().orElseThrow();
+        String node = stack.isEmpty() ? inspector.node() : stack.peek().call().node();
+        Call call = stack.stream().map(Invocation::call).filter(outer -> isLambda && outer.method().equals(method))
+                .findFirst().orElseGet(() -> new Call(steps.size(), method, node, new HashMap<>()));
+        stack.push(new Invocation(inspector, depth, isLambda, call));
         exits.forEach(EventRequest::enable);
         if (!isLambda) {
-            source(location).headerAbove(location.lineNumber()).ifPresent(header -> {
+            bytecode.source(location).headerAbove(location.lineNumber()).ifPresent(header -> {
                 stack.element().moveTo(header, -1);
                 addStep(header);
             });
@@ -224,20 +208,22 @@ final class Tracer {
     private void addStep(Statement statement) {
         Invocation running = stack.element();
         eventsInStep = 0;
-        steps.add(new Step(moment, statement.lines(), statement.isMethodHeader(), running.node(), running.begin(statement)));
+        steps.add(new Step(moment, statement.lines(), statement.isMethodHeader(), running.call().node(),
+                running.begin(statement), running.call().id(), stack.size()));
     }
 
     private void onReturn(MethodExitEvent exit) {
         String method = exit.method().name();
-        if (stack.isEmpty() || !stack.peek().calls(method) && !sources.containsKey(outerClass(exit.location()))) {
+        if (stack.isEmpty() || !stack.peek().calls(method) && !bytecode.hasSource(exit.location())) {
             return;
         }
         int depth = inspector.frames().size();
         if (stack.peek().depth() == depth) {
-            leave().endByReturn(inspector.text(exit.returnValue()));
+            String line = bytecode.source(exit.location()).strippedLine(exit.location().lineNumber());
+            leave().endByReturn(inspector.text(exit.returnValue()).filter(_ -> !RETURNS_A_CONSTANT.matcher(line).matches()));
         }
         if (!stack.isEmpty() && stack.peek().depth() == depth - 1 && stack.peek().calls(method)) {
-            stack.peek().addResult(method, inspector.text(exit.returnValue()));
+            stack.peek().addResult(method, exit.returnValue());
         }
     }
 

@@ -28,7 +28,7 @@ final class ValueText {
 
     /// A larger number may be a time.
     static final long LARGEST_PLAIN_NUMBER = 100_000;
-    private static final long LONGEST_RUN_MILLIS = Duration.ofMinutes(10).toMillis();
+    private static final long FARTHEST_TIME_MILLIS = Duration.ofDays(400).toMillis();
     private static final int LONGEST_TEXT = 44;
     private static final int MOST_ITEMS = 6;
     private static final int MOST_COMPONENTS = 5;
@@ -104,11 +104,18 @@ final class ValueText {
         return text.isEmpty() ? "…" : text;
     }
 
+    /// A time that is subtracted from 0, which may stand for "never", gives a number near `-start`.
     private String number(long number) {
-        return Fields.of(test).filter(field -> field.getName().equals("start"))
-                .map(field -> number - (long) read(test, field))
-                .filter(millis -> -LONGEST_RUN_MILLIS < millis && millis < LONGEST_RUN_MILLIS).findFirst()
-                .map(millis -> "start%s%s ms".formatted(millis < 0 ? "" : "+", millis)).orElse(String.valueOf(number));
+        return Fields.of(test).filter(field -> field.getName().equals("start")).map(field -> (long) read(test, field))
+                .findFirst().flatMap(start -> near(start, "start", number).or(() -> near(-start, "-start", number)))
+                .orElse(String.valueOf(number));
+    }
+
+    private static Optional<String> near(long origin, String name, long number) {
+        long millis = number - origin;
+        long farthest = Math.min(FARTHEST_TIME_MILLIS, Math.abs(origin) / 2);
+        return -farthest < millis && millis < farthest
+                ? Optional.of("%s%s%s ms".formatted(name, millis < 0 ? "" : "+", millis)) : Optional.empty();
     }
 
     static String character(int code) {

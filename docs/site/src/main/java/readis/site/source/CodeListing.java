@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import readis.site.recording.Lines;
 
 /// Writes lines of a file as HTML, with links, notes between the lines, and the glossary's terms as tooltips.
 ///
@@ -50,9 +51,11 @@ final class CodeListing {
         asides.merge(line, html, String::concat);
     }
 
-    /// Adds a CSS class to a line of an excerpt.
-    void mark(int line, String name) {
-        classes.merge(line, name, (earlier, later) -> earlier + " " + later);
+    /// Adds a CSS class to lines of an excerpt.
+    void mark(Lines lines, String name) {
+        for (int line = lines.first(); line <= lines.last(); line++) {
+            classes.merge(line, name, (earlier, later) -> earlier + " " + later);
+        }
     }
 
     /// The whole file. Its lines have the anchors `L1`, `L2` and so on.

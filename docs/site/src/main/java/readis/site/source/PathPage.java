@@ -131,12 +131,14 @@ final class PathPage {
         CodeListing listing = code.forExcerpt(method.file(), hrefs);
         run.ifPresent(shown -> shown.mark(listing, method));
         String id = escaped(method.anchor());
-        String html = listing.excerpt(method.lines(), hrefs.to(method.file()), "after-" + id);
+        String html = run.map(shown -> shown.captions(method)).orElse("")
+                + listing.excerpt(method.lines(), hrefs.to(method.file()), "after-" + id);
         String askedBy = exercises.askingFor(method).stream().filter(demand -> !demand.isRepair()).map(Demand::id)
                 .distinct().collect(joining(" and "));
-        return askedBy.isEmpty() ? "<div id=\"%s\">\n%s</div>\n".formatted(id, html)
-                : "<details id=\"%s\"><summary><code>%s</code>, which you write in exercise %s</summary>\n%s</details>\n"
-                        .formatted(id, method.simpleName(), askedBy, html);
+        String attributes = "id=\"%s\" data-method=\"%s\"".formatted(id, method.simpleName());
+        return askedBy.isEmpty() ? "<div %s>\n%s</div>\n".formatted(attributes, html)
+                : "<details %s><summary><code>%s</code>, which you write in exercise %s</summary>\n%s</details>\n"
+                        .formatted(attributes, method.simpleName(), askedBy, html);
     }
 
     private String laws() {

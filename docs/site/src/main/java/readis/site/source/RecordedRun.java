@@ -1,14 +1,10 @@
 package readis.site.source;
 
-import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static readis.site.Frame.escaped;
+import static readis.site.source.MomentSteps.isIn;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import readis.site.Markdown;
@@ -18,33 +14,17 @@ import readis.site.recording.Recording.Step;
 
 /// Shows a [Story]'s recording on its guided path.
 ///
-/// Every step is in the HTML, beside its statement. The first moment is visible, and `path.js` switches to the others.
+/// Every step is in the HTML, beside its statement. One moment is visible, and `path.js` switches to the others.
 record RecordedRun(Story story, Recording recording) {
 
-    /// A statement that ran more often in a moment shows only its first executions and its last, until the reader steps.
-    private static final int MOST_EXECUTIONS_SHOWN = 4;
     private static final String LEGEND = """
-            <p class="legend">Below, the statements that ran in this moment are marked. Beside each are its position in the
-            run (#) and its values: a variable as the statement began, <code>→</code> its new value if it changed, and the
-            results of calls, except those into the JDK.</p>
+            <p class="legend">Below, each method shows one of its calls in this moment. A statement that ran is marked, with
+            its position in the run (#) and its values: a variable as the statement began, <code>→</code> its new value, and
+            the results of calls, except those into the JDK. An unchanged value is repeated only in a condition.</p>
             """;
-
-    /// @param number from 1 within its moment
-    private record Execution(int number, Step step) {
-    }
-
-    private List<Execution> executions(int moment, Member method) {
-        List<Step> steps = steps(moment);
-        return IntStream.range(0, steps.size()).mapToObj(index -> new Execution(index + 1, steps.get(index)))
-                .filter(execution -> isIn(execution.step(), method)).toList();
-    }
 
     private List<Step> steps(int moment) {
         return recording.steps().stream().filter(step -> step.moment() == moment).toList();
-    }
-
-    private static boolean isIn(Step step, Member method) {
-        return step.lines().file().equals(method.file().path()) && method.lines().contains(step.lines().first());
     }
 
     /// The moments that began before the test ended.
@@ -102,7 +82,7 @@ record RecordedRun(Story story, Recording recording) {
         CodeListing listing = code.forExcerpt(method.file(), hrefs);
         mark(listing, method);
         recording.failedStatement().ifPresent(failed -> {
-            IntStream.rangeClosed(failed.first(), failed.last()).forEach(line -> listing.mark(line, "failed"));
+            listing.mark(failed, "failed");
             listing.note(failed.first(), "<b>The example fails here:</b>");
         });
         List<Integer> body = IntStream.range(method.line() + 1, method.lastLine()).boxed().toList();
@@ -111,7 +91,8 @@ record RecordedRun(Story story, Recording recording) {
         return """
                 <div class="moment" data-moment="%s"%s>
                 <h3>%s</h3>
-                %s%s<p class="in-source">On this path, it runs %s.</p>
+                <div class="sentence">%s</div>
+                %s<p class="in-source">On this path, it runs %s.</p>
                 </div>
                 """.formatted(moment, hiddenUnlessOpening(moment), title(moment),
                 Markdown.html(story.moments().get(moment).text()),
@@ -129,10 +110,12 @@ record RecordedRun(Story story, Recording recording) {
     String controls() {
         return moments().isEmpty() ? "" : """
                 <div id="player" class="controls" role="group" aria-label="The run" data-run="%s" hidden>
+                <div id="sentence" role="note" tabindex="0"></div>
                 <select aria-label="Moment">%s</select>
                 <button id="whole-moment">Whole moment</button>
                 <span><button data-move="-1">← Previous</button> <button data-move="1">Next →</button></span>
                 <span role="status"></span>
+                <button id="open-folds"></button>
                 </div>
                 """.formatted(recording.toString().hashCode(), moments().stream()
                 .map(moment -> "<option value=\"%s\">%s".formatted(moment, title(moment))).collect(joining()));
@@ -140,41 +123,16 @@ record RecordedRun(Story story, Recording recording) {
 
     /// Adds the steps that ran in a method to its listing.
     void mark(CodeListing listing, Member method) {
-        for (int moment : moments()) {
-            executions(moment, method).stream().collect(groupingBy(execution -> execution.step().lines()))
-                    .forEach((lines, executions) -> mark(listing, moment, lines, executions));
-        }
+        allSteps().forEach(steps -> steps.mark(listing, method));
     }
 
-    private void mark(CodeListing listing, int moment, Lines lines, List<Execution> executions) {
-        if (moment == opening()) {
-            IntStream.rangeClosed(lines.first(), lines.last()).forEach(line -> listing.mark(line, "ran"));
-        }
-        Collection<Execution> summary = summary(executions);
-        String count = executions.size() > summary.size() ? "<i>%s steps here</i>".formatted(executions.size()) : "";
-        String steps = executions.stream().map(each -> html(each, summary.contains(each))).collect(joining());
-        listing.beside(lines.last(), "<small class=\"values\" data-moment=\"%s\" data-lines=\"%s\"%s>%s%s</small>".formatted(
-                moment, lines.last() - lines.first() + 1, hiddenUnlessOpening(moment), steps, count));
+    /// For each moment, the line that says which call of a method is shown.
+    String captions(Member method) {
+        return allSteps().map(steps -> steps.caption(method)).collect(joining());
     }
 
-    /// A few executions with different values.
-    private static List<Execution> summary(List<Execution> executions) {
-        Set<Step> seen = new HashSet<>();
-        List<Execution> different = new ArrayList<>(executions);
-        different.removeIf(execution -> !seen.add(execution.step()));
-        if (different.size() > MOST_EXECUTIONS_SHOWN) {
-            different.subList(MOST_EXECUTIONS_SHOWN - 1, different.size() - 1).clear();
-        }
-        return different;
-    }
-
-    private static String html(Execution execution, boolean isInSummary) {
-        Step step = execution.step();
-        String node = step.node().isEmpty() ? "" : " <em>on %s</em>".formatted(escaped(step.node()));
-        String values = step.values().stream()
-                .map(value -> " <span>%s <b>%s</b></span>".formatted(escaped(value.label()), escaped(value.text())))
-                .collect(joining());
-        return "<samp data-step=\"%1$s\" class=\"%2$s %3$s\"><i>#%1$s</i>%4$s%5$s</samp>".formatted(execution.number(),
-                isInSummary ? "summary" : "", step.isEntry() ? "entry" : "", node, values);
+    private Stream<MomentSteps> allSteps() {
+        return moments().stream().map(moment -> new MomentSteps(moment, steps(moment), moment == opening(),
+                moment == opening() && recording.failedStatement().isPresent()));
     }
 }
