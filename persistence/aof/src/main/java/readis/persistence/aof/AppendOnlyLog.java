@@ -360,6 +360,8 @@ public final class AppendOnlyLog implements Effects.Listener {
     private boolean start() {
         state = State.AWAITING_BASE;
         if (house.effects().isInside() || house.snapshots().isRunning() && !rewrite.isRunning()) {
+            // A rewrite that began while the AOF was off has no increment for the writes since then.
+            rewrite.cancel();
             rewrite.schedule();
             house.notices().notice("AOF was enabled during a transaction or another background operation. An AOF background "
                     + "was scheduled to start when possible.");
