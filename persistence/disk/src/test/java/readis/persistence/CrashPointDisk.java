@@ -36,7 +36,8 @@ public final class CrashPointDisk extends CarelessDisk {
 
         @Override
         public String toString() {
-            return (isPowerLoss ? "power loss" : "kill -9") + " after " + point + ", leaving " + files.keySet();
+            return (isPowerLoss ? "power loss" : "kill -9") + " after " + point + ", leaving "
+                    + files.keySet().stream().map(Path::getFileName).toList();
         }
     }
 
@@ -47,6 +48,11 @@ public final class CrashPointDisk extends CarelessDisk {
 
         boolean hits(int call) {
             return call >= first && call - first < count;
+        }
+
+        @Override
+        public String toString() {
+            return (count == Integer.MAX_VALUE ? "all" : count) + " of the disk calls failing, from call " + first + " on";
         }
     }
 

@@ -15,6 +15,7 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.laws.Law;
 
 /// Real files.
 class FileDiskTest {
@@ -92,6 +93,7 @@ class FileDiskTest {
 
     /// Only a power cut would show it; but the flight recorder of the JVM hears each `fsync`.
     @Test
+    @Law("PER-43")
     void whatIsSyncedIsForcedOntoTheMedium() throws IOException {
         Path file = directory.resolve("file");
         Path heard = directory.resolve("heard.jfr");

@@ -31,9 +31,11 @@ class FileReplacementProperties {
             CrashPointDisk disk = new CrashPointDisk(machine);
             disk.inject(fault);
 
-            Optional<IOException> failure = Background.failureOf(() -> FileReplacement.write(disk, FILE, NEW.get()));
+            Optional<IOException> failure =
+                    Background.failureOf(() -> FileReplacement.write(new ShortWritingDisk(disk), FILE, NEW.get()));
 
-            assertThat(failure.isPresent()).as("reports a failure").isEqualTo(!disk.failedCalls().isEmpty());
+            assertThat(failure.isPresent() ? "failure" : "success").as("the result of replacing the file")
+                    .isEqualTo(disk.failedCalls().isEmpty() ? "success" : "failure");
             disk.takeCrashes().forEach(crash -> assertThat(file(crash)).as("%s", crash).isIn(old, NEW));
             for (Crash crash : disk.crashesNow()) {
                 List<Optional<Bytes>> allowed = switch (failure.orElse(null)) {
@@ -41,7 +43,7 @@ class FileReplacementProperties {
                     case FileReplacement.UnsyncedException _ -> crash.isPowerLoss() ? List.of(old, NEW) : List.of(NEW);
                     default -> List.of(old);
                 };
-                assertThat(file(crash)).as("%s", crash).isIn(allowed);
+                assertThat(file(crash)).as("the replaced file after %s", crash).isIn(allowed);
             }
             return disk;
         });

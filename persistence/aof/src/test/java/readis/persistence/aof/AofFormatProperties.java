@@ -25,13 +25,13 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
 import readis.persistence.BreakingDisk;
+import readis.persistence.Datasets;
 import readis.persistence.FunctionLibraries;
 import readis.persistence.LosingDisk;
 import readis.persistence.ModuleState;
 import readis.persistence.Sink;
 import readis.persistence.SnapshotFormat;
 import readis.protocol.Bytes;
-import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
@@ -39,12 +39,10 @@ import readis.storage.Step;
 import readis.storage.Value;
 import readis.storage.strings.StringValue;
 
-/// The bytes of an AOF: what a rewrite emits, what the inspector shows, and what a damaged file loads as.
+/// The bytes of an AOF: what a rewrite emits, and what the inspector shows.
 class AofFormatProperties {
 
-    private static final String INCREMENT = "appendonly.aof.1.incr.aof";
-
-    private static String encoded(String... lines) {
+    static String encoded(String... lines) {
         StringBuilder text = new StringBuilder();
         for (String line : lines) {
             List<String> words = List.of(line.split(" "));
@@ -54,33 +52,8 @@ class AofFormatProperties {
         return text.toString();
     }
 
-    private static InputStream input(String text) {
+    static InputStream input(String text) {
         return new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1));
-    }
-
-    /// Each unit increments `a` by one.
-    @Example
-    @Law("PER-23")
-    void truncationAtEveryByteKeepsTheCompleteUnits() throws IOException {
-        List<String> units = List.of(encoded("INCR a"), encoded("MULTI", "INCRBY a 3", "#TS:5", "DECRBY a 2", "EXEC"),
-                encoded("incr a"));
-        String file = String.join("", units);
-        for (int length = 0; length <= file.length(); length++) {
-            int count = units.size();
-            while (String.join("", units.subList(0, count)).length() > length) {
-                count--;
-            }
-            String complete = String.join("", units.subList(0, count));
-            LosingDisk disk = new LosingDisk();
-            LogHouse.on(disk);
-            disk.put(LogHouse.DIRECTORY.resolve(INCREMENT), Bytes.of(file.substring(0, length)).toArray());
-            LogWalk inspector = new LogWalk(input(file.substring(0, length)), (_, _, _, _) -> { });
-
-            assertThat(inspector.walk()).as("%d bytes are intact", length).isEqualTo(complete.length() == length);
-            assertThat(inspector.whole()).isEqualTo(complete.length());
-            assertThat(LogHouse.on(disk).conversation().ask("INCRBY a 0")).isEqualTo(Reply.integer(count));
-            assertThat(LogHouse.text(disk.crash(_ -> 0), INCREMENT)).isEqualTo(complete);
-        }
     }
 
     /// Redis emits 64 items per command (`AOF_REWRITE_ITEMS_PER_CMD`).
@@ -98,7 +71,8 @@ class AofFormatProperties {
         String name = addition.substring(0, addition.indexOf(' '));
         assertThat(base).filteredOn(line -> line.contains(name)).hasSize(Math.ceilDiv(size, 64));
         assertThat(base).hasSize(Math.ceilDiv(size, 64) + 2);
-        assertThat(LogHouse.on(disk.kill()).contents()).isEqualTo(server.contents());
+        Datasets.assertEqual("after BGREWRITEAOF and a restart", Datasets.of(LogHouse.on(disk.kill()).conversation()),
+                Datasets.of(server.conversation()));
     }
 
     @Provide
@@ -109,15 +83,6 @@ class AofFormatProperties {
     @Provide
     Arbitrary<Integer> sizes() {
         return Arbitraries.of(1, 63, 64, 65, 128, 129, 200);
-    }
-
-    @Example
-    @Law("PER-22")
-    void aBaseOfCommandsKeepsTheTtlsOfHashFields() {
-        LosingDisk disk = new LosingDisk();
-        LogHouse server = LogHouse.on(disk, "aof-use-rdb-preamble", "no");
-        server.say("HSET a f 1 g 2", "HSETEX a PX 500 FIELDS 1 h 3", "BGREWRITEAOF");
-        assertThat(LogHouse.on(disk.kill()).contents()).isEqualTo(server.contents());
     }
 
     @Example
@@ -140,16 +105,6 @@ class AofFormatProperties {
 
         assertThat(sink.bytes()).hasToString(
                 encoded("FUNCTION LOAD source", "GLOBAL", "SELECT 3", "SET l w", "SET k v", "PEXPIREAT k 7", "TAG k"));
-    }
-
-    @Example
-    @Law("PER-40")
-    void aBaseOfCommandsShowsALargeValueAsItWas() {
-        LosingDisk disk = new LosingDisk();
-        LogHouse server = LogHouse.in(LogHouse.Surroundings.SLOW, disk, "aof-use-rdb-preamble", "no");
-        server.say("RPUSH a " + "x".repeat(5000), "BGREWRITEAOF", "RPUSH a y");
-        server.endSnapshot();
-        assertThat(LogHouse.on(disk.kill()).contents()).isEqualTo(server.contents());
     }
 
     /// Each pending entry is examined twice, and one of the two passes writes nothing for it. Allocation stands in for time.

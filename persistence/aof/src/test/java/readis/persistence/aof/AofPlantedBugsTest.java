@@ -34,7 +34,7 @@ class AofPlantedBugsTest {
     @Rejects("PER-23")
     void aTornTransactionKeepsItsMulti() {
         PlantedBug.in(FileLoading.class).replace("inTransaction = true;", "")
-                .assertCaughtBy(AofFormatProperties.class, "truncationAtEveryByteKeepsTheCompleteUnits");
+                .assertCaughtBy(TornTailProperties.class, "truncationAtEveryByteKeepsTheCompleteUnits");
     }
 
     @Test

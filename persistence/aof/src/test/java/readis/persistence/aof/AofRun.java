@@ -1,7 +1,6 @@
 package readis.persistence.aof;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,14 +11,15 @@ import java.util.Map;
 import readis.persistence.CrashPointDisk;
 import readis.persistence.CrashPointDisk.Crash;
 import readis.persistence.CrashPointDisk.Fault;
+import readis.persistence.Datasets;
 import readis.persistence.LosingDisk;
 import readis.persistence.QueuedBackground;
+import readis.persistence.ShortWritingDisk;
 import readis.persistence.UnrecoverableException;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
 import readis.protocol.command.CommandException;
 import readis.storage.Conversation;
-import readis.storage.Conversation.Held;
 
 /// One life of a server with an AOF, checked at every crash point.
 ///
@@ -28,25 +28,11 @@ import readis.storage.Conversation.Held;
 /// flush after kill -9.
 final class AofRun {
 
-    enum Event {
-        /// A write that gives a wrong result if it is replayed twice.
-        INCR,
-        /// Two writes, which the AOF wraps in MULTI and EXEC.
-        TRANSACTION,
-        /// Switches between databases 0 and 1.
-        SELECT,
-        /// The replication offset advances without a write.
-        PING,
-        SECOND_PASSES,
-        FSYNC_ENDS,
-        BGREWRITEAOF,
-        SNAPSHOT_ENDS,
-        AOF_ON,
-        AOF_OFF
-    }
+    /// How the server starts. The existing AOF is that of a server that was killed during a rewrite and a write.
+    enum Start { WITH_A_NEW_AOF, FROM_AN_EXISTING_AOF, WITHOUT_AOF, ON_A_DISK_WITH_SHORT_WRITES }
 
     /// Many crashes leave the same files.
-    private static final Map<Map<Path, Bytes>, Map<String, Held>> RECOVERED = new HashMap<>();
+    private static final Map<Map<Path, Bytes>, Map<String, String>> RECOVERED = new HashMap<>();
     private static final int MOST_REMEMBERED = 5000;
 
     final LosingDisk machine = new LosingDisk();
@@ -54,20 +40,34 @@ final class AofRun {
     final LogHouse server;
 
     private final QueuedBackground background = new QueuedBackground();
-    private final List<Map<String, Held>> history = new ArrayList<>(List.of(Map.of()));
+    private final List<Map<String, String>> history = new ArrayList<>();
+    private String policy;
     private int database;
     private int flushed;
     private int durable;
+    private boolean wasWrittenUnderAlways;
     private boolean hasExited;
 
-    /// @param isOn whether the server starts with `appendonly yes`
     /// @param fault counts the calls after the start
-    AofRun(String appendfsync, boolean isOn, Fault fault) {
-        server = LogHouse.in(new LogHouse.Surroundings(background, true), disk,
-                "appendfsync", appendfsync, "appendonly", isOn ? "yes" : "no");
+    AofRun(String appendfsync, Start start, Fault fault) {
+        policy = appendfsync;
+        if (start == Start.FROM_AN_EXISTING_AOF) {
+            leaveAnAof();
+        }
+        server = LogHouse.in(new LogHouse.Surroundings(background, true),
+                start == Start.ON_A_DISK_WITH_SHORT_WRITES ? new ShortWritingDisk(disk) : disk,
+                "appendfsync", appendfsync, "appendonly", start == Start.WITHOUT_AOF ? "no" : "yes");
+        history.add(Datasets.of(server.conversation()));
         server.log().countBy(this::offset);
         disk.takeCrashes();
         disk.inject(fault);
+    }
+
+    private void leaveAnAof() {
+        LogHouse.in(LogHouse.Surroundings.SLOW, machine, "appendfsync", "always")
+                .say("SET a 10", "BGREWRITEAOF", "SET a 20", "SELECT 1", "SET a 30");
+        String last = "appendonly.aof.2.incr.aof";
+        machine.put(LogHouse.DIRECTORY.resolve(last), Bytes.of(LogHouse.text(machine, last) + "*2\r\n$4").toArray());
     }
 
     private int offset() {
@@ -75,8 +75,8 @@ final class AofRun {
     }
 
     /// Runs one round of the event loop for each event, and checks its crash points.
-    AofRun run(List<Event> events) {
-        for (Iterator<Event> rest = events.iterator(); rest.hasNext() && !hasExited;) {
+    AofRun run(List<AofEvent> events) {
+        for (Iterator<AofEvent> rest = events.iterator(); rest.hasNext() && !hasExited;) {
             round(rest.next());
             disk.takeCrashes().forEach(this::check);
             if (!hasExited) {
@@ -87,7 +87,7 @@ final class AofRun {
         return this;
     }
 
-    private void round(Event event) {
+    private void round(AofEvent event) {
         try {
             happen(event);
             server.log().flush();
@@ -99,7 +99,7 @@ final class AofRun {
         }
     }
 
-    private void happen(Event event) {
+    private void happen(AofEvent event) {
         Conversation client = server.conversation();
         switch (event) {
             case INCR -> write(() -> client.ask("INCR a"));
@@ -127,14 +127,24 @@ final class AofRun {
             case SNAPSHOT_ENDS -> server.endSnapshot();
             case AOF_ON -> server.set("appendonly", "yes");
             case AOF_OFF -> turnOff();
+            case BGSAVE -> server.saveUnlessBusy();
+            case ALWAYS -> setPolicy("always");
+            case EVERYSEC -> setPolicy("everysec");
+            case LARGE_WRITE -> write(() -> client.ask("APPEND d " + "x".repeat(1_100_000)));
         }
+    }
+
+    private void setPolicy(String appendfsync) {
+        policy = appendfsync;
+        server.set("appendfsync", appendfsync);
     }
 
     /// The server rejects writes while the AOF reports a failure.
     private void write(Runnable commands) {
         if (server.log().failure().isEmpty()) {
             commands.run();
-            history.add(server.contents());
+            history.add(Datasets.of(server.conversation()));
+            wasWrittenUnderAlways = policy.equals("always");
         }
     }
 
@@ -156,28 +166,29 @@ final class AofRun {
         durable = (int) Math.max(durable, server.log().safePlace());
         boolean isAcknowledged = isOn() && server.log().failure().isEmpty() && !server.log().writer().isPostponed();
         flushed = isAcknowledged ? offset() : Math.max(flushed, durable);
-        if (isAcknowledged && server.log().syncsAlways()) {
+        // Replies are sent once the flush has returned, whatever the AOF reports about itself.
+        if (isOn() && wasWrittenUnderAlways) {
             durable = offset();
         }
     }
 
     private void check(Crash crash) {
         int oldest = crash.isPowerLoss() ? durable : flushed;
-        Map<String, Held> recovered = recover(crash);
+        Map<String, String> recovered = recover(crash);
         if (history.lastIndexOf(recovered) < oldest) {
-            fail("after %s, with the failed calls %s, the data is %s instead of one of %s", crash, disk.failedCalls(),
-                    recovered, history.subList(oldest, history.size()));
+            Datasets.assertEqual("after %s; failed calls: %s".formatted(crash, disk.failedCalls()), recovered,
+                    history.get(oldest));
         }
     }
 
-    private Map<String, Held> recover(Crash crash) {
+    private Map<String, String> recover(Crash crash) {
         if (RECOVERED.size() > MOST_REMEMBERED) {
             RECOVERED.clear();
         }
         Map<Path, Bytes> files = new HashMap<>(crash.files());
         files.keySet().removeIf(file -> file.getFileName().toString().startsWith("temp-"));
         try {
-            return RECOVERED.computeIfAbsent(files, _ -> LogHouse.on(crash.disk()).contents());
+            return RECOVERED.computeIfAbsent(files, _ -> Datasets.of(LogHouse.on(crash.disk()).conversation()));
         } catch (UnrecoverableException refused) {
             throw new AssertionError("no restart after " + crash + "; failed calls: " + disk.failedCalls(), refused);
         }
@@ -186,11 +197,12 @@ final class AofRun {
     /// Ends the fault, and checks that the AOF catches up by itself.
     AofRun assertRecovers() {
         disk.heal();
-        List<Event> wait = List.of(Event.SECOND_PASSES, Event.SNAPSHOT_ENDS, Event.FSYNC_ENDS, Event.FSYNC_ENDS);
+        List<AofEvent> wait =
+                List.of(AofEvent.SECOND_PASSES, AofEvent.SNAPSHOT_ENDS, AofEvent.FSYNC_ENDS, AofEvent.FSYNC_ENDS);
         for (int seconds = 0; seconds < 2 || !background.isIdle() && !hasExited; seconds++) {
             run(wait);
         }
-        run(List.of(Event.PING));
+        run(List.of(AofEvent.PING));
         if (!hasExited && isOn()) {
             assertThat(server.log().failure()).isEmpty();
             assertThat(flushed).as("the offset that is written").isEqualTo(offset());

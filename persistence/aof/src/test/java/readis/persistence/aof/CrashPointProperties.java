@@ -1,17 +1,18 @@
 package readis.persistence.aof;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static readis.persistence.aof.AofRun.Event.AOF_OFF;
-import static readis.persistence.aof.AofRun.Event.AOF_ON;
-import static readis.persistence.aof.AofRun.Event.BGREWRITEAOF;
-import static readis.persistence.aof.AofRun.Event.FSYNC_ENDS;
-import static readis.persistence.aof.AofRun.Event.INCR;
-import static readis.persistence.aof.AofRun.Event.PING;
-import static readis.persistence.aof.AofRun.Event.SECOND_PASSES;
-import static readis.persistence.aof.AofRun.Event.SELECT;
-import static readis.persistence.aof.AofRun.Event.SNAPSHOT_ENDS;
-import static readis.persistence.aof.AofRun.Event.TRANSACTION;
+import static readis.persistence.aof.AofEvent.AOF_OFF;
+import static readis.persistence.aof.AofEvent.AOF_ON;
+import static readis.persistence.aof.AofEvent.BGREWRITEAOF;
+import static readis.persistence.aof.AofEvent.FSYNC_ENDS;
+import static readis.persistence.aof.AofEvent.INCR;
+import static readis.persistence.aof.AofEvent.PING;
+import static readis.persistence.aof.AofEvent.SECOND_PASSES;
+import static readis.persistence.aof.AofEvent.SELECT;
+import static readis.persistence.aof.AofEvent.SNAPSHOT_ENDS;
+import static readis.persistence.aof.AofEvent.TRANSACTION;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import net.jqwik.api.Arbitraries;
@@ -20,63 +21,113 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tuple;
 import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import readis.laws.Law;
 import readis.persistence.CrashPointDisk;
 import readis.persistence.CrashPointDisk.Fault;
 import readis.persistence.LosingDisk;
+import readis.persistence.Scripts;
 import readis.persistence.UnrecoverableException;
-import readis.persistence.aof.AofRun.Event;
+import readis.persistence.aof.AofRun.Start;
 import readis.protocol.Bytes;
 import readis.storage.Conversation;
 
 /// Every crash point and every failing call of a write, an fsync and a rewrite. [AofRun] says what must survive.
 class CrashPointProperties {
 
-    private static final List<Event> WRITES = List.of(INCR, SELECT, SECOND_PASSES, TRANSACTION, PING, FSYNC_ENDS, INCR,
+    private static final List<AofEvent> WRITES = List.of(INCR, SELECT, SECOND_PASSES, TRANSACTION, PING, FSYNC_ENDS, INCR,
             SECOND_PASSES, FSYNC_ENDS, INCR, AOF_OFF);
-    private static final List<Event> REWRITES = List.of(SELECT, INCR, BGREWRITEAOF, INCR, FSYNC_ENDS, SNAPSHOT_ENDS,
+    private static final List<AofEvent> REWRITES = List.of(SELECT, INCR, BGREWRITEAOF, INCR, FSYNC_ENDS, SNAPSHOT_ENDS,
             SECOND_PASSES, INCR, BGREWRITEAOF, SNAPSHOT_ENDS);
+    private static final List<AofEvent> SWITCHES =
+            List.of(INCR, AOF_OFF, INCR, AOF_ON, INCR, SNAPSHOT_ENDS, INCR, SECOND_PASSES, SNAPSHOT_ENDS);
 
-    @Example
+    /// Writes, rewrites and switches of the AOF, with each disk call failing in turn.
+    @Property
     @Law("PER-20")
-    void alwaysLosesNoAcknowledgedWrite() {
-        forEveryFault("always", true, WRITES);
+    void alwaysLosesNoAcknowledgedWrite(@ForAll("scenarios") List<AofEvent> events) {
+        forEveryFault("always", events.equals(WRITES) ? Start.FROM_AN_EXISTING_AOF : Start.WITH_A_NEW_AOF, events);
+    }
+
+    @Provide
+    Arbitrary<List<AofEvent>> scenarios() {
+        return Arbitraries.of(List.of(WRITES, REWRITES, SWITCHES));
+    }
+
+    /// Adds every start, BGSAVE, and a change of the policy while a background fsync runs. No disk call fails.
+    @Property(tries = 60)
+    @Law("PER-20")
+    void alwaysHoldsInAnyOrderOfEvents(@ForAll Start start, @ForAll("eventsWithPolicies") List<AofEvent> events) {
+        new AofRun("always", start, Fault.NONE).run(events);
+    }
+
+    @Provide
+    Arbitrary<List<AofEvent>> eventsWithPolicies() {
+        Arbitrary<List<AofEvent>> phases = Arbitraries.frequencyOf(
+                Tuple.of(12, Arbitraries.of(EnumSet.range(INCR, AofEvent.BGSAVE)).map(List::of)),
+                Tuple.of(2, Arbitraries.just(List.of(AOF_ON, INCR, SNAPSHOT_ENDS))),
+                Tuple.of(1, Arbitraries.just(
+                        List.of(AofEvent.EVERYSEC, INCR, SECOND_PASSES, INCR, AofEvent.ALWAYS, INCR))));
+        return Scripts.shrinkable(phases.list().ofSize(12).map(all -> all.stream().flatMap(List::stream).toList()));
+    }
+
+    /// Beyond 1 MB the buffer is written in chunks.
+    @Property
+    @Law("PER-20")
+    void alwaysSyncsAllChunksOfALargeWrite(@ForAll("largeWrites") List<AofEvent> events) {
+        new AofRun("always", Start.WITH_A_NEW_AOF, Fault.NONE).run(events);
+    }
+
+    @Provide
+    Arbitrary<List<AofEvent>> largeWrites() {
+        return Arbitraries.just(List.of(INCR, AofEvent.LARGE_WRITE, INCR));
     }
 
     @Example
     @Law("PER-31")
     void anOffsetIsReportedOnlyAfterItsFsync() {
-        forEveryFault("everysec", true, WRITES);
+        for (List<AofEvent> events : List.of(WRITES, REWRITES, SWITCHES)) {
+            CrashPointDisk.forEveryFault(fault -> {
+                AofRun run = check("everysec", Start.WITH_A_NEW_AOF, events, fault);
+                run.assertAllIsDurable();
+                return run.disk;
+            });
+        }
     }
 
     @Property
     @Law("PER-26")
-    void aFailedWriteIsRetried(@ForAll("policies") String appendfsync) {
-        forEveryFault(appendfsync, true, List.of(INCR, TRANSACTION, SECOND_PASSES, FSYNC_ENDS, INCR));
+    void aFailedWriteIsRetried(@ForAll("policies") String appendfsync, @ForAll boolean isAfterRestart) {
+        forEveryFault(appendfsync, isAfterRestart ? Start.FROM_AN_EXISTING_AOF : Start.WITH_A_NEW_AOF,
+                List.of(INCR, TRANSACTION, SECOND_PASSES, FSYNC_ENDS, INCR));
     }
 
+    /// [#alwaysLosesNoAcknowledgedWrite] runs the same rewrites under `always`.
     @Property
     @Law("PER-21")
-    void aRewriteLosesNothing(@ForAll boolean isAlways) {
-        forEveryFault(isAlways ? "always" : "everysec", true, REWRITES);
+    void aRewriteLosesNothing(@ForAll("rewrites") List<AofEvent> events) {
+        forEveryFault("everysec", Start.WITH_A_NEW_AOF, events);
+    }
+
+    @Provide
+    Arbitrary<List<AofEvent>> rewrites() {
+        return Arbitraries.just(REWRITES);
     }
 
     @Property
     @Law("PER-29")
     void turningTheAofOnLosesNothing(@ForAll boolean wasOnBefore) {
-        forEveryFault("everysec", wasOnBefore,
-                List.of(INCR, AOF_OFF, INCR, AOF_ON, INCR, SNAPSHOT_ENDS, INCR, SECOND_PASSES, SNAPSHOT_ENDS));
+        forEveryFault("everysec", wasOnBefore ? Start.WITH_A_NEW_AOF : Start.WITHOUT_AOF, SWITCHES);
     }
 
-    private static void forEveryFault(String appendfsync, boolean isOn, List<Event> events) {
-        CrashPointDisk.forEveryFault(fault -> check(appendfsync, isOn, events, fault).disk);
+    private static void forEveryFault(String appendfsync, Start start, List<AofEvent> events) {
+        CrashPointDisk.forEveryFault(fault -> check(appendfsync, start, events, fault).disk);
     }
 
-    private static AofRun check(String appendfsync, boolean isOn, List<Event> events, Fault fault) {
-        AofRun run = new AofRun(appendfsync, isOn, fault).run(events).assertRecovers();
-        if (!appendfsync.equals("no")) {
+    private static AofRun check(String appendfsync, Start start, List<AofEvent> events, Fault fault) {
+        AofRun run = new AofRun(appendfsync, start, fault).run(events).assertRecovers();
+        if (appendfsync.equals("always")) {
             run.assertAllIsDurable();
         }
         return run;
@@ -84,9 +135,14 @@ class CrashPointProperties {
 
     @Property(tries = 40)
     @Law("PER-21")
-    void eventsMayComeInAnyOrder(@ForAll("policies") String appendfsync, @ForAll @Size(20) List<Event> events,
+    void eventsMayComeInAnyOrder(@ForAll("policies") String appendfsync, @ForAll("events") List<AofEvent> events,
             @ForAll @IntRange(max = 25) int failingCall) {
-        check(appendfsync, true, events, new Fault(failingCall, 1));
+        check(appendfsync, Start.WITH_A_NEW_AOF, events, new Fault(failingCall, 1));
+    }
+
+    @Provide
+    Arbitrary<List<AofEvent>> events() {
+        return Scripts.shrinkable(Arbitraries.of(EnumSet.range(INCR, AofEvent.BGSAVE)).list().ofSize(20));
     }
 
     @Property

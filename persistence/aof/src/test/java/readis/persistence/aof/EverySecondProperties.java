@@ -17,6 +17,7 @@ import net.jqwik.api.Provide;
 import readis.laws.Law;
 import readis.persistence.Disk;
 import readis.persistence.Notices;
+import readis.persistence.Scripts;
 import readis.storage.HandClock;
 
 /// `appendfsync everysec` on a disk whose syncs take as long as they like.
@@ -34,15 +35,15 @@ class EverySecondProperties {
     private static void waitsNotTooLong(List<Event> events, Disks disks) {
         for (Event event : events) {
             disks.take(event);
-            assertThat(disks.waitingToBeWritten()).isLessThanOrEqualTo(2000);
-            assertThat(disks.waitingToBeSynced()).isLessThanOrEqualTo(1000);
+            assertThat(disks.waitingToBeWritten()).as("ms without a write; each PASS is 100 ms").isLessThanOrEqualTo(2000);
+            assertThat(disks.waitingToBeSynced()).as("ms without an fsync; each PASS is 100 ms").isLessThanOrEqualTo(1000);
         }
     }
 
     @Provide
     Arbitrary<List<Event>> events() {
-        return Arbitraries.of(Event.WRITE, Event.PASS, Event.PASS, Event.PASS, Event.SYNCED).list()
-                .ofMinSize(30).ofMaxSize(200);
+        return Scripts.shrinkable(Arbitraries.of(Event.WRITE, Event.PASS, Event.PASS, Event.PASS, Event.SYNCED).list()
+                .ofMinSize(30).ofMaxSize(200));
     }
 
     /// A log, and all that its disk has been asked for.

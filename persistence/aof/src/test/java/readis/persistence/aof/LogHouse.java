@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import readis.expiration.Expiration;
 import readis.persistence.Archive;
 import readis.persistence.Background;
@@ -19,18 +21,21 @@ import readis.persistence.snapshot.ForklessSnapshots;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
+import readis.protocol.command.Command;
+import readis.protocol.command.Directive;
 import readis.protocol.command.InfoPage;
 import readis.protocol.command.Session;
+import readis.seed.Seed;
 import readis.storage.Conversation;
 import readis.storage.DeadlinePolicy;
+import readis.storage.HandClock;
+import readis.storage.Keyspace;
 import readis.storage.Rooms;
 import readis.storage.Step;
+import readis.storage.Storage;
 
 /// A keyspace with its log on some disk, and no server around them: each step is flushed as a round of the loop is.
 final class LogHouse {
-
-    private static final Rooms ROOMS = Rooms.STORAGE.and(
-            (keyspace, clock) -> new Expiration(keyspace, clock, () -> 0, () -> 10L).commands());
 
     /// Where the log stands.
     static final Path DIRECTORY = LosingDisk.root().resolve("appendonlydir");
@@ -46,6 +51,10 @@ final class LogHouse {
     private final AofRoom room;
     private final List<String> said = new ArrayList<>();
     private final List<Request> queue = new ArrayList<>();
+    private final List<Directive<?>> directives = new ArrayList<>();
+    private Persistence persistence;
+    private Expiration expiration;
+    private boolean usesReplaySessions;
     private boolean queues;
 
     /// A house that has read what there is on `disk`, and goes on from there.
@@ -64,12 +73,11 @@ final class LogHouse {
 
     LogHouse(Disk disk, Surroundings surroundings, String... settings) {
         Loading[] loading = new Loading[1];
-        conversation = new Conversation(ROOMS, clock -> {
+        conversation = new Conversation(this::commands, clock -> {
             loading[0] = new Loading(clock);
             DeadlinePolicy policy = deadline -> clock.millis() > deadline;
             return loading[0].sparing(policy);
         });
-        Persistence persistence = Archive.room(conversation.keyspace(), conversation.clock(), List.of());
         snapshots = new ForklessSnapshots(conversation.keyspace(), disk, Background.NONE, () -> 0);
         Notices notices = new Notices() {
             @Override
@@ -88,15 +96,34 @@ final class LogHouse {
                 () -> persistence.snapshot(true), persistence::logBaseReader,
                 FunctionLibraries.NONE, loading[0], this::replay));
         conversation.keyspace().effects().listen(room.log());
+        directives.addAll(room.directives());
         set("appendonly", "yes");
         for (int i = 0; i < settings.length; i += 2) {
             set(settings[i], settings[i + 1]);
         }
     }
 
+    private List<Command> commands(Keyspace keyspace, HandClock clock) {
+        Storage storage = new Storage(keyspace, clock, Seed.random(), () -> Rooms.LONGEST_STRING, () -> { });
+        persistence = new Persistence("7.2.4", keyspace, storage.encodings(), clock, FunctionLibraries.NONE);
+        expiration = new Expiration(keyspace, clock, () -> 0, () -> 10L);
+        directives.addAll(storage.directives());
+        directives.addAll(persistence.directives());
+        return Stream.of(storage.commands(), persistence.commands(), expiration.commands()).flatMap(List::stream).toList();
+    }
+
+    Expiration expiration() {
+        return expiration;
+    }
+
+    /// Replays each file in the session that the loader passes, as a server does, instead of in the client's.
+    void useReplaySessions() {
+        usesReplaySessions = true;
+    }
+
     /// CONFIG SET.
     void set(String name, String value) {
-        room.directives().stream().filter(directive -> directive.name().equals(name)).findFirst().orElseThrow().set(value);
+        directives.stream().filter(directive -> directive.name().equals(name)).findFirst().orElseThrow().set(value);
     }
 
     /// Reads what there is, and begins to write.
@@ -110,11 +137,12 @@ final class LogHouse {
 
     /// What transactions would do.
     private boolean replay(Session session, Request request) {
+        Consumer<Request> run = usesReplaySessions ? command -> conversation.ask(session, command) : conversation::ask;
         switch (request.name().toLowerCase().toString()) {
             case "multi" -> queues = true;
             case "exec" -> {
                 queues = false;
-                queue.forEach(conversation::ask);
+                queue.forEach(run);
                 queue.clear();
             }
             default -> {
@@ -123,7 +151,7 @@ final class LogHouse {
                 } else if (conversation.table().find(request).isEmpty()) {
                     return false;
                 } else {
-                    conversation.ask(request);
+                    run.accept(request);
                 }
             }
         }
@@ -166,6 +194,13 @@ final class LogHouse {
             assertThat(failure).isEmpty();
             done.run();
         });
+    }
+
+    /// BGSAVE, which is refused during another snapshot.
+    void saveUnlessBusy() {
+        if (!snapshots.isRunning()) {
+            snapshots.begin(persistence.snapshot(false), LosingDisk.root().resolve("dump.rdb"), _ -> { });
+        }
     }
 
     /// Writes the snapshot that goes on to its end.

@@ -15,7 +15,9 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
+import readis.persistence.Datasets;
 import readis.persistence.LosingDisk;
+import readis.persistence.Scripts;
 import readis.persistence.UnrecoverableException;
 import readis.protocol.Bytes;
 import readis.storage.Conversation;
@@ -29,37 +31,30 @@ class RecoveryProperties {
     private static final Path FILE = LogHouse.DIRECTORY.resolve("appendonly.aof.1.incr.aof");
     private static final long AN_HOUR = 3_600_000;
 
-    @Property(tries = 200)
+    /// [RestartProperties] adds all other commands, settings, and several restarts.
+    @Property(tries = 100)
     @Law("PER-22")
     void readingTheLogGivesTheKeyspace(@ForAll("withRewrites") List<Step> steps, @ForAll boolean compact) {
         LosingDisk disk = new LosingDisk();
         LogHouse house = LogHouse.on(disk, "appendfsync", "no", "aof-use-rdb-preamble", compact ? "yes" : "no");
         steps.forEach(house::take);
-        Map<String, Conversation.Held> recovered = LogHouse.on(disk.kill()).contents();
-        assertThat(withoutGroups(recovered)).isEqualTo(withoutGroups(house.contents()));
+        Datasets.assertEqual("after a restart from the AOF", Datasets.of(LogHouse.on(disk.kill()).conversation()),
+                Datasets.of(house.conversation()));
     }
 
-    /// What is pending in a stream is not all told by commands: the next property looks into groups.
-    private static Map<String, String> withoutGroups(Map<String, Conversation.Held> contents) {
-        Map<String, String> plain = new TreeMap<>();
-        contents.forEach((key, held) -> plain.put(key,
-                held.value().toString().replaceAll("group .*", "") + held.deadline()));
-        return plain;
-    }
-
-    /// But for when consumers were last heard of, and what is pending of entries that are gone: XAUTOCLAIM forgets that.
+    /// But for when consumers were last heard of.
     @Property(tries = 200)
     @Law("PER-22")
     void commandsTellAllOfAStream(@ForAll("streams") List<Step> steps) {
         LosingDisk disk = new LosingDisk();
         LogHouse house = LogHouse.on(disk, "aof-use-rdb-preamble", "no");
         steps.forEach(house::take);
-        house.say("XAUTOCLAIM a g p 9999 0", "XAUTOCLAIM a h p 9999 0");
-        house.say("XAUTOCLAIM b g p 9999 0", "XAUTOCLAIM b h p 9999 0");
         house.rewrite();
         LogHouse later = new LogHouse(disk.kill(), LogHouse.Surroundings.SIMPLE);
         later.conversation().pass(AN_HOUR);
         later.start();
+        Datasets.assertEqual("after BGREWRITEAOF without an RDB preamble, and a restart", Datasets.of(later.conversation()),
+                Datasets.of(house.conversation()));
         assertThat(List.of(stream(later, "a"), stream(later, "b"))).containsExactly(stream(house, "a"), stream(house, "b"));
     }
 
@@ -69,23 +64,25 @@ class RecoveryProperties {
                 .replaceAll("(seen-time|active-time|radix-tree-\\w+)], value=Int\\[value=-?\\d+", "$1");
     }
 
-    @Property(tries = 200)
+    @Property(tries = 100)
     @Law("PER-23")
     void aLogThatIsCutGivesWhatWasThereBefore(@ForAll("conversations") List<Step> steps, @ForAll("shares") double share) {
         LosingDisk disk = new LosingDisk();
         LogHouse house = LogHouse.on(disk);
-        TreeMap<Integer, Map<String, Conversation.Held>> moments = new TreeMap<>(Map.of(0, Map.of()));
+        TreeMap<Integer, Map<String, String>> moments = new TreeMap<>(Map.of(0, Map.of()));
         for (Step step : steps) {
             house.take(step);
-            moments.put(disk.contents().get(FILE).length(), house.contents());
+            moments.put(disk.contents().get(FILE).length(), Datasets.of(house.conversation()));
         }
         Bytes whole = disk.contents().get(FILE);
         int length = (int) (whole.length() * share);
         disk.put(FILE, whole.slice(0, length).toArray());
         LogHouse recovered = LogHouse.on(disk);
-        assertThat(recovered.contents()).isEqualTo(moments.floorEntry(length).getValue());
+        String place = "after loading the first %s of the AOF's %s bytes".formatted(length, whole.length());
+        Datasets.assertEqual(place, Datasets.of(recovered.conversation()), moments.floorEntry(length).getValue());
         recovered.say("SET c new");
-        assertThat(LogHouse.on(disk).contents()).isEqualTo(recovered.contents());
+        Datasets.assertEqual(place + ", SET c new and a restart", Datasets.of(LogHouse.on(disk).conversation()),
+                Datasets.of(recovered.conversation()));
     }
 
     @Property(tries = 100)
@@ -120,8 +117,8 @@ class RecoveryProperties {
 
     @Provide
     Arbitrary<List<Step>> streams() {
-        return StreamSteps.conversations(Arbitraries.oneOf(StepArbitraries.passes(),
-                Arbitraries.just(Step.of("PEXPIRE a " + 2 * AN_HOUR))));
+        return Scripts.shrinkable(StreamSteps.conversations(Arbitraries.oneOf(StepArbitraries.passes(),
+                Arbitraries.just(Step.of("PEXPIRE a " + 2 * AN_HOUR)))));
     }
 
     @Provide

@@ -16,6 +16,8 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
 import readis.persistence.Archive;
+import readis.persistence.Datasets;
+import readis.persistence.Scripts;
 import readis.protocol.Bytes;
 import readis.storage.Contents;
 import readis.storage.Conversation;
@@ -29,37 +31,43 @@ class LargeValueSnapshotProperties {
 
     /// A change of the key `announced` is prepared, the snapshot takes `steps`, and then `command` runs.
     record Turn(String announced, int steps, String command) {
+        @Override
+        public String toString() {
+            return "-- a write to '%s' is announced, and the snapshot takes %s steps -- %s"
+                    .formatted(announced, steps, command);
+        }
     }
 
     @Property(tries = 60)
     @Law("PER-40")
-    void showsOneMoment(@ForAll("turns") List<Turn> turns) {
+    void showsOneMoment(@ForAll("shrinkableTurns") List<Turn> turns) {
         Conversation client = filled();
-        Map<String, Conversation.Held> moment = client.contents();
+        Map<String, String> moment = Datasets.of(client);
         Snapshot snapshot = begin(client);
         turns.forEach(turn -> take(turn, client, snapshot));
         while (!snapshot.isOver()) {
             snapshot.step();
         }
-        assertThat(Archive.load(snapshot.take().bytes(), List.of()).contents()).isEqualTo(moment);
+        Datasets.assertEqual("in a snapshot of large values, after " + turns,
+                Datasets.of(Archive.load(snapshot.take().bytes(), List.of())), moment);
     }
 
     /// Random turns rarely hit a value between two of its pieces, so this tries every step.
-    @Example
+    @Property
     @Law("PER-40")
-    void aValueMayChangeAfterAnyStep() {
+    void aValueMayChangeAfterAnyStep(@ForAll boolean isSetFirst) {
         Snapshot undisturbed = begin(filled());
         for (int steps = 0; !undisturbed.isOver(); steps++) {
             undisturbed.step();
-            showsOneMoment(List.of(new Turn("small", steps, "SPOP set 40")));
-            showsOneMoment(List.of(new Turn("small", steps, "SETRANGE raw 150000 !")));
+            showsOneMoment(List.of(new Turn("small", steps, isSetFirst ? "SPOP set 40" : "SETRANGE raw 150000 !"),
+                    new Turn("small", 0, isSetFirst ? "HDEL hash 1 2 3 4 5 6" : "ZPOPMIN zset 40")));
         }
     }
 
     @Example
     @Law("PER-41")
     void changesToListsStreamsAndStringsEncodeNothing() {
-        for (String command : List.of("RPUSH list x", "XADD stream * f v", "EXPIRE string 100")) {
+        for (String command : List.of("RPUSH list x", "XADD stream * f v", "GETEX string EX 100")) {
             Conversation client = filled();
             Snapshot snapshot = begin(client);
             while (!snapshot.isOver()) {
@@ -199,10 +207,16 @@ class LargeValueSnapshotProperties {
     }
 
     @Provide
+    Arbitrary<List<Turn>> shrinkableTurns() {
+        return Scripts.shrinkable(turns());
+    }
+
+    @Provide
     Arbitrary<List<Turn>> turns() {
         Arbitrary<String> commands = Arbitraries.of("RPUSH list x", "LSET list 70 y", "RPOP list", "XADD stream * f v",
                 "XTRIM stream MAXLEN 3", "SPOP set 40", "ZPOPMIN zset", "HDEL hash 1 2 3 4 5 6", "SETRANGE raw 150000 x",
-                "APPEND string x", "INCR small", "EXPIRE list 100", "RENAME set other", "SPOP other 40", "DEL zset");
+                "APPEND string x", "INCR small", "GETEX string EX 100", "RENAME set other", "SPOP other 40", "DEL zset",
+                "MOVE hash 1", "XGROUP CREATE stream g 0");
         return commands.flatMap(command -> Combinators.combine(
                 Arbitraries.oneOf(Arbitraries.just(command.split(" ", -1)[1]), slowKeys(), Arbitraries.just("small")),
                 Arbitraries.of(0, 0, 0, 1, 2, 3)).as((announced, steps) -> new Turn(announced, steps, command)))

@@ -2,9 +2,9 @@ package readis.persistence.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
@@ -16,12 +16,12 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
 import readis.persistence.Archive;
+import readis.persistence.Datasets;
 import readis.persistence.Sink;
 import readis.persistence.Story;
 import readis.protocol.Request;
 import readis.storage.ChangeGuard;
 import readis.storage.Conversation;
-import readis.storage.Database;
 import readis.storage.Keyspace;
 import readis.storage.Step;
 
@@ -30,13 +30,28 @@ class SnapshotProperties {
 
     /// A story until the snapshot, what is said meanwhile, and how many steps the snapshot takes after each saying.
     private record Interleaving(Story before, List<Step> meanwhile, List<Integer> rhythm) {
+        @Override
+        public String toString() {
+            List<String> lines = new ArrayList<>();
+            if (!before.settings().isEmpty()) {
+                lines.add("CONFIG SET " + String.join(" ", before.settings()));
+            }
+            before.steps().forEach(step -> lines.add(step.toString()));
+            lines.add("BGSAVE");
+            for (int i = 0; i < meanwhile.size(); i++) {
+                int steps = rhythm.get(i % rhythm.size());
+                lines.add(meanwhile.get(i) + (steps == 0 ? "" : "   (then steps of the snapshot: " + steps + ")"));
+            }
+            return String.join("\n", lines);
+        }
     }
 
-    @Property(tries = 1000)
+    /// [BackgroundSnapshotProperties] adds many keys, and `FirstChangeProperties` in `aof` every command and event.
+    @Property(tries = 600)
     @Law("PER-40")
     void itShowsOneMoment(@ForAll("interleavings") Interleaving interleaving) {
         Conversation conversation = interleaving.before().told();
-        Map<String, Conversation.Held> moment = conversation.contents();
+        Map<String, String> moment = Datasets.of(conversation);
         Keyspace keyspace = conversation.keyspace();
         Snapshot snapshot = new Snapshot(keyspace, Archive.format(conversation));
         keyspace.guardBy(snapshot);
@@ -47,7 +62,7 @@ class SnapshotProperties {
         }
         keyspace.guardBy(ChangeGuard.NONE);
         finish(snapshot, file);
-        assertThat(interleaving.before().load(file.bytes()).contents()).isEqualTo(moment);
+        Datasets.assertEqual("in the snapshot", Datasets.of(interleaving.before().load(file.bytes())), moment);
     }
 
     @Example
@@ -70,33 +85,6 @@ class SnapshotProperties {
         while (!snapshot.isOver()) {
             go(snapshot, 1, file);
         }
-    }
-
-    /// Many keys: the tables grow and shrink under the walk.
-    @Property(tries = 200)
-    @Law("PER-40")
-    void itShowsOneMomentThoughTablesGrowAndShrink(@ForAll("numbers") List<Integer> before,
-            @ForAll("numbers") List<Integer> meanwhile) {
-        Conversation conversation = new Conversation(Archive.rooms());
-        before.forEach(number -> conversation.ask("SET k" + number + " old"));
-        Map<String, String> moment = strings(conversation);
-        Snapshot snapshot = new Snapshot(conversation.keyspace(), Archive.format(conversation));
-        conversation.keyspace().guardBy(snapshot);
-        Sink file = new Sink();
-        for (int number : meanwhile) {
-            conversation.ask(number % 3 == 0 ? "SET k" + number + " new" : "DEL k" + number + " k" + (number + 1));
-            go(snapshot, number % 4, file);
-        }
-        finish(snapshot, file);
-        assertThat(strings(Archive.load(file.bytes(), List.of()))).isEqualTo(moment);
-    }
-
-    private static Map<String, String> strings(Conversation conversation) {
-        Map<String, String> strings = new TreeMap<>();
-        Database database = conversation.keyspace().databases().getFirst();
-        database.forEach((key, value) -> strings.put(key.toString(), value.copy().toString()));
-        strings.replaceAll((key, _) -> conversation.ask("GET " + key).toString());
-        return strings;
     }
 
     /// Beside the data there is one name for each key that has changed ahead of the walk, at most.
