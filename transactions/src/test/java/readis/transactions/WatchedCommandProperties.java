@@ -37,7 +37,7 @@ class WatchedCommandProperties {
     /// These may write what the key already holds. [#EQUAL_WRITES] has their cases.
     private static final Pattern MAY_REWRITE = Pattern.compile("(GET|[HLMP]|HM)?SET(EX|RANGE)?|H?GETEX|H?(IN|DE)CRBY.*"
             + "|APPEND|BITOP|.*STORE|SORT|GEO(ADD|RADIUS.*)|PFMERGE|COPY|RENAME|SWAPDB|B?LMOVE|B?RPOPLPUSH|LTRIM|ZADD");
-    /// A setup, a request that leaves the key `a` equal, and what EXEC does if `a` was watched in between.
+    /// A setup, a request that leaves the value of `a` equal, and what EXEC does if `a` was watched in between.
     private static final String EQUAL_WRITES = """
             SET a 1; SET a 1; aborts
             SET a 1; SET a 1 KEEPTTL; aborts
@@ -45,6 +45,7 @@ class WatchedCommandProperties {
             SET a 1; INCRBY a 0; aborts
             SET a 1; SETRANGE a 0 1; aborts
             SET a 1 PX 9; GETEX a PX 9; aborts
+            SET a 1 PX 9; GETEX a PERSIST; aborts
             HSET a f 1; HSET a f 1; aborts
             RPUSH a x; LSET a 0 x; aborts
             RPUSH a x; LMOVE a a LEFT RIGHT; aborts

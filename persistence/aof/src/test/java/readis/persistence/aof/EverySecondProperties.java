@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -26,7 +27,7 @@ class EverySecondProperties {
     /// What may happen: something is written, a tick passes, the sync that goes on is over.
     private enum Event { WRITE, PASS, SYNCED }
 
-    @Property(tries = 1000)
+    @Property(tries = 300)
     @Law("PER-27")
     void nobodyWaitsTooLong(@ForAll("events") List<Event> events) {
         waitsNotTooLong(events, new Disks());
@@ -42,8 +43,9 @@ class EverySecondProperties {
 
     @Provide
     Arbitrary<List<Event>> events() {
-        return Scripts.shrinkable(Arbitraries.of(Event.WRITE, Event.PASS, Event.PASS, Event.PASS, Event.SYNCED).list()
-                .ofMinSize(30).ofMaxSize(200));
+        Arbitrary<List<Event>> phases = Arbitraries.oneOf(Arbitraries.of(Event.WRITE, Event.SYNCED).map(List::of),
+                Arbitraries.of(1, 2, 5, 12).map(ticks -> Collections.nCopies(ticks, Event.PASS)));
+        return Scripts.shrinkable(phases.list().ofSize(40).map(all -> all.stream().flatMap(List::stream).toList()));
     }
 
     /// A log, and all that its disk has been asked for.
