@@ -102,6 +102,23 @@ class RecoveryProperties {
                 .contains(new ReplicationAction.BeginSnapshot(true, SnapshotFilter.ALL));
     }
 
+    /// Without keepalives, a replica times out during a long save. With bytes after the EOF marker, it misses the marker.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("REP-2")
+    void aSlowSyncCompletesAtTheFirstAttempt(@ForAll boolean isDiskless) {
+        ScriptedServer master = new ScriptedServer("repl-diskless-sync " + (isDiskless ? "yes" : "no"));
+        master.askFullSync(1);
+        master.passSeconds(1);
+        assertThat(master.read(1)).as("sent in a second before the snapshot starts").isEqualTo("\n");
+        master.handle(new ReplicationEvent.SnapshotBegan());
+        master.read(1);
+        master.passSeconds(1);
+        assertThat(master.read(1)).as("keepalives in a second of the snapshot").isEqualTo(isDiskless ? "" : "\n");
+        master.write(WRITE);
+        master.handle(new ReplicationEvent.SnapshotCompleted(3));
+        assertThat(master.read(1)).as("sent before the replica has the whole snapshot").doesNotContain("INCR");
+    }
+
     /// The replica stops reading when the postponed bytes exceed the backlog's size.
     @Property(generation = GenerationMode.EXHAUSTIVE)
     @Law("REP-2")

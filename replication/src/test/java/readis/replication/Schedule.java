@@ -10,6 +10,7 @@ import static readis.replication.Operation.PAUSE;
 import static readis.replication.Operation.POSTPONE_SNAPSHOT;
 import static readis.replication.Operation.PROMOTE;
 import static readis.replication.Operation.REFUSE_SNAPSHOT;
+import static readis.replication.Operation.SAVE;
 import static readis.replication.Operation.SETTLE;
 import static readis.replication.Operation.SLOW_DOWN;
 import static readis.replication.Operation.TAKE_OVER;
@@ -54,7 +55,7 @@ record Schedule(int timing, String masterOfC, boolean isDiskless, List<Step> ste
             List.of(PAUSE, TRANSACTION, WAIT_100_MS),
             List.of(ISOLATE, CUT, WAIT_10_SECONDS),
             List.of(PROMOTE, WAIT_100_MS),
-            List.of(TAKE_OVER, WRITE, SETTLE));
+            List.of(TAKE_OVER, WRITE, SETTLE, SAVE, WRITE, SETTLE));
 
     /// These wait for a full sync, so they are tried only in the first situation, in which one is about to begin.
     private static final Set<Operation> SNAPSHOT_FAULTS =

@@ -1,5 +1,7 @@
 package readis.replication;
 
+import static org.assertj.core.api.Assertions.fail;
+
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -219,6 +221,9 @@ final class ScheduleRun {
         network.heal();
         passUntil(() -> servers().stream().allMatch(this::isSettled), LONGEST_CATCH_UP);
         forEachReplica(settledCheck);
+        // A full sync repairs this. With writes of other lengths, the same bug would corrupt the data unnoticed.
+        servers().stream().filter(SimulatedServer::hasRejectedStream).forEach(server -> fail(
+                "expected the stream of %s to continue at the start of a command, but it was malformed", server.name()));
     }
 
     private boolean isSettled(SimulatedServer server) {

@@ -68,6 +68,7 @@ final class SimulatedServer {
     private long extraSnapshotMillis;
     private int fullSyncs;
     private boolean isFullSync;
+    private boolean hasRejectedStream;
     private int discarded;
     private final List<Long> fileReceivers = new ArrayList<>();
 
@@ -114,6 +115,11 @@ final class SimulatedServer {
     /// Whether its current link began with a partial resync.
     boolean hasResumed() {
         return node.hasMasterLink() && !isFullSync;
+    }
+
+    /// Whether it has ever given up its position because the stream was not valid RESP.
+    boolean hasRejectedStream() {
+        return hasRejectedStream;
     }
 
     boolean hasIdOf(SimulatedServer other) {
@@ -393,7 +399,11 @@ final class SimulatedServer {
 
         @Override
         public void received(ByteBuffer bytes) {
-            whenReachable(() -> handle(new ReplicationEvent.MasterSent(bytes)));
+            whenReachable(() -> {
+                boolean hadPosition = node.replicaRole().mayContinue();
+                handle(new ReplicationEvent.MasterSent(bytes));
+                hasRejectedStream |= hadPosition && !node.replicaRole().mayContinue();
+            });
         }
 
         @Override
