@@ -31,6 +31,7 @@ public final class NodeGroup {
         System.out.printf("Starting %s servers. Ctrl-C stops them all.%n", settings.size());
         files.forEach(NodeGroup::prepare);
         roles.warnings().forEach(warning -> System.out.println("Warning: " + warning));
+        MixedPersistence.warnings(settings).forEach(warning -> System.out.println("Warning: " + warning));
         return new NodeGroup().start(settings, files.stream().map(NodeConfigFile::path).toList());
     }
 

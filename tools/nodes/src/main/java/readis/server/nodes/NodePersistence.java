@@ -44,11 +44,11 @@ record NodePersistence(NodeSettings last, NodeSettings next) {
         return usesAof(node) || savesSnapshots(node);
     }
 
-    private static boolean usesAof(NodeSettings node) {
+    static boolean usesAof(NodeSettings node) {
         return node.value("appendonly").orElse("no").equalsIgnoreCase("yes");
     }
 
-    private static boolean savesSnapshots(NodeSettings node) {
+    static boolean savesSnapshots(NodeSettings node) {
         boolean hasSavePoints = node.value("save").map(points -> points.chars().anyMatch(Character::isDigit)).orElse(true);
         return hasSavePoints || Stream.of("shutdown-on-sigint", "shutdown-on-sigterm")
                 .anyMatch(name -> node.value(name).orElse("").matches("(?i).*\\bsave\\b.*"));
