@@ -51,12 +51,17 @@ record Deployment(World world, Liveness liveness) {
         }
         int quorum = world.script.second().size() / 2 + 1;
         for (int i = 0; i < world.groups().size(); i++) {
-            String master = i == 0 ? "m" : "m" + (i + 1);
+            String master = masterName(i);
             settings.add("sentinel monitor " + master + " " + world.groups().get(i).getFirst().host() + " 6379 " + quorum);
             settings.add("sentinel down-after-milliseconds " + master + " 1000");
             settings.add("sentinel failover-timeout " + master + " 4000");
         }
         world.add(name, ServerMode.SENTINEL, settings);
+    }
+
+    /// The name under which the sentinels monitor the group with this index.
+    static String masterName(int group) {
+        return group == 0 ? "m" : "m" + (group + 1);
     }
 
     private void formCluster(int masters) {

@@ -23,15 +23,16 @@ public final class SimulateCommand implements Callable<Integer> {
 
     @CommandLine.Parameters(paramLabel = "SCENARIO", description = "standalone, replication, sentinel, cluster or a script")
     String source;
-    @CommandLine.Option(names = "--seed", description = "the first seed (default: the script's, or 1)")
+    @CommandLine.Option(names = "--seed", paramLabel = "N", description = "the first seed (default: the script's, or 1)")
     Optional<Long> seed = Optional.empty();
-    @CommandLine.Option(names = "--runs", description = "the number of consecutive seeds")
+    @CommandLine.Option(names = "--runs", paramLabel = "N", description = "the number of consecutive seeds")
     int runs = 1;
-    @CommandLine.Option(names = "--minutes", description = "start no new run after this many minutes of real time")
+    @CommandLine.Option(names = "--minutes", paramLabel = "N",
+            description = "start no new run after this many minutes of real time")
     double minutes = Double.POSITIVE_INFINITY;
-    @CommandLine.Option(names = "--trace", description = "write the last run's events as JSON lines")
+    @CommandLine.Option(names = "--trace", paramLabel = "FILE", description = "write the last run's events as JSON lines")
     Optional<Path> trace = Optional.empty();
-    @CommandLine.Option(names = "--html", description = "write the last run as an HTML page")
+    @CommandLine.Option(names = "--html", paramLabel = "FILE", description = "write the last run as an HTML page")
     Optional<Path> html = Optional.empty();
     @CommandLine.Option(names = "--no-shrink", description = "do not shrink a failing script")
     boolean keepsScript;
@@ -95,6 +96,7 @@ public final class SimulateCommand implements Callable<Integer> {
     private Run runSeeds() throws IOException {
         if (runs == 1) {
             Run run = Simulation.run(script(0));
+            System.err.print(Legend.of(run.script()));
             run.events().stream().filter(event -> NARRATED.contains(event.kind())).forEach(event ->
                     System.out.printf(Locale.ROOT, "%7.3f  %-3s %s%n", event.time() / 1000.0, event.node(), event.text()));
             return run;

@@ -26,6 +26,11 @@ class LossTableTest {
                 .map(LossTableTest::scriptOf).toList();
     }
 
+    private static List<String> scriptsThatLoseNothing() throws IOException {
+        return Files.readAllLines(PAGE).stream().filter(line -> line.contains("| nothing")).map(LossTableTest::scriptOf)
+                .toList();
+    }
+
     private static String scriptOf(String row) {
         return LINK.matcher(row).results().findFirst()
                 .orElseThrow(() -> new AssertionError("this row links to no script: " + row)).group(1);
@@ -47,5 +52,14 @@ class LossTableTest {
         Script script = Script.parse(Files.readString(SCRIPTS.resolve(name)));
         assertThat(script.steps().getLast()).as("the last line of %s", name).startsWith("expect ");
         assertThat(Simulation.check(script).violation()).as(name).isEmpty();
+    }
+
+    @Tag("ci")
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("scriptsThatLoseNothing")
+    void aScriptThatLosesNothingPrintsNoLoss(String name) throws IOException {
+        Run run = Simulation.run(Script.parse(Files.readString(SCRIPTS.resolve(name))));
+        assertThat(run.events()).as(name).filteredOn(event -> event.kind() == Run.Kind.LOST).isEmpty();
     }
 }

@@ -20,6 +20,7 @@ class SimulateCommandTest {
     @TempDir
     private Path folder;
 
+    /// Returns standard error and then standard output, which stay in the files `errors` and `output`.
     private String simulate(int status, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "-cp",
@@ -27,12 +28,14 @@ class SimulateCommandTest {
         command.add(1, "-Dos.version=" + String.join("", arguments)); // as if each ran on another machine
         command.addAll(List.of(arguments));
         Path output = folder.resolve("output");
-        Process process = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)
+        Path errors = folder.resolve("errors");
+        Process process = new ProcessBuilder(command).directory(folder.toFile()).redirectError(errors.toFile())
                 .redirectOutput(output.toFile()).start();
         try {
             assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
-            assertThat(process.exitValue()).as(Files.readString(output)).isEqualTo(status);
-            return Files.readString(output);
+            String printed = Files.readString(errors) + Files.readString(output);
+            assertThat(process.exitValue()).as(printed).isEqualTo(status);
+            return printed;
         } finally {
             process.destroyForcibly();
         }
@@ -63,5 +66,18 @@ class SimulateCommandTest {
         assertThat(simulate(1, "script")).contains("'PANG' is not in the reply: PONG");
         Files.writeString(folder.resolve("script"), "standalone a\nin 5ms wait 1s");
         assertThat(simulate(2, "script")).contains("line 2: unknown step 'wait'");
+    }
+
+    @Test
+    void theLegendGoesToStandardError() throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("script"), "standalone a\na> PING");
+        simulate(0, "script");
+        assertThat(folder.resolve("errors")).content().contains("a: master", "Columns:", "docs/simulator.md");
+        assertThat(folder.resolve("output")).content().contains("PONG").doesNotContain("a: master", "Columns:");
+    }
+
+    @Test
+    void theHelpShowsNoFieldName() throws IOException, InterruptedException {
+        assertThat(simulate(0, "-h")).contains("Usage: readis simulate").doesNotContainPattern("<\\w+>");
     }
 }
