@@ -13,9 +13,8 @@ permissions:
 
 jobs:
   # A push runs the sample in one job. The nightly run and one started by hand leave nothing out, and have a job for each
-  # step of .ci/run.
+  # step of .ci/run. GitHub adds the step to the job's name; it would show a skipped job's computed name unevaluated.
   verify:
-    name: ${{ matrix.step && format('all {0}', matrix.step) || 'verify' }}
     if: vars.READIS_CI == 'true'
     strategy:
       fail-fast: false

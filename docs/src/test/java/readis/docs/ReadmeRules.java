@@ -59,12 +59,10 @@ final class ReadmeRules {
         if (stops.size() < 3 || stops.size() > 6) {
             complaints.add("the path has %s files, not three to six".formatted(stops.size()));
         }
-        List<Member> members = JavaFile.parse(stops.stream().map(stop -> module.resolve(stop.group(1)))
-                .filter(file -> file.toString().endsWith(".java") && Files.exists(file)).toList())
-                .stream().flatMap(file -> file.members().stream()).toList();
+        List<Member> members = membersOf(module, stops);
         long lines = 0;
         for (MatchResult stop : stops) {
-            List<String> names = NAME.matcher(stop.group(2)).results().map(found -> found.group(1)).toList();
+            List<String> names = namesAt(stop);
             Path file = module.resolve(stop.group(1));
             String introduction = sections[1].substring(0, stops.getFirst().start());
             complaints.addAll(unannouncedSolutions(file, names, introduction));
@@ -75,6 +73,26 @@ final class ReadmeRules {
             complaints.add("the path has %s lines, more than %s".formatted(lines, MOST_LINES));
         }
         return complaints;
+    }
+
+    /// The lines of the members that a module's path names.
+    static long pathLines(Path module) {
+        String section = Repository.read(module.resolve("README.md")).split("\n## ", -1)[1];
+        List<MatchResult> stops = STOP.matcher(section).results().toList();
+        List<Member> members = membersOf(module, stops);
+        return stops.stream()
+                .mapToLong(stop -> checkStop(module.resolve(stop.group(1)), namesAt(stop), members, new ArrayList<>()))
+                .sum();
+    }
+
+    private static List<Member> membersOf(Path module, List<MatchResult> stops) {
+        return JavaFile.parse(stops.stream().map(stop -> module.resolve(stop.group(1)))
+                .filter(file -> file.toString().endsWith(".java") && Files.exists(file)).toList())
+                .stream().flatMap(file -> file.members().stream()).toList();
+    }
+
+    private static List<String> namesAt(MatchResult stop) {
+        return NAME.matcher(stop.group(2)).results().map(found -> found.group(1)).toList();
     }
 
     private List<String> unannouncedSolutions(Path file, List<String> names, String introduction) {
