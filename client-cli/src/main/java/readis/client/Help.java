@@ -24,8 +24,7 @@ record Help(CommandDocs docs, boolean coloured) {
     private static final String GREY = "90";
     private static final String YELLOW = "33";
 
-    /// What HELP says to `topic`: nothing for the overview, a command's words, or a group's name after `@`. Unknown
-    /// topics give an empty line.
+    /// What HELP says to `topic`: nothing for the overview, a command's words, or a group's name after `@`.
     String about(List<String> topic) {
         if (topic.isEmpty()) {
             return docs.commands().containsKey("XRAY") ? OVERVIEW + XRAY : OVERVIEW;
@@ -39,7 +38,16 @@ record Help(CommandDocs docs, boolean coloured) {
                 doc.subcommands().values().forEach(subcommand -> text.append(entry(subcommand, true)));
             });
         }
-        return text.append('\n').toString();
+        return text.isEmpty() ? notFound(topic.getFirst()) : text.append('\n').toString();
+    }
+
+    private String notFound(String name) {
+        if (docs.commands().isEmpty()) {
+            return "No help is available: it needs a connection on which COMMAND DOCS can run, outside MULTI.\n";
+        }
+        return name.startsWith("@")
+                ? "No such group: '%s'. The groups are @%s.\n".formatted(name, String.join(", @", docs.groups()))
+                : "No such command: '%s'. Type \"help\" to see how to list the commands.\n".formatted(name);
     }
 
     private String entry(CommandDoc doc, boolean withGroup) {

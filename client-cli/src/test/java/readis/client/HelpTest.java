@@ -36,7 +36,17 @@ class HelpTest {
     @Test
     void withoutATopicItSaysWhatCanBeAsked() {
         assertThat(help.about(List.of())).contains("help @<group>", "help <command>");
-        assertThat(help.about(List.of("nosuch"))).isEqualTo("\n");
+    }
+
+    @Test
+    void anUnknownTopicIsReported() {
+        assertThat(help.about(List.of("nosuch"))).startsWith("No such command: 'nosuch'.");
+        assertThat(help.about(List.of("@nosuch"))).startsWith("No such group: '@nosuch'.").contains("@generic, @server");
+    }
+
+    @Test
+    void withoutTheServersDocumentationNoCommandIsCalledUnknown() {
+        assertThat(new Help(CommandDocs.NONE, false).about(List.of("get"))).startsWith("No help is available");
     }
 
     @Test

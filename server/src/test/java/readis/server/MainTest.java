@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,14 +14,26 @@ import picocli.CommandLine;
 /// Behaviour common to all subcommands, with or without a terminal.
 class MainTest {
 
+    /// What picocli shows for a value that has no label.
+    private static final String FIELD_NAME = "<\\w+>";
+
     private final StringWriter output = new StringWriter();
     private final CommandLine readis = Main.commandLine().setOut(new PrintWriter(output));
 
     @ParameterizedTest
-    @ValueSource(strings = {"server", "sentinel", "bench", "rdb", "aof", "cluster", "failover-demo"})
+    @ValueSource(strings = {"server", "sentinel", "bench", "rdb", "aof", "cluster", "failover-demo", "check"})
     void everySubcommandHasHelp(String name) {
-        assertThat(readis.execute(name, "--help")).isZero();
-        assertThat(output.toString()).contains("Usage: readis " + name);
+        for (String option : List.of("--help", "-h")) {
+            output.getBuffer().setLength(0);
+            assertThat(readis.execute(name, option)).as(option).isZero();
+            assertThat(output.toString()).contains("Usage: readis " + name).doesNotContainPattern(FIELD_NAME);
+        }
+    }
+
+    @Test
+    void theNumberOfMastersIsShownAsOptional() {
+        assertThat(readis.execute("cluster", "--help")).isZero();
+        assertThat(output.toString()).contains("[MASTERS]");
     }
 
     @ParameterizedTest

@@ -14,7 +14,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 
 /// `./readis book`: writes the book as a site, or the program that its listings build.
-@CommandLine.Command(name = "book", sortOptions = false, description = "Write the book as a site, to be read in a browser.",
+@CommandLine.Command(name = "readis book", sortOptions = false,
+        description = "Write the book as a site, to be read in a browser.",
         footer = {"", "The site needs no server and no network: open its index.html."})
 public final class BookCommand implements Callable<Integer> {
 
@@ -46,7 +47,7 @@ public final class BookCommand implements Callable<Integer> {
     @CommandLine.Option(names = "--project", hidden = true, description = "The project's folder.")
     private Path project = Path.of("");
 
-    @CommandLine.Option(names = "--help", usageHelp = true, description = "Show this help.")
+    @CommandLine.Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     private boolean help;
 
     @CommandLine.Spec

@@ -20,13 +20,14 @@ public final class JudgeCommand implements Callable<Integer> {
 
     @CommandLine.Parameters(paramLabel = "SCENARIO", description = "a scenario's name, 'all', or a script file")
     String source = "";
-    @CommandLine.Option(names = "--seed", description = "the first seed (default: the script's, or 1)")
+    @CommandLine.Option(names = "--seed", paramLabel = "N", description = "the first seed (default: the script's, or 1)")
     Optional<Long> seed = Optional.empty();
-    @CommandLine.Option(names = "--runs", description = "the number of consecutive seeds")
+    @CommandLine.Option(names = "--runs", paramLabel = "N", description = "the number of consecutive seeds")
     int runs = 1;
-    @CommandLine.Option(names = "--html", description = "write the last run as an HTML page")
+    @CommandLine.Option(names = "--html", paramLabel = "FILE", description = "write the last run as an HTML page")
     Optional<Path> html = Optional.empty();
-    @CommandLine.Option(names = "--trace", description = "write the last run as text, one event per line")
+    @CommandLine.Option(names = "--trace", paramLabel = "FILE",
+            description = "write the last run as text, one event per line")
     Optional<Path> trace = Optional.empty();
     @CommandLine.Option(names = "--no-shrink", description = "do not shrink a failing script")
     boolean keepsScript;

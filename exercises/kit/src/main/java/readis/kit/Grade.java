@@ -18,12 +18,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import readis.kit.ScoreCard.TaskResult;
+import readis.protocol.ReleaseVersion;
 import readis.report.ClassOptions;
 import readis.report.Report;
 import readis.report.ReportFiles;
 
 /// The program behind `./readis grade` and `exercises/grade`.
-@CommandLine.Command(name = "grade", mixinStandardHelpOptions = true, sortOptions = false,
+@CommandLine.Command(name = "readis grade", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Grade an exercise and print its score card. Exits with 1 if the score is below --min.")
 public final class Grade implements Callable<Integer> {
 
@@ -149,7 +150,9 @@ public final class Grade implements Callable<Integer> {
     }
 
     CommandLine commandLine() {
-        return new CommandLine(this).setExpandAtFiles(false).setExecutionExceptionHandler((failure, line, _) -> {
+        CommandLine commandLine = new CommandLine(this);
+        commandLine.getCommandSpec().version("readis grade " + ReleaseVersion.TEXT);
+        return commandLine.setExpandAtFiles(false).setExecutionExceptionHandler((failure, line, _) -> {
             line.getErr().println("grade: " + switch (failure) {
                 case KitException _ -> failure.getMessage();
                 case IOException _ -> "cannot read or write " + failure.getMessage();

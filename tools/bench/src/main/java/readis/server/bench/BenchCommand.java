@@ -41,11 +41,11 @@ public final class BenchCommand implements Callable<Integer> {
     private static final List<String> NOTHING_KEPT = List.of("--save", "", "--appendonly", "no");
     private static final List<String> LOG_KEPT = List.of("--save", "", "--appendonly", "yes", "--appendfsync", "everysec");
 
-    @CommandLine.Option(names = "--rounds", defaultValue = "3",
+    @CommandLine.Option(names = "--rounds", paramLabel = "N", defaultValue = "3",
             description = "Measured rounds per server (${DEFAULT-VALUE}).")
     private int rounds;
 
-    @CommandLine.Option(names = "--tests", split = ",", defaultValue = WHOLE_SET,
+    @CommandLine.Option(names = "--tests", paramLabel = "TEST", split = ",", defaultValue = WHOLE_SET,
             description = {"redis-benchmark's tests (${DEFAULT-VALUE}), and",
                 "fan_out: one publisher, 100 subscribers,",
                 "set_100kb, set_1mb, get_1mb, get_10mb: large values,",
@@ -55,11 +55,11 @@ public final class BenchCommand implements Callable<Integer> {
                 "eval: a script that calls GET."})
     private List<String> tests;
 
-    @CommandLine.Option(names = "--pipelines", split = ",", defaultValue = "1,16",
+    @CommandLine.Option(names = "--pipelines", paramLabel = "DEPTH", split = ",", defaultValue = "1,16",
             description = "Pipeline depths (${DEFAULT-VALUE}).")
     private List<Integer> pipelines;
 
-    @CommandLine.Option(names = "--requests",
+    @CommandLine.Option(names = "--requests", paramLabel = "N",
             description = "Requests per round, times the pipeline depth; fewer for large ones. By default, enough for "
                     + "two seconds of each of the --tests, and " + USUAL_REQUESTS + " for --replica and --cluster.")
     private Optional<Integer> fixedRequests = Optional.empty();
@@ -105,11 +105,11 @@ public final class BenchCommand implements Callable<Integer> {
     @CommandLine.Option(names = "--acl", description = "Also measure CPU time for 10,000 users and 5,000 key patterns.")
     private boolean acl;
 
-    @CommandLine.Option(names = "--against", defaultValue = "redis-server",
+    @CommandLine.Option(names = "--against", paramLabel = "PROGRAM", defaultValue = "redis-server",
             description = "The redis-server to measure against (${DEFAULT-VALUE}).")
     private String binary;
 
-    @CommandLine.Option(names = "--help", usageHelp = true, description = "Show this help.")
+    @CommandLine.Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     private boolean help;
 
     @Override

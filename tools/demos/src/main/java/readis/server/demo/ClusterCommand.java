@@ -27,15 +27,15 @@ public final class ClusterCommand implements Callable<Integer> {
     private static final long POLL_MILLIS = 200;
     private static final int MAX_NODES = 100;
 
-    @CommandLine.Parameters(index = "0", paramLabel = "MASTERS", defaultValue = "3",
+    @CommandLine.Parameters(index = "0", arity = "0..1", paramLabel = "MASTERS", defaultValue = "3",
             description = "How many masters share the slots (${DEFAULT-VALUE}).")
     private int masters;
 
-    @CommandLine.Option(names = "--replicas", defaultValue = "1",
+    @CommandLine.Option(names = "--replicas", paramLabel = "N", defaultValue = "1",
             description = "Replicas per master (${DEFAULT-VALUE}).")
     private int replicas;
 
-    @CommandLine.Option(names = "--port",
+    @CommandLine.Option(names = "--port", paramLabel = "PORT",
             description = "The first client port (7000; without --dir, the next free one). The cluster bus uses each"
                     + " port + 10000.")
     private Integer firstPort;
@@ -44,7 +44,7 @@ public final class ClusterCommand implements Callable<Integer> {
             description = "Keep the files in FOLDER, and resume a cluster that is already there.")
     private Path folder;
 
-    @CommandLine.Option(names = "--help", usageHelp = true, description = "Show this help.")
+    @CommandLine.Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     @SuppressWarnings("unused")
     private boolean help;
 

@@ -27,11 +27,11 @@ public final class FailoverDemo implements Callable<Integer> {
     private static final long POLL_MILLIS = 50;
     private static final int SECONDS_BETWEEN = 3;
 
-    @CommandLine.Option(names = "--port",
+    @CommandLine.Option(names = "--port", paramLabel = "PORT",
             description = "The first of six consecutive ports (7000, or the next free one).")
     private Integer firstPort;
 
-    @CommandLine.Option(names = "--help", usageHelp = true, description = "Show this help.")
+    @CommandLine.Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     @SuppressWarnings("unused")
     private boolean help;
 

@@ -31,7 +31,7 @@ public final class AofCommand implements Callable<Integer> {
             + "keep a backup. Given a manifest, repairs its last file.")
     private boolean fixes;
 
-    @CommandLine.Option(names = "--help", usageHelp = true, description = "Show this help.")
+    @CommandLine.Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     private boolean help;
 
     private final PrintStream out;

@@ -24,7 +24,7 @@ public final class RdbCommand implements Callable<Integer> {
     @CommandLine.ArgGroup
     private Form form = new Form();
 
-    @CommandLine.Option(names = "--help", usageHelp = true, description = "Show this help.")
+    @CommandLine.Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     private boolean help;
 
     /// At most one of these.
