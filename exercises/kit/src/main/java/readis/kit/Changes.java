@@ -26,6 +26,11 @@ record Changes(Exercise exercise, Collection<StudentFile> starters, List<Student
         return declaresStarter(file) && differsFromBook(file) && !ReleasedFiles.containsForAnyExercise(file.text());
     }
 
+    /// Such a file has no code of the student's, so it is work only if there is no other.
+    boolean isMistypedStarter(StudentFile file) {
+        return Stream.concat(starters.stream(), listings.stream()).anyMatch(file::isMistypedCopyOf);
+    }
+
     boolean declaresStarter(StudentFile file) {
         return file.types().stream().anyMatch(exercise.stub()::contains);
     }

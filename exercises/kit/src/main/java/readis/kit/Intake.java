@@ -100,7 +100,7 @@ final class Intake {
         return hasWork;
     }
 
-    /// Whether the graded files equal a starter to the letter. [#hasWork] overlooks imports.
+    /// Whether the graded files equal a starter to the letter. [#hasWork] overlooks imports and some syntax errors.
     boolean isUntouched() {
         return isUntouched;
     }
@@ -175,7 +175,7 @@ final class Intake {
                     type + " is given and cannot be replaced"));
             return;
         }
-        hasWork = hasWork || !versions.changed().isEmpty();
+        hasWork = hasWork || versions.changed().stream().anyMatch(changed -> !changed.isMistypedCopyOf(starter));
         Optional<StudentFile> file = versions.graded();
         if (!versions.changed().isEmpty()) {
             file.map(StudentFile::name).filter(name -> upload.isIn(name, Place.ADDED) && versions.unchanged().isEmpty())

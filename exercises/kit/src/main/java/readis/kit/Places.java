@@ -43,15 +43,22 @@ final class Places {
         copy = new CourseCopy(exercise, visible.stream().map(name -> "/" + name).toList());
         visible.forEach(name -> of(name).ifPresent(place -> names.computeIfAbsent(place, _ -> new ArrayList<>()).add(name)));
         names.keySet().forEach(place -> work.put(place, findWork(place)));
+        if (hasOwnCode()) {
+            work.replaceAll((_, files) -> files.stream().filter(file -> !changes.isMistypedStarter(file)).toList());
+        }
     }
 
     static Places search(Exercise exercise, Changes changes, UploadReader reader) {
         Places places = new Places(exercise, changes, reader);
-        // A class in another package may be a mere namesake, so it does not end the search.
-        while (places.work().stream().noneMatch(changes::declaresStarter) && places.openNextZips()) {
+        while (!places.hasOwnCode() && places.openNextZips()) {
             places = new Places(exercise, changes, reader);
         }
         return places;
+    }
+
+    /// A class in another package may be a mere namesake, so it does not count.
+    private boolean hasOwnCode() {
+        return work().stream().anyMatch(file -> changes.declaresStarter(file) && !changes.isMistypedStarter(file));
     }
 
     private boolean openNextZips() {

@@ -21,7 +21,7 @@ import javax.lang.model.SourceVersion;
 /// @param types the full names of its top-level classes
 /// @param identifiers every name that its code mentions
 /// @param imports its imports, sorted
-/// @param classes the code of its classes, without comments and in a standard layout; the whole text if it does not parse
+/// @param classes the code of its classes, without comments and in a standard layout, as far as the parser can read it
 /// @param parses whether it has no [syntax errors][Syntax#errors]
 record StudentFile(String name, String text, List<String> types, Set<String> identifiers, List<String> imports,
         String classes, boolean parses) {
@@ -36,16 +36,17 @@ record StudentFile(String name, String text, List<String> types, Set<String> ide
         Syntax syntax = Syntax.parse(name, text);
         CompilationUnitTree unit = syntax.unit();
         List<String> imports = unit.getImports().stream().map(String::valueOf).sorted().toList();
+        String classes = unit.getTypeDecls().toString();
         if (!syntax.errors().isEmpty()) {
             SourceText source = SourceText.of(text);
-            return new StudentFile(name, text, intendedTypes(syntax, source), source.words(), imports, text, false);
+            return new StudentFile(name, text, intendedTypes(syntax, source), source.words(), imports, classes, false);
         }
         String prefix = unit.getPackageName() == null ? "" : unit.getPackageName() + ".";
         List<String> types = unit.getTypeDecls().stream().filter(ClassTree.class::isInstance)
                 .map(type -> prefix + ((ClassTree) type).getSimpleName()).toList();
         Set<String> identifiers = new HashSet<>();
         new Identifiers().scan(unit, identifiers);
-        return new StudentFile(name, text, types, identifiers, imports, unit.getTypeDecls().toString(), true);
+        return new StudentFile(name, text, types, identifiers, imports, classes, true);
     }
 
     /// The error may be in the line that declares the class, so the file's name counts too. Text without braces is a note.
@@ -83,7 +84,12 @@ record StudentFile(String name, String text, List<String> types, Set<String> ide
     }
 
     boolean hasSameClasses(StudentFile other) {
-        return classes.equals(other.classes);
+        return parses && other.parses && classes.equals(other.classes);
+    }
+
+    /// Whether the only difference is a syntax error from which the parser recovers, such as a missing semicolon.
+    boolean isMistypedCopyOf(StudentFile original) {
+        return !parses && classes.equals(original.classes);
     }
 
     /// The error to report if this file has its classes in another package than `expected`, as when an IDE took `src` for

@@ -28,8 +28,11 @@ record Versions(String type, List<StudentFile> unchanged, List<StudentFile> chan
                         .anyMatch(StudentFile.simpleName(type)::equals)).toList();
         List<StudentFile> all = declaring.stream().allMatch(isStarter)
                 ? Stream.concat(declaring.stream(), alike.stream()).toList() : declaring;
-        return new Versions(type, all.stream().filter(isStarter).toList(),
-                all.stream().filter(isStarter.negate()).toList());
+        // A starter with only a typo is work, unless it would displace the student's code.
+        Predicate<StudentFile> lacksOwnCode = isStarter.or(file -> file.isMistypedCopyOf(starter));
+        Predicate<StudentFile> isUnchanged = all.stream().allMatch(lacksOwnCode) ? isStarter : lacksOwnCode;
+        return new Versions(type, all.stream().filter(isUnchanged).toList(),
+                all.stream().filter(isUnchanged.negate()).toList());
     }
 
     List<StudentFile> all() {
@@ -42,7 +45,7 @@ record Versions(String type, List<StudentFile> unchanged, List<StudentFile> chan
     }
 
     /// The version in the file that is named after the class, which is the one that the student compiled. If there are
-    /// several such files or none, they must all have the same code.
+    /// several such files or none, those that parse come first, and must all have the same code.
     static StudentFile only(String type, List<StudentFile> files) throws Rejected {
         List<StudentFile> best = preferred(type, files);
         if (best.stream().map(file -> List.of(file.types(), file.imports(), file.classes())).distinct().count() > 1) {
@@ -53,7 +56,9 @@ record Versions(String type, List<StudentFile> unchanged, List<StudentFile> chan
 
     private static List<StudentFile> preferred(String type, List<StudentFile> files) {
         List<StudentFile> named = files.stream().filter(file -> file.isNamedAfter(type)).toList();
-        return named.isEmpty() ? files : named;
+        List<StudentFile> fitting = named.isEmpty() ? files : named;
+        List<StudentFile> parsing = fitting.stream().filter(StudentFile::parses).toList();
+        return parsing.isEmpty() ? fitting : parsing;
     }
 
     /// What the card says, unless there is exactly one version and it is changed.
@@ -71,8 +76,17 @@ record Versions(String type, List<StudentFile> unchanged, List<StudentFile> chan
 
     /// The note on the other versions of a class, if there are any.
     static List<String> copies(StudentFile graded, List<StudentFile> versions) {
-        return SubmittedFiles.ignored(versions.stream().filter(file -> !file.equals(graded)).map(StudentFile::name).toList(),
-                graded.name() + " has the same class, and was graded");
+        List<String> others = versions.stream().filter(file -> !file.equals(graded)).map(Versions::nameWithError).toList();
+        return SubmittedFiles.ignored(others, graded.name() + " has the same class, and was graded");
+    }
+
+    /// The version that does not parse may be the newer one, so the student must see its error.
+    private static String nameWithError(StudentFile file) {
+        if (file.parses()) {
+            return file.name();
+        }
+        CompileError first = Syntax.parse(file.name(), file.text()).errors().getFirst();
+        return "%s (line %s: %s)".formatted(file.name(), first.line(), first.message().lines().findFirst().orElse(""));
     }
 
     private static String names(List<StudentFile> files) {

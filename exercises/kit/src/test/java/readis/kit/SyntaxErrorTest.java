@@ -2,11 +2,13 @@ package readis.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static readis.kit.Layout.COUNTER;
+import static readis.kit.Layout.EXERCISE;
 import static readis.kit.Layout.PACKAGE;
 import static readis.kit.ToyCourse.ANSWER;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import readis.report.Report.Item;
 
 /// The cards of files that do not parse.
 @Tag("ci")
@@ -84,6 +87,30 @@ class SyntaxErrorTest {
         toy.write(PACKAGE + "CounterOld.java", ANSWER + "void draft() { }");
         toy.write("src/Counter.java", "Ask about task 2.");
         assertThat(toy.grade().lost()).isEmpty();
+    }
+
+    @Test
+    void aBackupThatDoesNotParseLosesATieAndItsErrorIsNoted() {
+        toy.handIn("return 1;", "return Helper.ONE;");
+        toy.write(PACKAGE + "Helper.java", "package toy; class Helper { static int ONE = 1; }");
+        toy.write("src/backup/Helper.java", "package toy; class Helper { static int ONE = 1 }");
+        toy.write("src/backup/Counter.java", ANSWER.replace("return 1;", "return 1; }"));
+        ScoreCard card = toy.grade();
+        assertThat(card.lost()).isEmpty();
+        assertThat(String.join("\n", card.notes())).contains("backup/Helper.java (line 1: ';' expected)",
+                "backup/Counter.java (line 10: the method two is outside the class");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"solution/Counter.java", "work.zip/Counter.java", EXERCISE + PACKAGE + "Counter (1).java"})
+    void aStarterThatLacksASemicolonDisplacesNoSolution(String name, @TempDir Path repository) throws IOException {
+        Map<String, String> files = new Layout(true, false, Set.of(), Set.of()).files(toy);
+        files.put(EXERCISE + COUNTER, files.get(EXERCISE + COUNTER).replace(");", ")"));
+        files.put(name, ANSWER);
+        Layout.write(files, repository);
+        RowResult result = new WeekExercise(toy.grading(), repository, root.resolve("cards")).grade(() -> { });
+        assertThat(result.status()).isEqualTo(RowResult.Status.GRADED);
+        assertThat(result.items()).allMatch(Item::passed);
     }
 
     @Test
