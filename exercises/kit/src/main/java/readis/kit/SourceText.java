@@ -23,7 +23,11 @@ record SourceText(String code) {
             Pattern.compile(String.join("|", LINE_COMMENT, BLOCK_COMMENT, TEXT_BLOCK, STRING, CHARACTER));
 
     private static final Pattern WORD = Pattern.compile("\\p{javaJavaIdentifierPart}++");
-    private static final Pattern PACKAGE = Pattern.compile("package\\s++(?!package\\b)(\\w++(?:\\.\\w++)*+)");
+    /// In a package's name, a dot may be doubled, have spaces around it, or be mistyped as a comma.
+    private static final String DOT = " *+[.,][., ]*+";
+    private static final Pattern PACKAGE = Pattern.compile("package\\s++(?!package\\b)(\\w++(?:" + DOT + "\\w++)*+)");
+    /// Tried first, because text above it may also have the word "package".
+    private static final Pattern COMPLETE_PACKAGE = Pattern.compile(PACKAGE.pattern() + ";");
     /// A first statement such as `pakage readis.protocol;`.
     private static final Pattern MISTYPED_PACKAGE =
             Pattern.compile("\\A\\s*+(?!import|module)(?:\\w++ ++)?([a-z][a-z.]*+);");
@@ -37,7 +41,8 @@ record SourceText(String code) {
 
     /// Empty for the unnamed package.
     String packageName() {
-        return Stream.of(PACKAGE, MISTYPED_PACKAGE).flatMap(this::names).findFirst().orElse("");
+        return Stream.of(COMPLETE_PACKAGE, PACKAGE, MISTYPED_PACKAGE).flatMap(this::names).findFirst().orElse("")
+                .replaceAll(DOT, ".");
     }
 
     /// Their simple names. The layout decides, because the braces may be wrong.

@@ -58,6 +58,7 @@ class SyntaxErrorTest {
             Counter.java                             | return 1;     | return 1; }
             exercises/99z-counting-mine/Counter.java | package       | /* Ada package
             solution/Counter (1).java                | package       | Package
+            Counter.java                             | package       | My package for week 1 package
             solution/Counter.java                    | class Counter | class
             """)
     void workOutsideSrcIsBegun(String name, String right, String wrong, @TempDir Path repository) throws IOException {
@@ -77,6 +78,13 @@ class SyntaxErrorTest {
         ScoreCard card = toy.grade();
         assertThat(card.errors()).extracting(CompileError::source).containsOnly(helper);
         assertThat(card.notes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"readis,toy;", "readis..toy;", "readis. toy"})
+    void aMistypedDotDoesNotHideThePackage(String name) {
+        StudentFile file = StudentFile.parse("Counter.java", ANSWER.replace("toy;", name));
+        assertThat(file.types()).containsExactly("readis.toy.Counter");
     }
 
     @Test
