@@ -28,5 +28,10 @@
       <type>pom</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>expiration</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

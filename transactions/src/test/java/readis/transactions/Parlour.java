@@ -42,7 +42,7 @@ class Parlour {
         this(Rooms.STORAGE);
     }
 
-    private Parlour(Rooms commands) {
+    Parlour(Rooms commands) {
         List<Command> rows = new ArrayList<>(commands.commands(keyspace, clock));
         rows.addAll(stubs());
         rows.addAll(rows());

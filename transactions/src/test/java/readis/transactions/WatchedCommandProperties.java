@@ -16,6 +16,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
+import readis.expiration.Expiration;
 import readis.laws.Law;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
@@ -31,12 +32,15 @@ import readis.workload.Workload;
 /// Which keys each command of each data type changes, as WATCH sees it. All keys are watched again before every request.
 class WatchedCommandProperties {
 
+    private static final Rooms COMMANDS =
+            Rooms.STORAGE.and((keyspace, clock) -> new Expiration(keyspace, clock, () -> 0, () -> 10L).commands());
     private static final List<String> KEYS = List.of("0:a", "0:b", "0:c", "0:d", "1:a", "1:b", "1:c");
     /// These change only consumer groups or a stream's marks, unless they create the key.
     private static final Pattern NOT_COUNTED = Pattern.compile("XGROUP|XSETID|XREADGROUP|XACK|X(AUTO)?CLAIM");
     /// These may write what the key already holds. [#EQUAL_WRITES] has their cases.
     private static final Pattern MAY_REWRITE = Pattern.compile("(GET|[HLMP]|HM)?SET(EX|RANGE)?|H?GETEX|H?(IN|DE)CRBY.*"
-            + "|APPEND|BITOP|.*STORE|SORT|GEO(ADD|RADIUS.*)|PFMERGE|COPY|RENAME|SWAPDB|B?LMOVE|B?RPOPLPUSH|LTRIM|ZADD");
+            + "|APPEND|BITOP|.*STORE|SORT|GEO(ADD|RADIUS.*)|PFMERGE|COPY|RENAME|SWAPDB|B?LMOVE|B?RPOPLPUSH|LTRIM|ZADD"
+            + "|H?P?EXPIRE(AT)?");
     /// A setup, a request that leaves the value of `a` equal, and what EXEC does if `a` was watched in between.
     private static final String EQUAL_WRITES = """
             SET a 1; SET a 1; aborts
@@ -45,6 +49,7 @@ class WatchedCommandProperties {
             SET a 1; INCRBY a 0; aborts
             SET a 1; SETRANGE a 0 1; aborts
             SET a 1 PX 9; GETEX a PX 9; aborts
+            SET a 1 PX 9; PEXPIRE a 9; aborts
             SET a 1 PX 9; GETEX a PERSIST; aborts
             HSET a f 1; HSET a f 1; aborts
             RPUSH a x; LSET a 0 x; aborts
@@ -54,6 +59,7 @@ class WatchedCommandProperties {
             SET a 1; SET a 2 NX; runs
             SET b 1; SET a 2 XX; runs
             SET a 1; GETEX a PERSIST; runs
+            SET a 1; PEXPIRE a 9 XX; runs
             SET a 1; RENAME a a; runs
             SET a 1; COPY a b; runs
             SET a 1; SWAPDB 1 2; runs
@@ -62,13 +68,13 @@ class WatchedCommandProperties {
             ZADD a 1 x; ZADD a 1 x; runs
             """;
 
-    private final Workload workload = WorkloadSteps.workload(new Conversation(Rooms.STORAGE).table())
+    private final Workload workload = WorkloadSteps.workload(new Conversation(COMMANDS).table())
             .without(command -> command.name().equals("pfdebug"));
 
     @Property(tries = 200)
     @Law("TRX-4")
     void aCommandAbortsTheWatchersOfTheKeysThatItChanges(@ForAll("sessions") List<Step> steps) {
-        Conversation server = new Conversation(Rooms.STORAGE);
+        Conversation server = new Conversation(COMMANDS);
         Watches watches = new Watches(server.keyspace());
         Session client = new Session(1, true);
         client.allowBlocking(false);
@@ -135,7 +141,7 @@ class WatchedCommandProperties {
     @Law("TRX-4")
     void aWriteCountsEvenIfItStoresTheSameValue(@ForAll("equalWrites") String row) {
         String[] columns = row.split("; ", -1);
-        Parlour server = new Parlour();
+        Parlour server = new Parlour(COMMANDS);
         List<String> lines = List.of(columns[0], "WATCH a", columns[1], "MULTI");
         lines.forEach(line -> server.ask(1, line));
         assertThat(server.ask(1, "EXEC").equals(Reply.NULL_ARRAY) ? "aborts" : "runs").as("EXEC after %s", lines)
