@@ -132,6 +132,8 @@ class NodeGroupTest {
         } finally {
             end(reset);
         }
+        assertThat(Files.readAllLines(folder.resolve("log"))).as("a warning at each start that was not refused")
+                .filteredOn(line -> line.startsWith("Warning: the nodes of this group persist differently")).hasSize(2);
     }
 
     private void kill(Process group, int port) {
