@@ -86,7 +86,7 @@ final class ScriptParser {
 
     private void topology(String word, String nodes) {
         scenario = Scenario.named(word).orElseThrow(() -> new IllegalArgumentException(
-                "'" + word + "' is not a topology, and one must precede the steps, such as: replication a b"));
+                "'" + word + "' is not a topology. The script needs one before its steps, such as: replication a b"));
         Stream.of(nodes.split("[ ,|]+")).filter(name -> !name.isEmpty()).forEach(name ->
                 require(name.matches(NAME), "'" + name + "' is not a name of lower-case letters and digits, as in: a, s1"));
         String group = NAME + "( " + NAME + "){0,15}";

@@ -114,7 +114,7 @@ public final class StreamBuilder {
     public void owned(StreamId id) {
         Delivery delivery = unclaimed.remove(id);
         if (delivery == null) {
-            throw new IllegalArgumentException("an entry that a consumer has, and that is not pending");
+            throw new IllegalArgumentException("a stream consumer's entry is not pending in its group, or is listed twice");
         }
         group.assign(id, consumer, delivery.moment(), delivery.times());
     }

@@ -106,7 +106,8 @@ final class ReplicaSteps implements Closeable {
         }
         if (!header.matches("\\$\\d+\r\n")) {
             throw Received.incomplete(header + link.take(Link.MAX_MESSAGE, Deadline.forSilence()),
-                    "it must begin with its length, of less than 1 MB").mismatch("The snapshot", "$<length>\r\nREDIS...");
+                    "it must begin with its length, which must be less than 1 MB")
+                    .mismatch("The snapshot", "$<length>\r\nREDIS...");
         }
         return Integer.parseInt(header.substring(1).strip());
     }

@@ -29,7 +29,8 @@ final class MixedPersistence {
                 .collect(Collectors.joining("\n"));
         return """
                 the nodes of %s persist differently. After a failover and a restart, the replicas copy what the new \
-                master has loaded, so every node can lose what that one had not stored. Give them the same settings.
+                master has loaded, so every node can lose the writes that the new master had not saved. Give all of \
+                these nodes the same persistence settings.
                 %s""".formatted(shard.isEmpty() ? "this group" : "shard " + shard, nodes);
     }
 
