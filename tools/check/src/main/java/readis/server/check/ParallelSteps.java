@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import readis.protocol.Reply;
 
 /// The steps in which several clients send requests at the same time, each from its own thread.
 ///
@@ -51,7 +53,7 @@ final class ParallelSteps implements Closeable {
         int limit = step.number(4);
         resetSenders();
         for (int client : clients) {
-            senders.add(start(client, step.text(3), step.body(), sent -> sent < limit && !end.isOver()));
+            senders.add(start(client, step.text(3), step.body(), this::countReply, sent -> sent < limit && !end.isOver()));
         }
         finish();
     }
@@ -62,18 +64,20 @@ final class ParallelSteps implements Closeable {
         resetSenders();
         for (Sender sender : earlier) {
             int count = sender.sent().join();
-            senders.add(start(sender.client(), step.text(1), step.body(), sent -> sent < count && !end.isOver()));
+            IntPredicate continues = sent -> sent < count && !end.isOver();
+            senders.add(start(sender.client(), step.text(1), step.body(), this::countReply, continues));
         }
         finish();
     }
 
     /// Returns once every client has had a reply, so that they are all busy during the next step.
+    /// Their replies are not kept, because nothing limits their number.
     private void keepSending(Step.Arguments step) throws IOException {
         isStopped = false;
         resetSenders();
         for (int client : connect(step)) {
             CompletableFuture<Integer> firstReply = new CompletableFuture<>();
-            Sender sender = start(client, step.text(3), step.body(), sent -> {
+            Sender sender = start(client, step.text(3), step.body(), _ -> { }, sent -> {
                 firstReply.complete(sent);
                 return !isStopped;
             });
@@ -102,7 +106,8 @@ final class ParallelSteps implements Closeable {
     }
 
     /// @param continues whether to send another request, given how many were answered
-    private Sender start(int client, String command, List<String> reply, IntPredicate continues) throws IOException {
+    private Sender start(int client, String command, List<String> reply, Consumer<Reply> onReply, IntPredicate continues)
+            throws IOException {
         Link link = run.target().client(client);
         Values values = run.values().copyFor(command + " " + String.join(" ", reply));
         values.bind("client", client);
@@ -110,20 +115,24 @@ final class ParallelSteps implements Closeable {
             int sent = 0;
             do {
                 values.bind("i", ++sent);
-                ask(link, values, command, reply);
+                onReply.accept(ask(link, values, command, reply));
             } while (continues.test(sent));
             return sent;
         }, task -> Thread.ofPlatform().daemon().start(task)));
     }
 
-    private void ask(Link link, Values values, String command, List<String> reply) {
+    private Reply ask(Link link, Values values, String command, List<String> reply) {
         Received received = link.ask(Resp.encode(values.words(command)), run.deadline());
         Expectation expectation = new ReplyNotation(values).parse(reply);
         if (!received.satisfies(expectation)) {
             received.require("The reply to request %s of client %s, `%s`, which should match `%s`,".formatted(
                     values.of("i"), values.of("client"), values.show(command), values.show(reply.getFirst())), expectation);
         }
-        replyCounts.merge(String.join(" ", Resp.show(received.reply())), 1, Integer::sum);
+        return received.reply();
+    }
+
+    private void countReply(Reply reply) {
+        replyCounts.merge(String.join(" ", Resp.show(reply)), 1, Integer::sum);
     }
 
     private void expectDistinctReplies() {

@@ -61,6 +61,20 @@ class CheckerTest {
                 .startsWith("Each request must get a different reply, but 2 got \"a\".");
     }
 
+    /// They would fill the heap while another step waits. Kept replies would fail the step before the last here.
+    @Test
+    void theRepliesToClientsThatKeepSendingAreNotKept() throws IOException {
+        String steps = """
+                -- clients 1 to 2 keep sending SET key a --
+                OK
+                -- they stop --
+                -- no reply to the repeated request came twice --
+                3> GET key
+                (nil)""";
+        assertThat(outcome(steps, (_, _) -> new ThreadedServer(ThreadedServer.Locking.PER_REQUEST)))
+                .startsWith("The reply to client 3 is wrong");
+    }
+
     @Test
     void aRangeIsShownWithBothEnds() throws IOException {
         String transcript = "```transcript\n> EXEC\n1) OK\n2) (integer from) 3400000 to 4000000\n```";
