@@ -125,8 +125,9 @@ final class ParallelSteps implements Closeable {
         Received received = link.ask(Resp.encode(values.words(command)), run.deadline());
         Expectation expectation = new ReplyNotation(values).parse(reply);
         if (!received.satisfies(expectation)) {
+            String pattern = values.show(String.join(" ", reply));
             received.require("The reply to request %s of client %s, `%s`, which should match `%s`,".formatted(
-                    values.of("i"), values.of("client"), values.show(command), values.show(reply.getFirst())), expectation);
+                    values.of("i"), values.of("client"), values.show(command), pattern), expectation);
         }
         return received.reply();
     }

@@ -76,6 +76,12 @@ class CheckerTest {
     }
 
     @Test
+    void aRepeatedRequestNamesItsWholeExpectedReply() throws IOException {
+        assertThat(outcome("-- client 1 sends EXEC up to 1 times --\n1) OK\n2) (nil)", "*1\r\n+OK\r\n"))
+                .contains("which should match `1) OK 2) (nil)`, is wrong: expected 2 elements, received 1.");
+    }
+
+    @Test
     void aRangeIsShownWithBothEnds() throws IOException {
         String transcript = "```transcript\n> EXEC\n1) OK\n2) (integer from) 3400000 to 4000000\n```";
         Stage stage = new Stage("ttl", "", new Stage.Track("", ""), transcript, List.of());
