@@ -47,8 +47,12 @@ class MigrationProperties {
                 assertReply(script, moment, host, "SET {Qi}new 1", "OK");
                 assertReply(script, moment, "a", "GETDEL {Qi}new", "1");
             }
-            Stream.of("{Qi}text", "{Qi}ttl", "{Qi}list").forEach(key ->
-                    assertThat(holders(script.run(), key)).as("the nodes that hold %s %s", key, moment).hasSize(1));
+            for (String key : List.of("{Qi}text", "{Qi}ttl", "{Qi}list")) {
+                List<String> holders = holders(script.run(), key);
+                assertThat(holders).as("the nodes that hold %s %s", key, moment).hasSize(1);
+                assertThat(script.follow(holders.getFirst(), "CLUSTER GETKEYSINSLOT 1 9").getLast())
+                        .as("the keys that %s lists for migration %s", holders.getFirst(), moment).contains(key);
+            }
         }
         assertReply(script, "in the end", "a", "GET {Qi}gone", "(nil)");
     }

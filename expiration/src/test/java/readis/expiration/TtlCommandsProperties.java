@@ -5,6 +5,7 @@ import java.util.function.Predicate;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
@@ -33,6 +34,12 @@ class TtlCommandsProperties {
         expiredKeys.check(scenario);
     }
 
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("EXP-1")
+    void manyExpiredKeysAreAllMissing(@ForAll("manyExpiredKeys") List<String> scenario) {
+        expiredKeys.check(scenario);
+    }
+
     @Property(tries = 600)
     @Law("STO-6")
     void anExpiredKeyHasNoTtlToReadOrChange(@ForAll("ttlCommandsOnExpiredKeys") List<String> scenario) {
@@ -54,6 +61,11 @@ class TtlCommandsProperties {
     @Provide
     Arbitrary<List<String>> ttlCommandsOnExpiredKeys() {
         return new CommandScenarios(server, TtlCommandsProperties::isAboutTtls).onExpiredKeys();
+    }
+
+    @Provide
+    Arbitrary<List<String>> manyExpiredKeys() {
+        return CommandScenarios.onManyExpiredKeys();
     }
 
     /// The hash commands and SORT are included because they must delete the expired fields that they use.

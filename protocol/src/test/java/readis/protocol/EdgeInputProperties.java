@@ -122,7 +122,20 @@ class EdgeInputProperties {
 
     @Provide
     Arbitrary<RepeatedInput> inputs() {
-        return Arbitraries.of(Stream.concat(headers().stream(), longInputs().stream()).toList());
+        return Arbitraries.of(Stream.of(headers(), misplacedBytes(), longInputs()).flatMap(List::stream).toList());
+    }
+
+    /// Each byte that has a meaning in some state of a decoder, inserted at each position of a valid input.
+    private static List<RepeatedInput> misplacedBytes() {
+        List<RepeatedInput> inputs = new ArrayList<>();
+        for (String valid : List.of("a \"b\" c\r\n", "*1\r\n$2\r\nab\r\n", "+a\r\n")) {
+            for (int at = 0; at <= valid.length(); at++) {
+                for (String special : (TYPES + "\r\n\0\t \"'\\").chars().mapToObj(Character::toString).toList()) {
+                    inputs.add(RepeatedInput.of(valid.substring(0, at) + special + valid.substring(at) + PING));
+                }
+            }
+        }
+        return inputs;
     }
 
     /// Every type with every argument, alone and in an array, and with a string or a request after it.

@@ -87,6 +87,7 @@ class MemoryProperties {
                     inputs.add(new RepeatedInput(type + declared + "\r\n", "$1\r\na\r\n", count, ""));
                 }
             }
+            inputs.add(new RepeatedInput("*2\r\n$" + 10 * count + "\r\n", "0123456789", count, "\r\n$50000000\r\nx"));
             inputs.add(new RepeatedInput("+", "0123456789", count, "\r\n"));
             inputs.add(new RepeatedInput("", "word ", count, "\r\n"));
             inputs.add(new RepeatedInput("", "*1000\r\n", count, ""));

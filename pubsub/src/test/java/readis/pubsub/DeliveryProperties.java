@@ -2,6 +2,8 @@ package readis.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static readis.pubsub.Transcript.CLUSTER;
+import static readis.pubsub.Transcript.EXEC_BEGINS;
+import static readis.pubsub.Transcript.EXEC_ENDS;
 import static readis.pubsub.Transcript.FROM_MASTER;
 import static readis.pubsub.Transcript.IN_SCRIPT;
 import static readis.pubsub.Transcript.ROUND;
@@ -14,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
@@ -128,17 +131,20 @@ class DeliveryProperties {
     @Property(generation = GenerationMode.EXHAUSTIVE)
     @Law("PUB-2")
     void noMessageOvertakesAnother(@ForAll("publications") Step first, @ForAll("publications") Step second,
-            @ForAll boolean isLargeFanOut, @ForAll boolean isInCluster) {
+            @ForAll boolean isLargeFanOut, @ForAll("contexts") String context) {
+        boolean isInTransaction = context.equals(EXEC_BEGINS);
+        Assume.that(!isInTransaction || first.client() == second.client());
         Studio server = new KeyStudio();
         Transcript transcript = new Transcript(server);
         server.messages().notifications().classes().set("E$");
-        transcript.play(1, "HELLO 3; PSUBSCRIBE *; " + SUBSCRIBE_ALL + "; " + (isInCluster ? CLUSTER : ROUND));
+        transcript.play(1, "HELLO 3; PSUBSCRIBE *; " + SUBSCRIBE_ALL);
         IntStream.rangeClosed(2, isLargeFanOut ? 130 : 2).forEach(client -> server.ask(client, "SUBSCRIBE a"));
         server.ask(2, "PSUBSCRIBE *");
+        transcript.play(first.client(), context);
 
         transcript.play(first.client(), first.line() + " 1" + "x".repeat(isLargeFanOut ? 70_000 : 0));
         transcript.play(second.client(), second.line() + " 2");
-        transcript.play(first.client(), first.line() + " 3; " + ROUND);
+        transcript.play(first.client(), first.line() + " 3; " + (isInTransaction ? EXEC_ENDS + "; " : "") + ROUND);
 
         for (int client : List.of(1, 2)) {
             List<Character> numbers = payloads(server, client)
@@ -146,6 +152,26 @@ class DeliveryProperties {
             assertThat(numbers).as("the messages 1 (first), 2 (second) and 3 (first again) at client %s", client)
                     .isEqualTo(numbers.stream().sorted().toList());
         }
+    }
+
+    @Provide
+    Arbitrary<String> contexts() {
+        return Arbitraries.of(ROUND, CLUSTER, EXEC_BEGINS);
+    }
+
+    /// The client replaces a subscription between two messages, so the number of subscriptions stays the same.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("PUB-1")
+    void aTransactionPublishesToTheSubscribersOfThatMoment(@ForAll boolean isPattern) {
+        Transcript transcript = new Transcript(new Studio());
+        String subscribe = isPattern ? "PSUBSCRIBE" : "SUBSCRIBE";
+        String unsubscribe = isPattern ? "PUNSUBSCRIBE" : "UNSUBSCRIBE";
+
+        transcript.play(1, String.join("; ", "HELLO 3", subscribe + " a", EXEC_BEGINS, "PUBLISH a 1; PUBLISH b 2",
+                unsubscribe + " a", subscribe + " b", "PUBLISH b 3; PUBLISH a 4", EXEC_ENDS));
+
+        transcript.assertReceived(1,
+                isPattern ? List.of("pmessage a a 1", "pmessage b b 3") : List.of("message a 1", "message b 3"));
     }
 
     private static Stream<Reply> payloads(Studio server, int client) {

@@ -1,6 +1,8 @@
 package readis.pubsub;
 
 import static readis.pubsub.Transcript.EVICTION;
+import static readis.pubsub.Transcript.EXEC_BEGINS;
+import static readis.pubsub.Transcript.EXEC_ENDS;
 import static readis.pubsub.Transcript.EXPIRY;
 import static readis.pubsub.Transcript.FROM_MASTER;
 import static readis.pubsub.Transcript.IN_SCRIPT;
@@ -82,6 +84,7 @@ class TrackedKeyProperties {
                 after("SET k 1", "SET k 1", "MSET j 1 k 1 k 2", "SETBIT k 0 1", "DEL j k", "GETEX k EX 9", "RENAME k j",
                         "MOVE k 1", "SUNIONSTORE k j", "SELECT 1; SET k 1", "SELECT 1; FLUSHDB", "FLUSHALL ASYNC",
                         IN_SCRIPT + "FLUSHALL", FROM_MASTER + "FLUSHALL", EVICTION),
+                after("DEL k", EXEC_BEGINS + "; SET j 1; SET k 1; DEL k; " + EXEC_ENDS),
                 after("SET j 1", "RENAME j k", "COPY j k"),
                 after("SET k 1 PX 9", "GETEX k PERSIST", SECOND + "; DEL k", SECOND + "; " + EXPIRY),
                 after("RPUSH k x", "LSET k 0 y", "LPOP k"), after("SADD k x", "SADD k y"), after("HSET k f x", "HSET k f y"),
@@ -119,7 +122,7 @@ class TrackedKeyProperties {
     Arbitrary<String> reads() {
         return Arbitraries.of("GET k", "MGET i k j", "MGET i i j k k", "HGET k x", "TYPE k", "OBJECT ENCODING k",
                 "SINTERCARD 2 j k", "XREAD STREAMS j k 0 0", "SORT_RO k", IN_SCRIPT + "GET k",
-                "GET k; GETSET x 1; SPUBLISH x 1; KEYS x");
+                "GET k; GETSET x 1; SPUBLISH x 1; KEYS x", EXEC_BEGINS + "; GET k; " + EXEC_ENDS);
     }
 
     @Provide

@@ -10,6 +10,7 @@ import org.assertj.core.presentation.StandardRepresentation;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.ReplyText;
+import readis.protocol.Request;
 import readis.protocol.RespVersion;
 import readis.protocol.command.Session;
 
@@ -18,6 +19,8 @@ final class Transcript {
 
     static final String ROUND = "(a round of the event loop ends)";
     static final String IN_SCRIPT = "(in a script) ";
+    static final String EXEC_BEGINS = "(EXEC begins)";
+    static final String EXEC_ENDS = "(EXEC ends)";
     static final String FROM_MASTER = "(from the master) ";
     static final String CLUSTER = "(the server joins a cluster)";
     static final String SLOT_LOST = "(the slot of a moves to another node)";
@@ -55,6 +58,8 @@ final class Transcript {
         switch (line) {
             case Step.LEAVE -> server.leave(client);
             case ROUND -> server.messages().beforeSleep();
+            case EXEC_BEGINS -> server.keyspace().effects().begin();
+            case EXEC_ENDS -> server.keyspace().effects().end(server.session(client).database(), Request.of("EXEC"));
             case CLUSTER -> server.messages().publishAlsoTo((_, _, _) -> { });
             case SLOT_LOST -> server.messages().endShardSubscriptions(Bytes.of("a")::equals);
             case SECOND -> server.clock().advance(Duration.ofSeconds(1));
@@ -73,7 +78,10 @@ final class Transcript {
 
     private Reply run(Session session, String line) {
         if (line.startsWith(IN_SCRIPT)) {
-            return server.ask(session.forScript(), line.substring(IN_SCRIPT.length()));
+            server.keyspace().effects().begin();
+            Reply reply = server.ask(session.forScript(), line.substring(IN_SCRIPT.length()));
+            server.keyspace().effects().end(session.database(), Request.of("EVAL"));
+            return reply;
         }
         if (line.startsWith(FROM_MASTER)) {
             return server.ask(Session.forReplay(), line.substring(FROM_MASTER.length()));

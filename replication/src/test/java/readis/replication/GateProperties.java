@@ -19,6 +19,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
 import readis.protocol.Reply;
+import readis.protocol.ReplyText;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandFlag;
@@ -125,6 +126,29 @@ class GateProperties {
         replica.replication.apply(() -> stream.subList(stalledAt, stream.size()).forEach(line -> run(replica, line)));
         assertThat(run(replica, "GET k")).isEqualTo(Reply.bulk("2"));
         assertThat(run(replica, "HGET h f")).isEqualTo(Reply.bulk("1"));
+    }
+
+    /// The master removes the TTLs in time, but the replica learns that only after the deadline.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("REP-2")
+    void aLaggingReplicaKeepsWhatItsMasterKept(@ForAll boolean wasWrittenLocally, @ForAll boolean isLinkLost,
+            @ForAll @IntRange(max = 4) int stalledAt) {
+        ScriptedServer replica = server(Role.CONNECTED_REPLICA, flag("replica-read-only", !wasWrittenLocally));
+        String ttl = " PXAT " + (replica.clock.millis() + 1000);
+        List<String> stream = List.of("SET k 1" + ttl, "HSETEX h" + ttl + " FIELDS 1 f 1", "GETEX k" + ttl, "INCR k",
+                "GETEX k PERSIST", "HGETEX h PERSIST FIELDS 1 f");
+        run(replica, wasWrittenLocally ? "SET k 0" + ttl : "GET k");
+        replica.replication.apply(() -> stream.subList(0, stalledAt).forEach(line -> run(replica, line)));
+        if (isLinkLost) {
+            replica.handle(new ReplicationEvent.MasterLost("reset"));
+        }
+
+        replica.passSeconds(2);
+        List.of("GET k", "SCAN 0", "RANDOMKEY", "HGET h f", "HGETALL h").forEach(read -> run(replica, read));
+        replica.replication.apply(() -> stream.subList(stalledAt, stream.size()).forEach(line -> run(replica, line)));
+
+        assertThat(List.of(ReplyText.of(run(replica, "GET k")), ReplyText.of(run(replica, "HGET h f"))))
+                .as("GET k and HGET h f after %s, with reads during a stall of 2 s", stream).containsExactly("2", "1");
     }
 
     @Example

@@ -1,5 +1,8 @@
 package readis.replication;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -49,6 +52,29 @@ class LargeWriteProperties {
         run.network().cutAfter(1 + 3L * transaction.writes() * transaction.bytesEach() / 2);
         run.network().pass(CATCH_UP);
         check(run, Histories::assertEqual);
+    }
+
+    /// An argument may look like a command or like framing. `Aa` and `BB` have one hash code, and a replica caches the
+    /// words of a long transaction.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("REP-1")
+    void noArgumentChangesHowTheStreamIsRead(@ForAll("keys") String key) {
+        ScriptedServer replica = new ScriptedServer().synced();
+        List<String> single = List.of("INCR " + key, "SET " + key + " BB");
+        List<String> stream = Stream.of(single, List.of("MULTI"), Collections.nCopies(70, single.getLast()), single)
+                .flatMap(List::stream).toList();
+
+        ScriptedServer.resp(stream).chars().forEach(next -> replica.masterSends(Character.toString(next)));
+        assertThat(replica.applied.size()).as("commands applied of %s and an open transaction", single).isEqualTo(2);
+        replica.masterSends(ScriptedServer.resp("EXEC"));
+
+        assertThat(replica.applied.stream().distinct()).as("the different commands applied after EXEC")
+                .containsExactly(single.getFirst(), single.getLast(), "MULTI", "EXEC");
+    }
+
+    @Provide
+    Arbitrary<String> keys() {
+        return Arbitraries.of("multi", "exec", "getack", "ping", "\r\n*1\r\n", "", "Aa", "bb");
     }
 
     private static void check(Scenario.Run run, BiConsumer<SimulatedServer, SimulatedServer> assertion) {

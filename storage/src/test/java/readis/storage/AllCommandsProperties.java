@@ -41,6 +41,12 @@ class AllCommandsProperties {
         onMaster.check(scenario);
     }
 
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("STO-6")
+    void manyExpiredKeysAreAllMissing(@ForAll("manyExpiredKeys") List<String> scenario) {
+        onMaster.check(scenario);
+    }
+
     @Property(tries = 800)
     @Law("STO-6")
     void aReplicaHidesAnExpiredKey(@ForAll("lookupsOfExpiredKeys") List<String> scenario) {
@@ -87,6 +93,11 @@ class AllCommandsProperties {
     Arbitrary<List<String>> commandsOnExpiredKeys() {
         return Arbitraries.frequencyOf(Tuple.of(4, new CommandScenarios(master, _ -> true).onExpiredKeys()),
                 Tuple.of(1, new CommandScenarios(master, CommandScenarios::isGeneric).onExpiredKeys()));
+    }
+
+    @Provide
+    Arbitrary<List<String>> manyExpiredKeys() {
+        return CommandScenarios.onManyExpiredKeys();
     }
 
     /// On a replica, RANDOMKEY may name an expired key.

@@ -7,10 +7,12 @@ import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
 import readis.protocol.Reply;
+import readis.protocol.ReplyText;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandFlag;
@@ -67,5 +69,50 @@ class QueueProperties {
     @Provide
     Arbitrary<Integer> lengths() {
         return Arbitraries.of(300, 5000);
+    }
+
+    /// No queued command blocks, and a client that is already blocked gets nothing in between.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("TRX-1")
+    void blockingDoesNotReorderTheQueue(@ForAll("openings") String first, @ForAll("blockingCommands") String second) {
+        assertRunsInOrder(List.of(first, second, "RPUSH a x", "LLEN a", second));
+    }
+
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("TRX-3")
+    void repeatedErrorsStopNothing(@ForAll("failingCommands") String failing) {
+        assertRunsInOrder(List.of(failing, "INCR n", failing, failing, "BLPOP a 0", "INCR n", failing));
+    }
+
+    /// The reference runs the commands one by one, without blocking.
+    private static void assertRunsInOrder(List<String> queue) {
+        Parlour reference = new Parlour();
+        reference.session(1).allowBlocking(false);
+        Reply expected = new Reply.Array(queue.stream().map(line -> reference.ask(1, line)).toList());
+        Parlour server = new Parlour();
+        server.ask(2, "BLPOP a 0");
+        server.ask(1, "MULTI");
+        queue.forEach(line -> server.ask(1, line));
+
+        assertThat(ReplyText.of(server.ask(1, "EXEC"))).as("EXEC of %s, while another client waits in BLPOP a 0", queue)
+                .isEqualTo(ReplyText.of(expected));
+    }
+
+    @Provide
+    Arbitrary<String> openings() {
+        return Arbitraries.of("SET multi exec", "GET discard", "SELECT 1", "UNWATCH");
+    }
+
+    @Provide
+    Arbitrary<String> blockingCommands() {
+        return Arbitraries.of("BLPOP a 0", "BRPOP b a 1", "BLMOVE a b LEFT LEFT 0", "BLMPOP 0 1 a LEFT", "BZPOPMIN z 0",
+                "BZMPOP 0 1 z MIN", "XREAD BLOCK 0 STREAMS s $");
+    }
+
+    /// They pass the checks at queue time, although some get an arity or syntax error when they run.
+    @Provide
+    Arbitrary<String> failingCommands() {
+        return Arbitraries.of("LPOP n", "MSET a 1 b", "SET a 1 NX XX", "SELECT 99", "RENAME b c", "BLPOP a -1",
+                "DEBUG ERROR EXECABORT", "DEBUG ERROR MOVED");
     }
 }

@@ -11,7 +11,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
@@ -104,6 +106,13 @@ public final class CommandScenarios {
             }
             return lines;
         });
+    }
+
+    /// A command on the whole database finds more expired keys than the 100 after which a replica's RANDOMKEY gives up.
+    public static Arbitrary<List<String>> onManyExpiredKeys() {
+        return Combinators.combine(Arbitraries.of("SET a x PX 1", "SET a x PX 9", "SET a x"),
+                Arbitraries.of("RANDOMKEY", "KEYS *", "KEYS k1", "SCAN 0 COUNT 1000", "SCAN 0 MATCH k* TYPE string"))
+                .as((otherKey, command) -> List.of("SET k{1..300} x PX 1", otherKey, "-- 2 ms pass --", command));
     }
 
     private List<String> setup(String topic, Random random) {

@@ -19,6 +19,7 @@ public final class ExpiredKeyCheck {
 
     /// Requests that change other keys than their rows declare: whole databases, or the second of two STORE targets.
     private static final Pattern UNDECLARED_KEYS = Pattern.compile("(?i)^SWAPDB|^FLUSH| STORE.* STORE");
+    private static final int MAX_KEYS_SHOWN = 10;
 
     private final ScenarioServer server;
     private final ScenarioServer reference;
@@ -63,7 +64,7 @@ public final class ExpiredKeyCheck {
         expired.forEach(key -> reference.keyspace().databases().get(databaseOf(key)).erase(nameOf(key)));
         server.conversation().heardEffects();
         checkReply(line, expired);
-        assertThat(server.liveData()).as("the data after %s, as if the expired %s were missing", line, expired)
+        assertThat(server.liveData()).as("the data after %s, as if the expired %s were missing", line, describe(expired))
                 .isEqualTo(reference.liveData());
         if (checksEffects && !UNDECLARED_KEYS.matcher(line).find()) {
             List<Effect> effects = server.conversation().heardEffects().stream().flatMap(List::stream).toList();
@@ -76,7 +77,7 @@ public final class ExpiredKeyCheck {
         Reply expected = reference.run(line);
         List<String> hidden = expired.stream().filter(key -> databaseOf(key) == server.selectedDatabase())
                 .map(key -> nameOf(key).toString()).toList();
-        String subject = "the reply to " + line + ", when " + expired + " expired";
+        String subject = "the reply to " + line + ", when " + describe(expired) + " expired";
         switch (expected) {
             case Reply.Int(long live) when line.equals("DBSIZE") ->
                     assertThat(ReplyText.of(actual)).as(subject).isEqualTo(String.valueOf(live + hidden.size()));
@@ -109,6 +110,10 @@ public final class ExpiredKeyCheck {
         return effect.database() == databaseOf(key) && server.conversation().table().find(request).orElseThrow().keys()
                 .stream().flatMap(spec -> spec.positions(request).orElse(List.of()).stream())
                 .anyMatch(position -> request.word(position).equals(nameOf(key)));
+    }
+
+    private static String describe(Set<String> keys) {
+        return keys.size() > MAX_KEYS_SHOWN ? keys.size() + " keys" : keys.toString();
     }
 
     private static List<String> names(Reply keys) {

@@ -71,6 +71,27 @@ class RestartProperties {
                 ServerStep.of("CONFIG SET appendonly yes", "INCR a"), Event.RESTART));
     }
 
+    @Property
+    @Law("PER-22")
+    void aValueAtALimitOfTheFormatSurvivesARestart(@ForAll("edgeWrites") String write, @ForAll boolean hasRdbPreamble) {
+        run(List.of(ServerStep.of("CONFIG SET aof-use-rdb-preamble " + (hasRdbPreamble ? "yes" : "no")),
+                ServerStep.of(write.split("; ", -1)), Event.RESTART, REWRITE, Event.SNAPSHOT_ENDS, Event.RESTART));
+    }
+
+    /// Lengths and numbers at which an encoding changes, and words that mean something elsewhere in the file.
+    @Provide
+    Arbitrary<String> edgeWrites() {
+        Stream<String> strings = Stream.of(21, 63, 64, 266, 16_383, 16_384, 65_536, (1 << 20) + 1)
+                .map(length -> "SETRANGE a " + (length - 1) + " x");
+        Stream<String> numbers = Stream.of(7, 12, 15, 23, 31, 62).map(bits -> 1L << bits)
+                .map(limit -> "%s %s %s %s".formatted(limit - 1, limit, -limit, -limit - 1))
+                .map("MSET %1$s; RPUSH a %1$s; SADD b %1$s; ZADD c %1$s"::formatted);
+        Stream<String> others = Stream.of("MSET exec multi #TS:1 *1; MSET a 007 b -0 c +1", "SELECT 15; INCR a",
+                "ZADD a inf x -inf y 1e-320 z 0.30000000000000004 w", "SET a x PX 5000000000",
+                "XADD a 18446744073709551615-4294967296 f v", "XADD a MAXLEN 0 5-5 f v", "XGROUP CREATE a g $ MKSTREAM");
+        return Arbitraries.of(Stream.concat(Stream.concat(strings, numbers), others).toList());
+    }
+
     /// Each value takes several pieces of a base, and several buffers of the reader.
     @Property
     @Law("PER-22")

@@ -45,11 +45,14 @@ class TornTailProperties {
             check(layout, head, TAIL.substring(0, length));
         }
         check(layout, head, TAIL + encoded("SET a " + "x".repeat(200_000)).substring(0, 150_000));
+        // This transaction spans several steps and buffers. Its arguments look like its end and like an annotation.
+        check(layout, head, TAIL + encoded("MULTI") + encoded("APPEND a x", "SET exec #").repeat(1200));
     }
 
     private static void check(Layout layout, String head, String tail) throws IOException {
         Unit complete = completePart(tail);
-        String cut = "a log that ends with " + tail.replace("\r", "\\r").replace("\n", "\\n").replaceAll("x{9,}", "xxx...");
+        String cut = "a log that ends with " + tail.replace("\r", "\\r").replace("\n", "\\n").replaceAll("x{9,}", "xxx...")
+                .replaceFirst("(.{600}).+", "$1...");
         LosingDisk disk = disk(layout, head + tail);
         LogHouse server = restart(disk, cut);
         assertThat(value(server)).as("the key a after loading %s", cut).isEqualTo(complete.value());

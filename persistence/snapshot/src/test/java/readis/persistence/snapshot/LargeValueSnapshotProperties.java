@@ -42,6 +42,8 @@ class LargeValueSnapshotProperties {
     @Law("PER-40")
     void showsOneMoment(@ForAll("shrinkableTurns") List<Turn> turns) {
         Conversation client = filled();
+        List.of("GETEX string EX 50", "GETEX raw EX 50", "XGROUP CREATE stream old 0",
+                "XREADGROUP GROUP old c COUNT 3 STREAMS stream >", "COPY string string DB 1").forEach(client::ask);
         Map<String, String> moment = Datasets.of(client);
         Snapshot snapshot = begin(client);
         turns.forEach(turn -> take(turn, client, snapshot));
