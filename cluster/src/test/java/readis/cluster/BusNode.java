@@ -59,13 +59,13 @@ final class BusNode implements ServerWithoutClients, ClusterNetwork {
         return cluster;
     }
 
-    /// They are set up at the first use, because most runs need none.
+    /// Created lazily, because most runs send no command.
     NodeCommands commands() {
         commands = commands.or(() -> Optional.of(new NodeCommands(cluster)));
         return commands.orElseThrow();
     }
 
-    /// The host that this node has told its server to replicate.
+    /// The host that this node's server replicates.
     Optional<String> replicationSource() {
         return replicationSource;
     }

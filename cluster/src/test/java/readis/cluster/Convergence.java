@@ -8,12 +8,13 @@ import java.util.stream.Stream;
 final class Convergence {
 
     private static final int MAX_SECONDS = 30;
-    private static final int STABLE_SECONDS = 2;
+    /// Longer than the 1.5 node timeouts after which a link that has not recovered causes a suspicion.
+    private static final int STABLE_SECONDS = 4;
 
     private Convergence() {
     }
 
-    /// Ends the faults. Within half a minute, all nodes must agree on a consistent map, twice in a row.
+    /// Ends the faults. Within half a minute, all nodes must agree on a consistent map. An earlier agreement must last.
     static void assertReached(BusSimulation run) {
         run.endFaults();
         int stable = 0;

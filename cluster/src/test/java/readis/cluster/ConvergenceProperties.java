@@ -19,12 +19,14 @@ import readis.laws.Law;
 /// sequences of faults and failovers.
 class ConvergenceProperties {
 
-    private static final String START = "start a master - 1 0-1, b master - 2 2, c master - 3 3-4, d slave a 0, e slave a 0";
+    /// The barrier keeps a spare replica from migrating to `b` or `c`, which would make the final roles depend on timing.
+    private static final String START = "configure cluster-migration-barrier 9; "
+            + "start a master - 1 0-1, b master - 2 2, c master - 3 3-4, d slave a 0, e slave a 0";
     private static final String FAILOVER = "d> CLUSTER FAILOVER FORCE; wait 500 ms";
     private static final String NO_MIGRATION = "configure cluster-allow-replica-migration no";
 
-    /// @param owners who must own the slots from 0 on in the end
-    /// @param replicas who must replicate whom in the end
+    /// @param owners the expected owner of each slot, starting at slot 0
+    /// @param replicas the expected replicas, each with its master
     record Change(List<String> lines, String owners, String replicas) {
 
         @Override
@@ -85,7 +87,7 @@ class ConvergenceProperties {
                 .toList();
     }
 
-    /// Each absent node restarts while the new owner is cut off, so it first hears from the old owner, or gets an UPDATE.
+    /// Each absent node restarts while the new owner is cut off, so it first gets the old owner's claim, or an UPDATE.
     private static List<Change> learnedIndirectly(String absent, String owner, String lines, String owners,
             String replicas) {
         return Stream.of(absent.split(" ", -1)).map(host -> ClusterScript.lines(START, "crash " + host, lines,

@@ -24,7 +24,7 @@ class MinorityProperties {
     private static final String THREE = "start a master - 1 0, b master - 2 1, c master - 3 2, d slave b 0";
 
     /// In each script, the master `a` and the replica `d` end up together without a majority. `a` keeps publishing to all
-    /// nodes, and `d` is told to take over.
+    /// nodes, and `d` gets CLUSTER FAILOVER FORCE.
     @Property(generation = GenerationMode.EXHAUSTIVE)
     @Law("CLU-8")
     void aMinorityRefusesWritesAndElectsNoReplica(@ForAll("partitions") List<String> lines) {
