@@ -25,6 +25,7 @@ import readis.storage.Effects;
 class RecoveryProperties {
 
     private static final String WRITE = "INCR n";
+    private static final String KEEPALIVE = "(a newline as keepalive)";
 
     enum Login { NONE, PASSWORD, USER_AND_PASSWORD }
 
@@ -109,14 +110,18 @@ class RecoveryProperties {
         ScriptedServer master = new ScriptedServer("repl-diskless-sync " + (isDiskless ? "yes" : "no"));
         master.askFullSync(1);
         master.passSeconds(1);
-        assertThat(master.read(1)).as("sent in a second before the snapshot starts").isEqualTo("\n");
+        assertThat(readKeepalives(master)).as("sent in a second before the snapshot starts").isEqualTo(KEEPALIVE);
         master.handle(new ReplicationEvent.SnapshotBegan());
         master.read(1);
         master.passSeconds(1);
-        assertThat(master.read(1)).as("keepalives in a second of the snapshot").isEqualTo(isDiskless ? "" : "\n");
+        assertThat(readKeepalives(master)).as("sent in a second of the snapshot").isEqualTo(isDiskless ? "" : KEEPALIVE);
         master.write(WRITE);
         master.handle(new ReplicationEvent.SnapshotCompleted(3));
         assertThat(master.read(1)).as("sent before the replica has the whole snapshot").doesNotContain("INCR");
+    }
+
+    private static String readKeepalives(ScriptedServer master) {
+        return master.read(1).replace("\n", KEEPALIVE);
     }
 
     /// The replica stops reading when the postponed bytes exceed the backlog's size.

@@ -55,6 +55,7 @@ record Schedule(int timing, String masterOfC, boolean isDiskless, List<Step> ste
             List.of(PAUSE, TRANSACTION, WAIT_100_MS),
             List.of(ISOLATE, CUT, WAIT_10_SECONDS),
             List.of(PROMOTE, WAIT_100_MS),
+            List.of(CUT, LARGE_WRITE, UNTIL_LOADING, PROMOTE, SETTLE),
             List.of(TAKE_OVER, WRITE, SETTLE, SAVE, WRITE, SETTLE));
 
     /// These wait for a full sync, so they are tried only in the first situation, in which one is about to begin.

@@ -86,19 +86,24 @@ final class ScheduleRun {
     /// Plays the steps, and then an ending that turns a wrong offset, ID or selected database into wrong data.
     void play() {
         try {
-            for (Step step : schedule.steps()) {
-                moment = "At the step \"" + step + "\"";
+            for (int index = 0; index < schedule.steps().size(); index++) {
+                Step step = schedule.steps().get(index);
+                moment = "At step " + (index + 1) + " (" + step + ")";
                 take(step);
             }
             end();
         } catch (AssertionError violation) {
-            throw new AssertionError(moment + ":\n" + violation.getMessage(), violation);
+            throw failure(violation.getMessage(), violation);
         } catch (RuntimeException thrown) {
-            AssertionError crash =
-                    new AssertionError(moment + ":\nexpected the servers to keep running, but one threw " + thrown, thrown);
-            crash.setStackTrace(thrown.getStackTrace());
-            throw crash;
+            throw failure("expected the servers to keep running, but one threw " + thrown, thrown);
         }
+    }
+
+    /// Takes the stack trace of `cause`, so that the report names the line that failed.
+    private AssertionError failure(String message, Throwable cause) {
+        AssertionError failure = new AssertionError(moment + ":\n" + message, cause);
+        failure.setStackTrace(cause.getStackTrace());
+        return failure;
     }
 
     private void end() {
