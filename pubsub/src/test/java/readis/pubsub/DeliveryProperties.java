@@ -142,14 +142,17 @@ class DeliveryProperties {
         server.ask(2, "PSUBSCRIBE *");
         transcript.play(first.client(), context);
 
-        transcript.play(first.client(), first.line() + " 1" + "x".repeat(isLargeFanOut ? 70_000 : 0));
+        int firstLength = isLargeFanOut ? 70_000 : 1;
+        transcript.play(first.client(), first.line() + " " + "1".repeat(firstLength));
         transcript.play(second.client(), second.line() + " 2");
         transcript.play(first.client(), first.line() + " 3; " + (isInTransaction ? EXEC_ENDS + "; " : "") + ROUND);
 
         for (int client : List.of(1, 2)) {
             List<Character> numbers = payloads(server, client)
                     .map(text -> (char) ((Reply.Bulk) text).value().at(0)).toList();
-            assertThat(numbers).as("the messages 1 (first), 2 (second) and 3 (first again) at client %s", client)
+            assertThat(numbers)
+                    .as("the messages 1 (first, of length %s), 2 (second) and 3 (first again) at client %s, "
+                            + "one copy per subscription", firstLength, client)
                     .isEqualTo(numbers.stream().sorted().toList());
         }
     }
