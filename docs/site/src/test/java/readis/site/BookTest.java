@@ -167,6 +167,14 @@ class BookTest {
     }
 
     @Test
+    void theServersRunNamesItsGatesAndShowsTheEffect() {
+        Document path = PAGES.get(Path.of("server/core-idea.html"));
+        assertThat(path.select("[id^=GateChain.check] samp").eachText())
+                .anyMatch(step -> step.contains("row \"memory\"") && step.contains("OOM"));
+        assertThat(path.select("[id^=AppendOnlyLog.on] samp").text()).contains("group [SET ann tea]");
+    }
+
+    @Test
     void theCoreModulesHaveAnExampleWhoseMomentsRunOnThePath() {
         List<String> modules = List.of("protocol", "storage", "expiration", "transactions", "pubsub", "persistence",
                 "replication", "cluster", "server");

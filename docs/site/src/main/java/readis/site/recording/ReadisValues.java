@@ -31,6 +31,7 @@ record ReadisValues(ValueText text) {
             Map.entry("readis.protocol.command.Command", "fullName"),
             Map.entry("readis.replication.MasterStream$Unit", "requests"),
             Map.entry("readis.replication.ReplicationId", "digits"),
+            Map.entry("readis.server.execution.CommandGate", "name"),
             Map.entry("readis.storage.Dict$Entry", "key"),
             Map.entry("readis.storage.Effect", "request"),
             Map.entry("readis.storage.strings.StringValue$Number", "number"),
