@@ -66,10 +66,11 @@ class OnePathTest {
     @Test
     @Tag("slow")
     void aFigureInThePathsSectionReplacesTheModulesPicture() throws IOException {
-        book.edit("shop/README.md", "| file |", "![Growth](../docs/figures/rehashing.svg)\n\n| file |");
+        book.edit("shop/README.md", "| file |", "![Growth](../docs/figures/rehashing.svg)\n\nOther keys.\n\n| file |");
         Document page = writePath();
         assertThat(page.text()).doesNotContain("customer -> till");
         assertThat(book.site().resolve("shop").resolve(page.select("figure img").attr("src"))).isRegularFile();
+        assertThat(page.select("figure + p").text()).isEqualTo("Other keys.");
     }
 
     @Test

@@ -85,11 +85,16 @@ final class GuidedPath {
         return blocksAfter(readme.document().getFirstChild()).filter(Paragraph.class::isInstance).toList();
     }
 
-    /// The figures in the path's own section, which show its example's subject, or else the picture of the whole module.
+    /// The figures above the path's table, with the text after them, or else the picture of the whole module.
     List<Node> picture() {
-        List<Node> figures = blocksAfter(heading).filter(block -> block.getFirstChild() instanceof Image
-                || block instanceof HtmlBlock html && html.getLiteral().startsWith("<figure")).toList();
+        List<Node> figures = blocksAfter(heading).takeWhile(block -> !(block instanceof TableBlock))
+                .dropWhile(block -> !isFigure(block)).toList();
         return figures.isEmpty() ? section("In one picture") : figures;
+    }
+
+    private static boolean isFigure(Node block) {
+        return block.getFirstChild() instanceof Image
+                || block instanceof HtmlBlock html && html.getLiteral().startsWith("<figure");
     }
 
     /// An edit that violates a law, and the command that runs the law's test.
