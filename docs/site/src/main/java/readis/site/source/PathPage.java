@@ -68,7 +68,7 @@ final class PathPage {
         return html(path.introduction()) + html(path.picture()) + warning() + sample()
                 + run.map(shown -> shown.section(code, hrefs)).orElse("")
                 + path.steps().stream().map(this::section).collect(joining())
-                + run.map(RecordedRun::controls).orElse("") + laws() + run.map(_ -> breakIt()).orElse("")
+                + laws() + run.map(shown -> breakIt() + shown.controls()).orElse("")
                 + next.map(this::linkTo).orElse("");
     }
 
