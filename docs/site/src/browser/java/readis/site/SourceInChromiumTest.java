@@ -148,6 +148,13 @@ class SourceInChromiumTest {
     }
 
     @Test
+    void anOutcomeDoesNotWaitForAFoldedCall() {
+        openExample();
+        press("ArrowRight", 7);
+        assertThat(page.locator(".now span:has-text('gross 11')")).isVisible();
+    }
+
+    @Test
     void aMethodShowsOneCallAtATime() {
         openExample();
         page.locator("[aria-label='Next call of add']:visible").click();

@@ -47,7 +47,13 @@
   const stepsIn = method => stepsOf(state.moment, method);
   const foldedSteps = () => stepsOf(state.moment).filter(step => !isUnfolded(step));
   const isSoFar = step => state.step ? numberOf(step) <= state.step : step.classList.contains("summary");
-  const isUnfinished = step => step.dataset.inner > 0 && state.step <= numberOf(step) + Number(step.dataset.inner);
+
+  // An outcome waits for the statement's inner steps, unless they are all folded or the moment has no step left.
+  function isUnfinished(step, steps) {
+    const end = numberOf(step) + Number(step.dataset.inner);
+    return state.step <= end && steps.slice(numberOf(step), end).some(isUnfolded)
+      && steps.slice(state.step).some(isUnfolded);
+  }
 
   // While stepping, it is the call that ran last, if there is one yet.
   function shownCall(method) {
@@ -117,7 +123,7 @@
     document.body.classList.toggle("in-steps", Boolean(current));
     setClass("idle", current ? [...methods, ...all("section.step")].filter(part => !captionOf(part)) : []);
     setClass("shown", shown);
-    setClass("unfinished", current ? shown.filter(isUnfinished) : []);
+    setClass("unfinished", current ? shown.filter(begun => isUnfinished(begun, steps)) : []);
     setClass("now", current ? [current] : []);
     setClass("ran", shown.flatMap(linesOf));
     setClass("running", current ? linesOf(current) : []);
