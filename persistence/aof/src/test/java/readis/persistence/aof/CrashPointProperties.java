@@ -38,6 +38,7 @@ class CrashPointProperties {
 
     private static final List<AofEvent> WRITES = List.of(INCR, SELECT, SECOND_PASSES, TRANSACTION, PING, FSYNC_ENDS, INCR,
             SECOND_PASSES, FSYNC_ENDS, INCR, AOF_OFF);
+    private static final List<AofEvent> RETRIES = List.of(INCR, TRANSACTION, SECOND_PASSES, FSYNC_ENDS, INCR);
     private static final List<AofEvent> REWRITES = List.of(SELECT, INCR, BGREWRITEAOF, INCR, FSYNC_ENDS, SNAPSHOT_ENDS,
             SECOND_PASSES, INCR, BGREWRITEAOF, SNAPSHOT_ENDS);
     private static final List<AofEvent> SWITCHES =
@@ -87,20 +88,32 @@ class CrashPointProperties {
     @Example
     @Law("PER-31")
     void anOffsetIsReportedOnlyAfterItsFsync() {
-        for (List<AofEvent> events : List.of(WRITES, REWRITES, SWITCHES)) {
-            CrashPointDisk.forEveryFault(fault -> {
-                AofRun run = check("everysec", Start.WITH_A_NEW_AOF, events, fault);
-                run.assertAllIsDurable();
-                return run.disk;
-            });
-        }
+        assertReportedAfterEveryFault(Start.WITH_A_NEW_AOF, WRITES);
+        assertReportedAfterEveryFault(Start.WITH_A_NEW_AOF, RETRIES);
+        assertReportedAfterEveryFault(Start.WITH_A_NEW_AOF, REWRITES);
+        assertReportedAfterEveryFault(Start.WITH_A_NEW_AOF, SWITCHES);
+        assertReportedAfterEveryFault(Start.WITHOUT_AOF, SWITCHES);
+    }
+
+    private static void assertReportedAfterEveryFault(Start start, List<AofEvent> events) {
+        CrashPointDisk.forEveryFault(fault -> {
+            AofRun run = check("everysec", start, events, fault);
+            run.assertAllIsDurable();
+            return run.disk;
+        });
+    }
+
+    @Property(tries = 15)
+    @Law("PER-31")
+    void everysecEventuallyReportsEveryWrite(@ForAll("events") List<AofEvent> events,
+            @ForAll @IntRange(max = 25) int failingCall) {
+        check("everysec", Start.WITH_A_NEW_AOF, events, new Fault(failingCall, 1)).assertAllIsDurable();
     }
 
     @Property
     @Law("PER-26")
     void aFailedWriteIsRetried(@ForAll("policies") String appendfsync, @ForAll boolean isAfterRestart) {
-        forEveryFault(appendfsync, isAfterRestart ? Start.FROM_AN_EXISTING_AOF : Start.WITH_A_NEW_AOF,
-                List.of(INCR, TRANSACTION, SECOND_PASSES, FSYNC_ENDS, INCR));
+        forEveryFault(appendfsync, isAfterRestart ? Start.FROM_AN_EXISTING_AOF : Start.WITH_A_NEW_AOF, RETRIES);
     }
 
     /// [#alwaysLosesNoAcknowledgedWrite] runs the same rewrites under `always`.
