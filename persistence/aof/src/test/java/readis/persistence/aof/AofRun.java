@@ -202,6 +202,10 @@ final class AofRun {
         for (int seconds = 0; seconds < 2 || !background.isIdle() && !hasExited; seconds++) {
             run(wait);
         }
+        if (server.log().writer().delayedSyncs() > 0) {
+            // A write that stopped waiting for a slow fsync gets its own fsync a second later.
+            run(wait);
+        }
         run(List.of(AofEvent.PING));
         if (!hasExited && isOn()) {
             assertThat(server.log().failure()).isEmpty();
