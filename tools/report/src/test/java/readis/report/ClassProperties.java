@@ -254,7 +254,7 @@ class ClassProperties {
         assertThat(run(export)).isFalse();
         assertThat(instructor.upload()).doesNotExist();
         assertThat(instructor.returnedCards()).isEmpty();
-        assertThat(output()).contains("with: javac is too old");
+        assertThat(output()).contains("for the same reason: javac is too old");
     }
 
     private static Marks failToCompile(Student student, Path card) {
