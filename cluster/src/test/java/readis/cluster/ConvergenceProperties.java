@@ -77,6 +77,7 @@ class ConvergenceProperties {
                 missed(NO_MIGRATION + "; " + START, "a", move(2, "b", "c"), "aaccc", unchanged),
                 missed(START, "c", "a> CLUSTER BUMPEPOCH; b> CLUSTER BUMPEPOCH; b> CLUSTER ADDSLOTS 5", "aabccb", unchanged),
                 missed(START + "; start x master - 0 5", "b", "a> CLUSTER MEET x 6379", "aabccx", unchanged),
+                missed(START + "; start x master - 7", "b", "a> CLUSTER MEET x 6379", "aabcc", unchanged),
                 missed(START + "; start x master - 0", "e", "x> CLUSTER MEET b 6379; wait 1500 ms; x> CLUSTER REPLICATE @b",
                         "aabcc", unchanged + ", x of b"),
                 missed(START, "e", "crash a; move a to z", "zzbcc", "d of z, e of z"),
