@@ -16,7 +16,7 @@ record SlotClaims(ClusterContext cluster, MessageSender sender, ClusterRoles rol
     /// Processes the slots in a heartbeat. A peer that advertises a stale claim gets an UPDATE.
     void onHeartbeat(ClusterNode peer, Header header) {
         ClusterMap map = cluster.map();
-        if (!map.claimedBy(peer.masterOrSelf()).equals(header.slots())) {
+        if (!map.claimedBy(peer.masterOrSelf()).equals(header.slots()) || isSubReplicaOf(peer)) {
             if (peer.isMaster()) {
                 apply(peer, header.configEpoch(), header.slots());
             }
@@ -25,6 +25,12 @@ record SlotClaims(ClusterContext cluster, MessageSender sender, ClusterRoles rol
                     .ifPresent(owner -> sender.sendUpdate(peer, owner));
         }
         resolveCollision(peer);
+    }
+
+    /// Whether this node's master replicates `peer`, which owns slots. Delayed heartbeats can reveal that after the peer's
+    /// claim has been applied, so the claim is applied again. Redis 7.2 waits for a claim to change.
+    private boolean isSubReplicaOf(ClusterNode peer) {
+        return peer.slotCount() > 0 && cluster.myself().master().filter(master -> master.isReplicaOf(peer)).isPresent();
     }
 
     /// Processes an UPDATE: the claim of a third node that this one has missed.

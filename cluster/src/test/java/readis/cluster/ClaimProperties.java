@@ -128,6 +128,17 @@ class ClaimProperties {
         assertThat(node.call("CLUSTER MYSHARDID")).isEqualTo("@c");
     }
 
+    /// The first heartbeat is a delayed one, from the time when `d` was the master.
+    @Example
+    void aReplicaOfAReplicaFollowsAMasterWhoseClaimItAlreadyKnows() {
+        ScriptedNode node = new ScriptedNode("d", OWNERS);
+        node.from("a").asReplicaOf("d").send(MessageType.PING);
+        node.from("c").claiming(8, 0, 1).send(MessageType.PING);
+        node.from("a").asReplicaOf("c").send(MessageType.PING);
+        node.from("c").claiming(8, 0, 1).send(MessageType.PING);
+        assertThat(node.calls).endsWith("follow c");
+    }
+
     /// `b` is orphaned if `f` has failed. `c` has never had a replica, so it gets none.
     @Property
     @Law("CLU-20")
