@@ -117,8 +117,8 @@ class GradeTest {
         assertThat(toy.run("--class", outside, "--task", 1)).doesNotContain("got no points").endsWith("exit 0");
         Sources.delete(outside.resolve("ada/Counter.java"));
         Sources.delete(outside.resolve("bob/Counter.java"));
-        assertThat(toy.run("--class", outside, "--task", 1)).contains("with: No class of the starter is changed.")
-                .doesNotContain("with: Ignored").endsWith("exit 1");
+        assertThat(toy.run("--class", outside, "--task", 1)).contains("same reason: No class of the starter is changed.")
+                .doesNotContain("same reason: Ignored").endsWith("exit 1");
     }
 
     @Test

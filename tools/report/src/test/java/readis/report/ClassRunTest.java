@@ -110,7 +110,7 @@ class ClassRunTest {
         assertThat(succeeds(uncompiled)).isTrue();
         assertThat(succeeds(uncompiled, new ClassRun.Marks(List.of(0), 1, "stopped", List.of("no start")))).isTrue();
         assertThat(succeeds(untidy, untidy)).isTrue();
-        assertThat(printed).doesNotContain("with: Ignored");
+        assertThat(printed).doesNotContain("same reason: Ignored");
         assertThat(succeeds(starter, starter)).isFalse();
         assertThat(printed).contains("their marks are in " + root.resolve("grades.csv"));
         assertThat(succeeds(wrong, wrong)).isTrue();

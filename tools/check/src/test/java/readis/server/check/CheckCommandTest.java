@@ -108,7 +108,7 @@ class CheckCommandTest {
                     "echo Error: LinkageError; echo java.lang.UnsupportedClassVersionError: 69.0; exit 1");
         }
         assertThat(runClass(1, "true", "--stage=qq0,la7", "--", "sh", "run.sh")).contains("0 / 2  stopped",
-                "with: The program does not start: java.lang.UnsupportedClassVersionError");
+                "same reason: The program does not start: java.lang.UnsupportedClassVersionError");
         assertThat(folder.resolve("upload/roster.csv")).doesNotExist();
     }
 
@@ -131,7 +131,7 @@ class CheckCommandTest {
 
         failToCompile("bob", "A.java:3: error: bad\\n  int int;\\nsrc/A.java:70: error: bad\\n\\tint _;");
         assertThat(runClass(1, "sh build.sh", "--stage=jm1", "--", "true"))
-                .contains("with: The program does not compile: A.java: error: bad, in: int _;", "suspect");
+                .contains("same reason: The program does not compile: A.java: error: bad, in: int _;", "suspect");
         assertThat(folder.resolve("upload/roster.csv")).doesNotExist();
     }
 
