@@ -78,10 +78,20 @@ class ReleasedSolutionsTest {
         assertCompileWithEveryMethod(Sources.below(latest.resolve(exercise).resolve(Sources.MAIN), ".java"));
     }
 
+    static Stream<String> changedAndCorrect() {
+        return changedSinceTheLatestRelease().filter(exercise -> !exercise.startsWith("14a"));
+    }
+
     @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("changedSinceTheLatestRelease")
+    @MethodSource("changedAndCorrect")
     void theLatestSolutionsGetFullMarks(String exercise) throws IOException {
         assertLoses(exercise, LATEST_SOLUTIONS);
+    }
+
+    /// That release's client had this bug, although task 4 already forbade following a redirection in a transaction.
+    @Test
+    void theSolutionOf14aThatFollowsARedirectedExecLosesOnlyTask4() throws IOException {
+        assertLoses("14a", LATEST_SOLUTIONS, 4);
     }
 
     static Stream<String> exercises() {
