@@ -27,10 +27,13 @@ record SlotClaims(ClusterContext cluster, MessageSender sender, ClusterRoles rol
         resolveCollision(peer);
     }
 
-    /// Whether this node's master replicates `peer`, which owns slots. Delayed heartbeats can reveal that after the peer's
+    /// Whether this node's master replicates `peer`, which claims slots. Delayed heartbeats can reveal that after the peer's
     /// claim has been applied, so the claim is applied again. Redis 7.2 waits for a claim to change.
+    ///
+    /// A master with a higher epoch than `peer` does not count: the heartbeat that showed it as a replica may be stale.
     private boolean isSubReplicaOf(ClusterNode peer) {
-        return peer.slotCount() > 0 && cluster.myself().master().filter(master -> master.isReplicaOf(peer)).isPresent();
+        return !cluster.map().claimedBy(peer).isEmpty() && cluster.myself().master()
+                .filter(master -> master.isReplicaOf(peer) && master.configEpoch() <= peer.configEpoch()).isPresent();
     }
 
     /// Processes an UPDATE: the claim of a third node that this one has missed.

@@ -139,6 +139,14 @@ class ClaimProperties {
         assertThat(node.calls).endsWith("follow c");
     }
 
+    @Example
+    void aHeartbeatFromBeforeItsMastersPromotionDoesNotMoveAReplica() {
+        ScriptedNode node = new ScriptedNode("d", Topology.of("a master - 9 0-1", "b master - 7 2", "d slave a 0"));
+        node.from("a").asReplicaOf("b").send(MessageType.PING);
+        node.from("b").claiming(7, 2).send(MessageType.PING);
+        assertThat(node.calls).doesNotContain("follow b");
+    }
+
     /// `b` is orphaned if `f` has failed. `c` has never had a replica, so it gets none.
     @Property
     @Law("CLU-20")
