@@ -44,7 +44,7 @@ uninstall() {
     [ -d "$prefix/lib/readis" ] || fail "nothing is installed below $prefix"
     [ -w "$prefix/lib/readis" ] && [ -w "$prefix/bin" ] || fail "you may not write to $prefix"
     resolve_prefix
-    ! is_running "$prefix/lib/readis" || fail "a server still runs from $prefix/lib/readis: stop it first"
+    ! is_running "$prefix/lib/readis" || fail "a server is still running from $prefix/lib/readis: stop it first"
     remove_service
     printf '%s\n' "$links" | while read -r _ place; do
         if is_ours "$prefix/$place"; then rm "$prefix/$place"; fi
@@ -112,7 +112,7 @@ remove_older() {
     for older in "$prefix"/lib/readis/$timestamp; do
         if [ "$older" = "$1" ] || [ -L "$older" ] || [ ! -f "$older/java/readis-cli.aot" ]; then continue; fi
         if is_running "$older"; then
-            say 'a server still runs the previous version: restart it to upgrade'
+            say 'a server is still running the previous version: restart it to upgrade'
         else
             remove_installed_files "$older"
             rmdir "$older" 2>/dev/null || say "kept the files that were added to $older"

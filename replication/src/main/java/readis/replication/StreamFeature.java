@@ -17,7 +17,7 @@ enum StreamFeature {
     /// One of the [NewerOptions] of an old command. This server's own effects have none, but it forwards its master's.
     NEWER_OPTION("an option that Redis 7.2 lacks"),
     /// A DUMP payload in one of the later formats of Redis.
-    REDIS_8_PAYLOAD("a payload in a format of Redis 8"),
+    REDIS_8_PAYLOAD("a payload in a Redis 8 format"),
     /// A DUMP payload in the format of Valkey 9, which no version of Redis reads.
     VALKEY_PAYLOAD("a payload in the format of Valkey 9"),
     /// A [metadata command][MetadataEffects] in its wrapper.

@@ -72,7 +72,7 @@ final class Harnesses {
     private CompileError error(Path file, String name) {
         List<String> harnesses = submission.exercise().harnesses().stream().map(StudentFile::simpleName).toList();
         return new CompileError(file.toString(), 0, 0, "%s %s. %s".formatted(name.replace('/', '.'), REFUSAL,
-                harnesses.isEmpty() ? "Remove its use" : "You may use " + String.join(", ", harnesses)), "");
+                harnesses.isEmpty() ? "Do not use it" : "You may use " + String.join(", ", harnesses)), "");
     }
 
     /// The class file, if it belongs to the graded tests, to the kit or to the tests of a module.

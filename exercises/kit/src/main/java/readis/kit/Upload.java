@@ -143,7 +143,7 @@ final class Upload {
         } else if (!isIn(name, Place.SRC, Place.NEARBY)) {
             return "in a copy of the course, your work must be in " + exercise.workFolder();
         } else if (CourseCopy.isHidden(name)) {
-            return "hidden files and the folder target are skipped";
+            return "hidden files and the 'target' folder are skipped";
         } else if (reader.isLink(name)) {
             return "symbolic links are not followed";
         } else if (FileNames.isZip(name)) {

@@ -29,7 +29,7 @@ record WeekReport(String heading, List<RowResult> rows, boolean isSuccess, Strin
     static WeekReport ofProgress(List<RowResult> begun) {
         return new WeekReport(begun.isEmpty() ? "No work started yet" : "Work started so far", begun,
                 begun.stream().noneMatch(row -> row.status() == Status.DOES_NOT_COMPILE),
-                "No week is chosen, so only a compile error fails. To choose one, write its number into %s."
+                "No week is chosen, so only a compile error fails the run. To choose one, write its number into %s."
                         .formatted(WeekName.FILE));
     }
 

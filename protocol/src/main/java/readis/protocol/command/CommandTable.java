@@ -74,7 +74,7 @@ public final class CommandTable {
         for (Command row : rows) {
             if (!row.name().matches("[!-~&&[^A-Z|]]+")) {
                 throw new IllegalArgumentException("no command can be called '" + row.name()
-                        + "': a name has small letters, and neither blanks nor bars");
+                        + "': a name must be lowercase, without spaces or '|'");
             }
             if (commands.containsKey(row.name()) || called.containsKey(row.name()) || !names.add(row.name())) {
                 throw new IllegalArgumentException("the command '" + row.name() + "' exists already");

@@ -40,8 +40,9 @@ final class Chain {
             next = issuerOfLast(chain, bySubject.getOrDefault(issuer, List.of()), trusted);
         }
         if (!trusted.contains(chain.getLast())) {
-            throw new CertificateException("unable to find valid certification path: no trusted CA has issued '%s' as '%s'"
-                    .formatted(chain.getLast().getSubjectX500Principal(), chain.getLast().getIssuerX500Principal()),
+            throw new CertificateException("unable to find valid certification path: "
+                    + "no trusted CA has signed '%s', whose issuer is '%s'"
+                            .formatted(chain.getLast().getSubjectX500Principal(), chain.getLast().getIssuerX500Principal()),
                     new CertPathBuilderException());
         }
         return chain;

@@ -27,7 +27,7 @@ record Fields(Der version, Der serial, Der algorithm, Der issuer, Der validity, 
         Der signed = certificate.child(0);
         int first = signed.child(0).tag() == VERSION_3.tag() ? 1 : 0;
         if (!signed.child(first + 1).equals(certificate.child(1))) {
-            throw new IllegalArgumentException("two signature algorithms");
+            throw new IllegalArgumentException("its two signature algorithm fields differ");
         }
         return new Fields(first == 0 ? VERSION_1 : signed.child(0), signed.child(first), certificate.child(1),
                 signed.child(first + 2), signed.child(first + 3), signed.child(first + 4), signed.child(first + 5),

@@ -159,7 +159,7 @@ final class Durability {
         if (usesAof == usedAof) {
             IntStream.range(0, empty.size()).forEach(this::checkLength);
             promisedData.map(data -> world.datasets.difference(data, node.inspector().digests()))
-                    .filter(keys -> !keys.isEmpty()).ifPresent(keys -> violate("other data in " + keys));
+                    .filter(keys -> !keys.isEmpty()).ifPresent(keys -> violate("different data in " + keys));
         }
         promisedData = Optional.empty();
         isReplacingRdb = false;

@@ -102,7 +102,7 @@ record ReturnedCards(ClassList list, ResultsFolder results, Consumer<String> out
         }
         Optional<ExportName> name = list.folder.exportName(work).filter(one -> platform.equals(Optional.of(one.platform())));
         if (name.isEmpty() || name.get().number().isEmpty()) {
-            return leaveOut(members, "the submission's name lacks the platform's number");
+            return leaveOut(members, "the submission's name lacks the ID number that the course platform adds");
         }
         if (submissionsWith(name.get()) > 1) {
             return leaveOut(members, "another submission has the same number");

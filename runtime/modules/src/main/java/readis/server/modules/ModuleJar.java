@@ -23,7 +23,7 @@ final class ModuleJar {
                 ServiceLoader.load(LoadableModule.class, classes(jar)).stream().toList();
         if (found.size() != 1) {
             throw new IllegalArgumentException(found.isEmpty() ? "the jar has no file " + services + " that names a module"
-                    : "the jar names %s modules in %s, and can have only one".formatted(found.size(), services));
+                    : "the jar names %s modules in %s, but must name exactly one".formatted(found.size(), services));
         }
         return found.getFirst().get();
     }

@@ -112,7 +112,7 @@ final class ClusterTrial implements AutoCloseable {
     /// The results as a Markdown table of ratios of medians.
     static String table(ClusterTrial redis, ClusterTrial readis) {
         StringBuilder table = new StringBuilder("""
-                Three masters of each kind.
+                Each cluster has three masters.
 
                 | in a cluster | Readis / redis-server | single rounds | better |
                 |---|---|---|---|

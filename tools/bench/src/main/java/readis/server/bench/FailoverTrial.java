@@ -59,7 +59,7 @@ final class FailoverTrial implements AutoCloseable {
     /// The results as a Markdown table of ratios of medians.
     static String table(FailoverTrial redis, FailoverTrial readis) {
         return """
-                Three sentinels of each kind watch three redis-servers.
+                Redis and Readis each run three sentinels, which monitor three redis-servers.
 
                 | when the master is killed | Readis / redis-server | single rounds | better |
                 |---|---|---|---|

@@ -82,7 +82,7 @@ final class FileSteps {
     private void expectSize(Step.Arguments step) {
         long kilobytes = size(path(step.text(1))) / 1024;
         if (kilobytes < step.number(2)) {
-            throw new StageFailure("The files should hold at least %s KB, but hold %s KB. No rewrite is due: did one run?"
+            throw new StageFailure("The files should hold at least %s KB, but hold %s KB. Did a rewrite run too early?"
                     .formatted(step.number(2), kilobytes));
         }
         run.transcript().add("(they hold " + kilobytes + " KB)");

@@ -29,8 +29,8 @@ record KeySteps(StageRun run) {
                 throw new StageFailure("The cursor did not return to 0 " + deadline.within() + ".");
             }
             Received received = run.target().client(1).ask(Resp.encode(request), run.deadline());
-            received.require("The reply for the cursor " + Resp.escape(request.get(1)) + ", a cursor and an array of keys,",
-                    KeySteps::nearestPage);
+            received.require("The reply for the cursor " + Resp.escape(request.get(1))
+                    + ", which must be a cursor and an array of keys,", KeySteps::nearestPage);
             request.set(1, received.word(0));
             keys.addAll(Resp.items(Expectation.item(received.reply(), 1)));
             calls++;

@@ -36,7 +36,7 @@ final class OutputLog {
     /// @param copy receives the same bytes
     synchronized OutputStream nextStart(OutputStream copy) {
         starts++;
-        keep("-- start " + starts + " of the program --");
+        keep("-- run " + starts + " of the program --");
         return new LineSplitter(copy);
     }
 

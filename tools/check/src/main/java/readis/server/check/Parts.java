@@ -45,7 +45,7 @@ record Parts(List<Step> steps, List<Part> all) {
         String text = String.join("\n", Stream.concat(Stream.of(heading.line()), heading.body().stream()).toList());
         Matcher found = HEADING.matcher(text.replaceAll("\n# +", " "));
         if (!found.matches()) {
-            throw new IllegalArgumentException("not the heading of a part: " + text);
+            throw new IllegalArgumentException("invalid part heading: " + text);
         }
         List<Integer> buildsOn = Stream.ofNullable(found.group(3)).flatMap(numbers -> Stream.of(numbers.split(", ", -1)))
                 .map(Integer::valueOf).toList();

@@ -82,7 +82,7 @@ record RetrySteps(StageRun run, List<Step.Rule> nestedRules) {
         Deadline deadline = Deadline.after(run.checker().timeout().multipliedBy(4));
         for (int draws = 0; !missing.isEmpty(); draws++) {
             if (draws == MAX_DRAWS || deadline.isOver()) {
-                throw new StageFailure("After %s requests, %s of the %s had never been returned.".formatted(
+                throw new StageFailure("After %s requests, %s of the %s values had never been returned.".formatted(
                         draws, missing.size(), allowed.size()));
             }
             Received received = run.target().client(1).ask(run.encode(step.text(1)), run.deadline());

@@ -98,7 +98,7 @@ final class Snapshot {
     /// Checks the header and the end marker of a snapshot that the program sent.
     static void requireFraming(String snapshot) {
         if (!snapshot.matches("(?s)REDIS\\d{4}.*")) {
-            throw new StageFailure("A snapshot begins with REDIS and four digits.\n" + ByteDiff.draw(HEADER, snapshot));
+            throw new StageFailure("A snapshot must begin with REDIS and four digits.\n" + ByteDiff.draw(HEADER, snapshot));
         }
         int end = end(snapshot);
         if (end < snapshot.length()) {
@@ -107,7 +107,7 @@ final class Snapshot {
                     .formatted(end, snapshot.length(), Resp.escape(snapshot.substring(end))));
         }
         if (!snapshot.matches("(?s).{9,}\\xFF.{8}")) {
-            throw new StageFailure("A snapshot ends with 0xFF and eight bytes. The last of its %s bytes are: %s".formatted(
+            throw new StageFailure("A snapshot must end with 0xFF and eight bytes. Its %s bytes end with: %s".formatted(
                     snapshot.length(), Resp.escape(snapshot.substring(Math.max(0, snapshot.length() - TAIL_BYTES)))));
         }
     }

@@ -26,7 +26,7 @@ class OutputLogTest {
         runAndPrint("\033[31mgrün\r\nunfinished");
         runAndPrint("again\n");
         assertThat(log.text())
-                .isEqualTo("-- start 1 of the program --\ngrün\nunfinished\n-- start 2 of the program --\nagain\n");
+                .isEqualTo("-- run 1 of the program --\ngrün\nunfinished\n-- run 2 of the program --\nagain\n");
     }
 
     @Test
