@@ -112,10 +112,7 @@ public final class Tracking implements KeyspaceListener {
             return;
         }
         running = Optional.empty();
-        if (flushed) {
-            flushed = false;
-            List.copyOf(tracking).forEach(client -> tell(client, Reply.NULL));
-        }
+        sendPendingFlush();
         TrackingState state = TrackingState.of(session);
         if (state.remembers() && isReading(command)) {
             command.keyPositions(request).ifPresent(positions -> remember(session, request, positions));
@@ -199,6 +196,14 @@ public final class Tracking implements KeyspaceListener {
         items = 0;
     }
 
+    /// Runs after each command, and in each round: a replica's full sync flushes without a command.
+    private void sendPendingFlush() {
+        if (flushed) {
+            flushed = false;
+            List.copyOf(tracking).forEach(client -> tell(client, Reply.NULL));
+        }
+    }
+
     /// A swap is not told, as in Redis.
     @Override
     public void onSwap(int one, int other) {
@@ -206,6 +211,7 @@ public final class Tracking implements KeyspaceListener {
 
     /// Tells of the changes that have been gathered by prefix, and of keys that are remembered no longer.
     void broadcast() {
+        sendPendingFlush();
         forgetSome(EFFORT);
         for (Broadcast broadcast : broadcasts.values()) {
             if (!broadcast.changed().isEmpty()) {

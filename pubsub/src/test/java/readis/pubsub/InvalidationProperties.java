@@ -142,6 +142,19 @@ class InvalidationProperties {
         assertThat(info()).contains(entry("tracking_total_keys", "0"), entry("tracking_total_items", "0"));
     }
 
+    /// A replica empties its keyspace like this in a full sync.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    void aFlushOutsideACommandIsSentOnceInTheSameRound(@ForAll boolean isBroadcast) {
+        Stream.of("SET k v", "CLIENT TRACKING ON" + (isBroadcast ? " BCAST" : ""), "GET k")
+                .forEach(line -> server.ask(READER, line));
+        server.keyspace().clear();
+        server.messages().beforeSleep();
+        assertThat(invalidated()).as("invalidations before any further command").containsExactly(ReplyText.of(Reply.NULL));
+        server.ask(OTHER, "GET k");
+        server.messages().beforeSleep();
+        assertThat(invalidated()).as("later invalidations").isEmpty();
+    }
+
     @Property(generation = GenerationMode.EXHAUSTIVE)
     @Law("PUB-6")
     void cachingYesCoversAWholeTransactionOrScript(@ForAll boolean inTransaction, @ForAll boolean inScript) {
