@@ -30,10 +30,11 @@ record SlotClaims(ClusterContext cluster, MessageSender sender, ClusterRoles rol
     /// Whether this node's master replicates `peer`, which claims slots. Delayed heartbeats can reveal that after the peer's
     /// claim has been applied, so the claim is applied again. Redis 7.2 waits for a claim to change.
     ///
-    /// A master with a higher epoch than `peer` does not count: the heartbeat that showed it as a replica may be stale.
+    /// A stale heartbeat can also show the master as a replica. That leaves its slots without an owner, so this requires
+    /// full coverage.
     private boolean isSubReplicaOf(ClusterNode peer) {
-        return !cluster.map().claimedBy(peer).isEmpty() && cluster.myself().master()
-                .filter(master -> master.isReplicaOf(peer) && master.configEpoch() <= peer.configEpoch()).isPresent();
+        return cluster.myself().master().filter(master -> master.isReplicaOf(peer)).isPresent()
+                && !cluster.map().claimedBy(peer).isEmpty() && ClusterHealth.isFullyCovered(cluster.map());
     }
 
     /// Processes an UPDATE: the claim of a third node that this one has missed.

@@ -131,7 +131,7 @@ class ClaimProperties {
     /// The first heartbeat is a delayed one, from the time when `d` was the master.
     @Example
     void aReplicaOfAReplicaFollowsAMasterWhoseClaimItAlreadyKnows() {
-        ScriptedNode node = new ScriptedNode("d", OWNERS);
+        ScriptedNode node = new ScriptedNode("d", fullyCovered(5));
         node.from("a").asReplicaOf("d").send(MessageType.PING);
         node.from("c").claiming(8, 0, 1).send(MessageType.PING);
         node.from("a").asReplicaOf("c").send(MessageType.PING);
@@ -139,12 +139,17 @@ class ClaimProperties {
         assertThat(node.calls).endsWith("follow c");
     }
 
-    @Example
-    void aHeartbeatFromBeforeItsMastersPromotionDoesNotMoveAReplica() {
-        ScriptedNode node = new ScriptedNode("d", Topology.of("a master - 9 0-1", "b master - 7 2", "d slave a 0"));
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    void aHeartbeatFromBeforeItsMastersPromotionDoesNotMoveAReplica(@ForAll @IntRange(min = 6, max = 8) int masterEpoch) {
+        ScriptedNode node = new ScriptedNode("d", fullyCovered(masterEpoch));
         node.from("a").asReplicaOf("b").send(MessageType.PING);
         node.from("b").claiming(7, 2).send(MessageType.PING);
         assertThat(node.calls).doesNotContain("follow b");
+    }
+
+    private static Topology fullyCovered(int epochOfA) {
+        return Topology.of("a master - " + epochOfA + " 0-1", "b master - 7 2", "c master - 1", "d slave a 0",
+                "e master - 2 3-16383");
     }
 
     /// `b` is orphaned if `f` has failed. `c` has never had a replica, so it gets none.
