@@ -54,8 +54,27 @@ class ResumeProperties {
     }
 
     enum Event {
-        WRITE, WRITE_THAT_REDIS_7_2_LACKS, PROMOTION, PARTIAL_RESYNC, PARTIAL_RESYNC_WITH_NEW_ID, FULL_RESYNC,
-        FAILED_LOAD_AND_PROMOTION, BACKLOG_TTL_PASSES, BACKLOG_SHRINKS, BACKLOG_GROWS
+        WRITE("DEL k is applied"),
+        WRITE_THAT_REDIS_7_2_LACKS("HPEXPIREAT, which Redis 7.2 lacks, is applied"),
+        PROMOTION("REPLICAOF NO ONE"),
+        PARTIAL_RESYNC("REPLICAOF a master that replies +CONTINUE with the same ID"),
+        PARTIAL_RESYNC_WITH_NEW_ID("REPLICAOF a master that replies +CONTINUE with a new ID"),
+        FULL_RESYNC("REPLICAOF a master that replies +FULLRESYNC"),
+        FAILED_LOAD_AND_PROMOTION("REPLICAOF a master that sends a corrupt snapshot; then REPLICAOF NO ONE"),
+        BACKLOG_TTL_PASSES("repl-backlog-ttl passes"),
+        BACKLOG_SHRINKS("CONFIG SET repl-backlog-size 30; then DEL k is applied"),
+        BACKLOG_GROWS("CONFIG SET repl-backlog-size 1000; then DEL k is applied");
+
+        private final String text;
+
+        Event(String text) {
+            this.text = text;
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
     }
 
     /// A replica goes through the events. Then Redis 7.2 and Readis ask it for each ID that it has had, at each offset.

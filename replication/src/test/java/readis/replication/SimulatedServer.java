@@ -30,10 +30,7 @@ import readis.simulation.SimulatedNetwork;
 import readis.simulation.SimulatedNetwork.Peer;
 import readis.storage.Effect;
 
-/// Runs a [ReplicationNode] on a simulated network.
-///
-/// Its data set is the list of all writes that it has applied. Nothing is ever overwritten, so a lost, duplicated or
-/// reordered write stays visible.
+/// Runs a [ReplicationNode] on a simulated network. Its data set is the list of its [AppliedWrites].
 final class SimulatedServer {
 
     private static final long SECOND = 1000;
@@ -53,18 +50,16 @@ final class SimulatedServer {
     private final ReplicationSettings configuration = ReplicationSettings.defaults();
     private final ReplicationNode node;
     private final SimulatedSnapshots snapshots;
+    private final AppliedWrites data = new AppliedWrites(this::propagate);
     private final Set<SyncFault> faults = EnumSet.noneOf(SyncFault.class);
     private final Map<Long, SimulatedConnection> clients = new HashMap<>();
     private final List<Runnable> whileLoading = new ArrayList<>();
     private Optional<SimulatedConnection> master = Optional.empty();
-    private List<String> writes = new ArrayList<>();
-    private int database;
     private boolean isLoading;
     private boolean holdsWrites;
     private int pauses;
     private long nextClient = 1;
     private WireBuffer received = new WireBuffer();
-    private Optional<List<Request>> transaction = Optional.empty();
     private long extraSnapshotMillis;
     private int fullSyncs;
     private boolean isFullSync;
@@ -136,7 +131,7 @@ final class SimulatedServer {
 
     /// The applied writes, each prefixed with its database number.
     List<String> writes() {
-        return writes;
+        return data.writes();
     }
 
     private void tick() {
@@ -155,7 +150,7 @@ final class SimulatedServer {
     }
 
     Saved save() {
-        return new Saved(List.copyOf(writes), position());
+        return new Saved(List.copyOf(writes()), position());
     }
 
     /// Starts from the snapshot that `old` would save now.
@@ -164,13 +159,13 @@ final class SimulatedServer {
     }
 
     void startFrom(Saved file, Optional<MasterAddress> replicaOf) {
-        writes = new ArrayList<>(file.writes());
-        file.position().ifPresent(saved -> database = saved.database());
+        data.replaceWith(file.writes());
+        file.position().ifPresent(saved -> data.select(saved.database()));
         handle(new ReplicationEvent.Started(file.position(), replicaOf));
     }
 
     Optional<ReplicationPosition> position() {
-        return node.position(database);
+        return node.position(data.database());
     }
 
     /// A client writes `words` to a database atomically.
@@ -180,17 +175,11 @@ final class SimulatedServer {
 
     /// A client runs `APPEND word [value]` commands atomically.
     void write(List<Effect> group) {
-        execute(group);
+        data.execute(group);
         handle(new ReplicationEvent.StreamGrew());
     }
 
-    /// Keeps only the hash of a value, so that snapshots and reports stay short.
-    private void execute(List<Effect> group) {
-        for (Effect effect : group) {
-            Request request = effect.request();
-            String hash = request.size() > 2 ? " #" + Integer.toHexString(request.word(2).hashCode()) : "";
-            writes.add(effect.database() + " " + request.word(1) + hash);
-        }
+    private void propagate(List<Effect> group) {
         if (node.listens()) {
             node.on(group);
         }
@@ -257,7 +246,7 @@ final class SimulatedServer {
                     ReplicationAction.ForgetReplica _, ReplicationAction.Unblock _ -> { }
             case ReplicationAction.HoldWrites(boolean wanted) -> holdsWrites = wanted;
             case ReplicationAction.Connect(MasterAddress address) -> {
-                transaction = Optional.empty();
+                data.discardTransaction();
                 isFullSync = false;
                 MasterPeer peer = new MasterPeer();
                 peer.connection = network.connect(name, address.host(), peer);
@@ -282,7 +271,7 @@ final class SimulatedServer {
             case ReplicationAction.StoreSnapshot(ByteBuffer bytes) -> received.write(copy(bytes));
             case ReplicationAction.LoadSnapshot() -> fsyncAndLoad();
             case ReplicationAction.DiscardSnapshot() -> discarded++;
-            case ReplicationAction.Apply(List<Request> requests) -> requests.forEach(this::apply);
+            case ReplicationAction.Apply(List<Request> requests) -> requests.forEach(data::apply);
             case ReplicationAction.Answer(long client, Reply reply) -> {
                 WireBuffer encoded = new WireBuffer();
                 ReplyEncoder.encode(reply, RespVersion.RESP2, encoded);
@@ -309,30 +298,10 @@ final class SimulatedServer {
         return copy;
     }
 
-    /// As on a real connection, a transaction is queued until its EXEC, and lost if the link breaks first.
-    private void apply(Request request) {
-        switch (request.name().toString()) {
-            case "MULTI" -> transaction = transaction.or(() -> Optional.of(new ArrayList<>()));
-            case "EXEC" -> {
-                transaction.ifPresent(queued -> queued.forEach(this::run));
-                transaction = Optional.empty();
-            }
-            default -> transaction.ifPresentOrElse(queued -> queued.add(request), () -> run(request));
-        }
-    }
-
-    private void run(Request request) {
-        switch (request.name().toString()) {
-            case "SELECT" -> database = Integer.parseInt(request.word(1).toString());
-            case "APPEND" -> execute(List.of(new Effect(database, request)));
-            default -> { }
-        }
-    }
-
     /// A master must send SELECT after a snapshot. A replica cannot, so its snapshot names the database.
     private Bytes snapshot(SnapshotFilter filter) {
         int selected = node.isMaster() ? 0 : position().map(ReplicationPosition::database).orElse(0);
-        return Bytes.of(selected + "\n" + (filter.hasData() ? String.join("\n", writes) : ""));
+        return Bytes.of(selected + "\n" + (filter.hasData() ? String.join("\n", writes()) : ""));
     }
 
     private void fsyncAndLoad() {
@@ -352,7 +321,7 @@ final class SimulatedServer {
         }
         handle(new ReplicationEvent.DatasetDiscarded());
         isLoading = true;
-        writes = new ArrayList<>();
+        data.replaceWith(List.of());
         byte[] snapshot = received.takeAll();
         network.schedule(name, random.nextLong(LONGEST_LOAD) + extraSnapshotMillis, () -> {
             isLoading = false;
@@ -360,8 +329,8 @@ final class SimulatedServer {
                 handle(new ReplicationEvent.SnapshotUnusable("wrong checksum"));
             } else {
                 List<String> lines = new String(snapshot, StandardCharsets.UTF_8).lines().toList();
-                database = Integer.parseInt(lines.getFirst());
-                writes = new ArrayList<>(lines.subList(1, lines.size()));
+                data.select(Integer.parseInt(lines.getFirst()));
+                data.replaceWith(lines.subList(1, lines.size()));
                 handle(new ReplicationEvent.SnapshotLoaded());
             }
             List<Runnable> missed = List.copyOf(whileLoading);
