@@ -82,7 +82,7 @@ is_our_unit() { [ ! -L "$1" ] && grep -qsxF 'Documentation=man:readis(1)' "$1"; 
 # Fails if path $1 exists and function $2 does not recognize it.
 require_free() {
     { [ ! -e "$1" ] && [ ! -L "$1" ]; } || "$2" "$1" ||
-        fail "$1 was not installed by this command. Move it away, or choose another folder: ./readis install PREFIX"
+        fail "$1 was not installed by this command. Move it elsewhere, or choose another folder: ./readis install PREFIX"
 }
 
 require_free_places() {

@@ -17,7 +17,7 @@ final class GateDescriptions {
             entry("modules", "no module refuses the command, for example because of a namespace limit"),
             entry("slot", "the keys are in one hash slot, and this cluster node can serve the request"),
             entry("memory", "used memory is within maxmemory, or can be freed by eviction"),
-            entry("disk", "saving snapshots and writing the AOF are not failing"),
+            entry("disk", "no snapshot or AOF error is blocking writes"),
             entry("read-only replica", "this is neither a read-only replica nor a master below min-replicas-to-write"),
             entry("replicas", "all attached replicas are known to support hash field TTLs"),
             entry("subscriber", "the command is allowed while a RESP2 client is subscribed"),
@@ -28,8 +28,8 @@ final class GateDescriptions {
             entry("replica", "a replica's connection does not access the keyspace"),
             entry("injected fault", "no test has injected a fault for this command"),
             entry("pause", "clients are not paused for this command"),
-            entry("queue", "no transaction is open, in which the command would be queued"),
-            entry("snapshot", "a write need not wait for a running snapshot to save its key"));
+            entry("queue", "the command does not have to be queued for EXEC"),
+            entry("snapshot", "the write does not have to wait for a running snapshot to save its key"));
 
     private GateDescriptions() {
     }

@@ -28,8 +28,8 @@ record Option(List<String> names, String label, String description) {
     static final List<Option> TLS = List.of(
             row("--tls", "", "Connect with TLS."),
             row("--sni", "HOST", "Server name for TLS (default: the hostname)."),
-            row("--cacert", "FILE", "CA certificates that verify the server (default: the public CAs)."),
-            row("--cacertdir", "DIR", "A directory of such certificates."),
+            row("--cacert", "FILE", "CA certificates to verify the server with (default: the public CAs)."),
+            row("--cacertdir", "DIR", "A directory of CA certificates."),
             row("--insecure", "", "Do not verify the server's certificate."),
             row("--cert", "FILE", "Client certificate."),
             row("--key", "FILE", "Its private key (default: in the certificate's file)."),
@@ -48,7 +48,7 @@ record Option(List<String> names, String label, String description) {
             row("--no-raw", "", "Formatted replies even when the output is not a terminal."),
             row("--csv", "", "Replies as comma-separated values."),
             row("--json", "", "Replies as JSON (starts the session in RESP3 unless -2)."),
-            row("-d", "TEXT", "Separator of the items of a raw reply (default: newline)."),
+            row("-d", "TEXT", "Separator between the items of a raw reply (default: newline)."),
             row("-D", "TEXT", "Terminator of a raw reply (default: newline)."));
 
     private static final List<Option> MODES = List.of(
@@ -59,7 +59,7 @@ record Option(List<String> names, String label, String description) {
             row("--quoted-pattern", "GLOB", "Like --pattern, but quoted, with escapes such as \\x00."),
             row("--count", "N", "COUNT of each SCAN (default: 10)."),
             row("--pipe", "", "Send the standard input as it is, and count the replies."),
-            row("--pipe-timeout", "SECONDS", "Longest wait for a reply after the input (default: 30; 0: none)."),
+            row("--pipe-timeout", "SECONDS", "Reply timeout after the input ends (default: 30; 0: none)."),
             row("--rdb", "FILE", "Download a snapshot; - is the standard output."),
             row("-v --version", "", "Show the version and exit."),
             row("--help", "", "Show this help and exit."));

@@ -19,11 +19,11 @@ enum StreamFeature {
     /// A DUMP payload in one of the later formats of Redis.
     REDIS_8_PAYLOAD("a payload in a Redis 8 format"),
     /// A DUMP payload in the format of Valkey 9, which no version of Redis reads.
-    VALKEY_PAYLOAD("a payload in the format of Valkey 9"),
+    VALKEY_PAYLOAD("a payload in Valkey 9's format"),
     /// A [metadata command][MetadataEffects] in its wrapper.
     WRAPPED_METADATA("a tag or namespace command that this earlier version of Readis would skip"),
     /// A metadata command as it is.
-    PLAIN_METADATA("a tag or namespace command that only Readis knows");
+    PLAIN_METADATA("a tag or namespace command that only Readis supports");
 
     private static final int RDB_VERSION_OF_7_2 = 11;
     private static final int RDB_VERSION_OF_7_4 = 12;

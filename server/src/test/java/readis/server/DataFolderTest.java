@@ -65,8 +65,8 @@ class DataFolderTest {
     void aNameThatNoFileCanHaveIsRefusedWhenItIsSet() {
         try (TestServer server = start(); WireClient client = server.connect()) {
             assertThat(client.call(Request.of("CONFIG", "SET", "dbfilename", "a\0b"))).isEqualTo(Reply.error(
-                    "ERR CONFIG SET failed (possibly related to argument 'dbfilename') - dbfilename can't be the name of "
-                            + "a file on this system"));
+                    "ERR CONFIG SET failed (possibly related to argument 'dbfilename') - dbfilename must be a valid "
+                            + "file name on this system"));
             assertThat(client.call("SAVE")).isEqualTo(Reply.OK);
             assertThat(folder.resolve("dump.rdb")).exists();
         }

@@ -157,7 +157,7 @@ class ModulesTest {
                     .contains("no permissions to run the 'note' command: its rule 'note=read' forbids that");
             assertThat(client.call("ACL DRYRUN reader NOTED k")).isEqualTo(Reply.OK);
             assertThat(client.call("ACL LIST").toString()).contains("~* resetchannels +@all note=read");
-            assertThat(client.call("MODULE UNLOAD notes").toString()).contains("this module, such as the user 'reader'");
+            assertThat(client.call("MODULE UNLOAD notes").toString()).contains("'reader' is one such user");
             assertThat(client.call("ACL SETUSER reader note=")).isEqualTo(Reply.OK);
             assertThat(client.call("ACL DRYRUN reader NOTE k text")).isEqualTo(Reply.OK);
             assertThat(client.call("MODULE UNLOAD notes")).isEqualTo(Reply.OK);

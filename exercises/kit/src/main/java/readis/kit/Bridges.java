@@ -60,7 +60,7 @@ final class Bridges {
             if (!adapted.equals(Sources.read(file))) {
                 Path backup = file.resolveSibling(file.getFileName() + ".orig");
                 if (Files.exists(backup)) {
-                    throw new KitException(backup + " already exists. Move it away first");
+                    throw new KitException(backup + " already exists. Move or rename it first");
                 }
                 Files.copy(file, backup);
                 Sources.write(file, adapted);

@@ -172,7 +172,7 @@ final class Intake {
         accepted.put(starter.name(), starter.text());
         if (exercise.given().contains(type)) {
             notes.addAll(SubmittedFiles.ignored(versions.changed().stream().map(StudentFile::name).toList(),
-                    type + " is given and cannot be replaced"));
+                    type + " is provided and cannot be replaced"));
             return;
         }
         hasWork = hasWork || versions.changed().stream().anyMatch(changed -> !changed.isMistypedCopyOf(starter));

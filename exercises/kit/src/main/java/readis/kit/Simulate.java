@@ -17,7 +17,7 @@ import readis.simulation.SimulateCommand;
 @CommandLine.Command(name = "readis simulate")
 public final class Simulate implements Callable<Integer> {
 
-    @CommandLine.Option(names = "--exercise", paramLabel = "ID", description = "run on your classes of this exercise")
+    @CommandLine.Option(names = "--exercise", paramLabel = "ID", description = "run on your classes for this exercise")
     Optional<String> id = Optional.empty();
     @CommandLine.Option(names = "--answer", description = "run on the exercise's answer instead")
     boolean isAnswer;

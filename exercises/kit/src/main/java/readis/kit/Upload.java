@@ -129,7 +129,7 @@ final class Upload {
 
     private String whyPassedOver(StudentFile file) {
         if (!places.work().contains(file)) {
-            return changes.differsFromStarter(file) ? "its package or class name is not the starter's"
+            return changes.differsFromStarter(file) ? "its package or class name differs from the starter's"
                     : "the graded code does not use it";
         }
         String graded = places.work().getFirst().name();

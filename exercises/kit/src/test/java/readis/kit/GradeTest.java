@@ -162,7 +162,7 @@ class GradeTest {
         toy.write("answer/src/main/java/toy/Two.java", "package toy; class Two { static int two = 2; }");
         toy.write("src/main/java/toy/Two.java", "package toy; class Two { static int two = 0; }");
         toy.handIn("return 2;", "return Two.two;");
-        assertThat(toy.run("--task", 2)).contains(" 30 / 30", "toy.Two is given and cannot be replaced");
+        assertThat(toy.run("--task", 2)).contains(" 30 / 30", "toy.Two is provided and cannot be replaced");
     }
 
     @Test

@@ -248,7 +248,7 @@ class IntakeTest {
         submit("solution/Counter.java", ANSWER.replace("package toy;", ""));
         accept();
         assertThat(intake.notes()).containsExactly(
-                "Ignored solution/Counter.java: its package or class name is not the starter's.",
+                "Ignored solution/Counter.java: its package or class name differs from the starter's.",
                 "Ignored work.zip: the zip is damaged or too large.");
     }
 

@@ -24,7 +24,7 @@ public interface SnapshotFormat {
 
             @Override
             public void next(Sink sink) {
-                throw new IllegalStateException("all is written");
+                throw new IllegalStateException("the snapshot has already been written completely");
             }
         };
 

@@ -33,7 +33,7 @@ public final class CommandTable {
         for (Command row : rows) {
             number = row.numberFrom(number);
             if (commands.put(row.name(), row) != null) {
-                throw new IllegalArgumentException("two rows for " + row.name());
+                throw new IllegalArgumentException("duplicate command: " + row.name());
             }
             call(row.name(), row);
         }
@@ -74,7 +74,7 @@ public final class CommandTable {
         for (Command row : rows) {
             if (!row.name().matches("[!-~&&[^A-Z|]]+")) {
                 throw new IllegalArgumentException("no command can be called '" + row.name()
-                        + "': a name must be lowercase, without spaces or '|'");
+                        + "': a name must be lowercase printable ASCII, without spaces or '|'");
             }
             if (commands.containsKey(row.name()) || called.containsKey(row.name()) || !names.add(row.name())) {
                 throw new IllegalArgumentException("the command '" + row.name() + "' exists already");

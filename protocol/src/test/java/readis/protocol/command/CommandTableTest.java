@@ -51,7 +51,7 @@ class CommandTableTest {
     @Test
     void refusesTwoRowsOfOneName() {
         assertThatIllegalArgumentException().isThrownBy(() -> new CommandTable(List.of(get, get)))
-                .withMessage("two rows for get");
+                .withMessage("duplicate command: get");
     }
 
     @Test

@@ -37,7 +37,7 @@ record Fields(Der version, Der serial, Der algorithm, Der issuer, Der validity, 
     /// @param id an object identifier, as the hexadecimal form of its encoding
     Optional<Der> extension(String id) {
         return extensions.stream().filter(extension -> extension.child(0).hex().equals(id)).reduce((_, _) -> {
-            throw new IllegalArgumentException("a repeated extension");
+            throw new IllegalArgumentException("it has a duplicate extension");
         }).map(extension -> Der.parse(extension.children().getLast().content()));
     }
 

@@ -38,7 +38,8 @@ enum Purpose {
             boolean suitsKey = depth == 0 ? suitsKeyOf(fields)
                     : fields.extension(KEY_USAGE).map(usage -> usage.hasBit(KEY_CERT_SIGN)).orElse(true);
             if (!suitsKey || fields.extension(PROXY).isPresent() || !isAllowedBy(chain.get(depth))) {
-                throw Chain.refusal(chain.get(depth), "does not allow the purpose TLS " + name().toLowerCase(Locale.ROOT));
+                throw Chain.refusal(chain.get(depth),
+                        "has the wrong purpose: it is not valid for a TLS " + name().toLowerCase(Locale.ROOT));
             }
         }
     }

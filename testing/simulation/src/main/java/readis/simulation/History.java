@@ -158,7 +158,7 @@ final class History {
             violate(after, without(before) + (hasMoved ? ", although nothing disturbed the key's migration"
                     : ", although its replication history includes that write"));
         } else if (!after.isOnMaster()) {
-            allow(Run.Kind.STALE, before, after, "this replica lags or has another history");
+            allow(Run.Kind.STALE, before, after, "this replica lags or has a different history");
         } else if (loss.isEmpty()) {
             violate(after, without(before) + ", which no failover or restart explains");
         } else if (lineage.isOlder(id, write.id())) {

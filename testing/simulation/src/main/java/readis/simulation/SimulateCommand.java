@@ -13,7 +13,7 @@ import picocli.CommandLine;
 
 /// `./readis simulate`. Exits with 1 on a violation and 2 on bad input.
 @CommandLine.Command(name = "readis simulate", description = "Runs servers on a simulated clock, network and disk.",
-        footer = {"With --exercise ID, the servers run on your classes of that exercise.",
+        footer = {"With --exercise ID, the servers run on your classes for that exercise.",
                 "In the Readis repository, add --answer to run on its answer instead, or --mutant NAME on a mutant."})
 public final class SimulateCommand implements Callable<Integer> {
 

@@ -77,7 +77,7 @@ record Brightspace() implements Platform {
     public Match matchByName(Gradebook gradebook, Row student, boolean rosterHasNumbers) {
         return !gradebook.nameColumns().isEmpty() ? Match.of(List.of(student), Match.BY_NAME)
                 : Match.of(List.of(student), "by a username that matches the name")
-                        .but("the username may be another student's.");
+                        .but("the username may belong to another student.");
     }
 
     @Override

@@ -76,7 +76,7 @@ final class CanvasUploads {
         if (names.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Doubt("the uploads %s may be several attempts. Keep only the files that count."
+        return Optional.of(new Doubt("the uploads %s may come from different attempts. Keep only the files that count."
                 .formatted(SubmittedFiles.someOf(names)), true));
     }
 }

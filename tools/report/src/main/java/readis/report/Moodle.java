@@ -46,7 +46,7 @@ record Moodle() implements Platform {
     @Override
     public Match matchByName(Gradebook gradebook, Row student, boolean rosterHasNumbers) {
         Match match = Match.of(List.of(student), Match.BY_NAME);
-        return rosterHasNumbers ? match.but("the numbers differ, so the worksheet may be another assignment's.") : match;
+        return rosterHasNumbers ? match.but("the numbers differ, so the worksheet may be for another assignment.") : match;
     }
 
     /// A grading worksheet starts with the participants' numbers. Their names follow, unless marking is anonymous.

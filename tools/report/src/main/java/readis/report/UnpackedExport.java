@@ -66,7 +66,7 @@ public final class UnpackedExport implements Closeable {
     private static long unpack(ZipFile zip, ZipEntry entry, Path folder, long maxBytes) throws IOException {
         String name = SubmittedFiles.pathOf(entry);
         if (FileNames.leavesItsFolder(name)) {
-            throw new IOException("it has a file outside of its folder: " + name);
+            throw new IOException("it has a path that leads outside its folder: " + name);
         }
         Path file = FileNames.resolve(folder, name);
         if (name.isEmpty() || name.endsWith("/")) {

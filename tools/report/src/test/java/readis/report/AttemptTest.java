@@ -55,7 +55,7 @@ class AttemptTest {
         assertMarkOnCanvas(30, Map.of("leeada_17_901_A.java", "10", "leeada_LATE_17_950_B.java", "20"));
         assertThat(instructor.says("check 17", "A.java, B.java")).isTrue();
         assertMarkOnCanvas(70, Map.of("leeada_17_901_week3.zip", "0", "leeada_17_950_fixed.zip", "0"));
-        assertThat(instructor.sheet()).content().contains("not graded", "may be several attempts");
+        assertThat(instructor.sheet()).content().contains("not graded", "may come from different attempts");
     }
 
     @Test

@@ -67,7 +67,7 @@ final class Tooltips {
                 .sorted(Comparator.comparing(Term::name, String.CASE_INSENSITIVE_ORDER))
                 .map(term -> "<dt>%s</dt><dd>%s</dd>\n".formatted(escaped(term.name()), escaped(term.meaning())))
                 .collect(Collectors.joining());
-        return items.isEmpty() ? "" : "<details class=\"terms\"><summary>Standard terms for the names with a dotted line"
+        return items.isEmpty() ? "" : "<details class=\"terms\"><summary>Standard terms for names with a dotted underline"
                 + "</summary><dl>\n" + items + "</dl></details>\n";
     }
 }

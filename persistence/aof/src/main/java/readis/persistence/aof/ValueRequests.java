@@ -71,7 +71,7 @@ final class ValueRequests extends RequestSource {
             case HashValue hash -> new ValueRequests("HMSET", 2, key, deadline,
                     (from, to) -> hash.scanStored(from, to::field));
             case StreamValue stream -> new StreamRequests(key, stream, deadline);
-            default -> throw new IllegalArgumentException("no type of Redis: " + value.type());
+            default -> throw new IllegalArgumentException("not a Redis data type: " + value.type());
         };
     }
 

@@ -64,7 +64,7 @@ public final class Saves {
         try {
             return Path.of(name).toString();
         } catch (InvalidPathException impossible) {
-            throw new IllegalArgumentException("dbfilename can't be the name of a file on this system", impossible);
+            throw new IllegalArgumentException("dbfilename must be a valid file name on this system", impossible);
         }
     }
 

@@ -33,7 +33,7 @@ final class UnknownDirective {
         Optional<String> accepted = NewerSettings.acceptedValue(name);
         if (accepted.isPresent()) {
             return accepted.filter(value -> !value.equalsIgnoreCase(line.value())).map(value ->
-                    "Readis lacks this setting of Redis 8 or Valkey, and accepts only \"%s\". %s".formatted(value, CAUTION));
+                    "Readis lacks this Redis 8 or Valkey setting, and accepts only \"%s\". %s".formatted(value, CAUTION));
         }
         return Optional.of("%s. %s".formatted(BAD_DIRECTIVE, remedy(name, known)));
     }

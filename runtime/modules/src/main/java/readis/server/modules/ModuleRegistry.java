@@ -185,8 +185,8 @@ final class ModuleRegistry {
                     "the module has blocked clients. Please wait for them to be unblocked and try again");
         }
         if (!module.boundUsers().isEmpty()) {
-            throw new IllegalArgumentException(("users have rules of this module, such as the user '%s': first remove the "
-                    + "module's rules from this user and any others with ACL SETUSER")
+            throw new IllegalArgumentException(("users have rules of this module, and '%s' is one such user: first "
+                    + "remove the module's rules from this user and any others with ACL SETUSER")
                     .formatted(module.boundUsers().getFirst().name()));
         }
         try {

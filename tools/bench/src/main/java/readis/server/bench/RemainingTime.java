@@ -28,7 +28,7 @@ final class RemainingTime {
     @Override
     public String toString() {
         if (finished == 0) {
-            return rounds + " rounds; a time estimate follows after the first";
+            return rounds + " rounds; a time estimate follows the first round";
         }
         double nanos = (nanoTime.getAsLong() - start) / (double) finished * (rounds - finished);
         long seconds = Math.max(1, Math.round(nanos / TimeUnit.SECONDS.toNanos(1)));

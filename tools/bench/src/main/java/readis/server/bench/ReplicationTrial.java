@@ -86,14 +86,14 @@ final class ReplicationTrial implements AutoCloseable {
     /// The results as a Markdown table of ratios of medians.
     static String table(Filling filling, ReplicationTrial redis, ReplicationTrial readis) {
         return """
-                Each server has a replica of its own kind.
+                Redis replicates to Redis, and Readis to Readis.
 
                 | with a replica | Readis / redis-server | single rounds | better |
                 |---|---|---|---|
                 %s%s%s""".formatted(
                 Comparison.row("SET -P %s, requests per second".formatted(PIPELINE), readis.rates, redis.rates, "above"),
                 Comparison.row("replication lag under that load", readis.lags, redis.lags, "below"),
-                Comparison.row("time of a full sync, " + filling.name(), readis.synchronizations,
+                Comparison.row("time for a full sync, " + filling.name(), readis.synchronizations,
                         redis.synchronizations, "below"));
     }
 

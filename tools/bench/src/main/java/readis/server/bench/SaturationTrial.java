@@ -150,7 +150,7 @@ final class SaturationTrial implements AutoCloseable {
             table.append(String.format(Locale.ROOT, "| %s | %s | %s | %.2f |%n", name, cell(theirs), cell(ours),
                     Comparison.median(ours) / Comparison.median(theirs)));
         });
-        return table + "| times that the replica was dropped | %s | %s | |%n".formatted(redis.drops, readis.drops);
+        return table + "| replica disconnections | %s | %s | |%n".formatted(redis.drops, readis.drops);
     }
 
     private static String cell(List<Double> rounds) {

@@ -50,7 +50,7 @@ record SpeedTrial(List<Workload> workloads, int rounds, Optional<Integer> reques
                     "tls-key-file", files.keyFile().toString(), "tls-ca-cert-file", files.caFile().toString(),
                     "tls-port", port);
         } catch (IOException refused) {
-            throw new IOException(server.name() + " opens no TLS port. Was it built with TLS? " + refused.getMessage(),
+            throw new IOException(server.name() + " did not open a TLS port. Was it built with TLS? " + refused.getMessage(),
                     refused);
         }
         return new Endpoint(server.port(), Stream.concat(Stream.of("-p", port), files.clientArguments().stream()).toList());

@@ -13,7 +13,7 @@ class RemainingTimeTest {
 
     @Test
     void usage() {
-        assertThat(rest).hasToString("61 rounds; a time estimate follows after the first");
+        assertThat(rest).hasToString("61 rounds; a time estimate follows the first round");
         round(6);
         assertThat(rest).hasToString("about 6 min left");
         for (int i = 0; i < 59; i++) {

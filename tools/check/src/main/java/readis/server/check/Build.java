@@ -42,7 +42,7 @@ record Build(String command, Path folder, Duration timeout) {
                 throw new IOException("the build was interrupted");
             }
             status = process.exitStatus().orElseThrow(() -> new IOException(
-                    "the build did not finish " + deadline.within() + ". If it needs longer, raise --timeout"));
+                    "the build did not finish " + deadline.within() + ". If it needs more time, raise --timeout"));
         }
         if (status == 0) {
             return Optional.empty();

@@ -37,7 +37,7 @@ final class Link implements Closeable {
         try {
             for (channel.write(output); output.hasRemaining() && !ended; channel.write(output)) {
                 if (deadline.isOver()) {
-                    throw new StageFailure("The program stopped reading: it took %s of %s bytes %s."
+                    throw new StageFailure("The program stopped reading: it accepted %s of %s bytes %s."
                             .formatted(output.position(), bytes.length(), deadline.within()));
                 }
                 boolean hasRoom = input.remaining() < input.capacity();

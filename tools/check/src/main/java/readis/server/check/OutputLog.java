@@ -62,7 +62,7 @@ final class OutputLog {
 
     /// Everything that was kept; empty if the program has printed nothing.
     synchronized String text() {
-        List<String> gap = omittedLines == 0 ? List.of() : List.of("-- " + omittedLines + " lines are left out --");
+        List<String> gap = omittedLines == 0 ? List.of() : List.of("-- " + omittedLines + " lines omitted --");
         return hasOutput ? plain(Stream.of(beginning, gap, List.copyOf(end)).flatMap(List::stream)) : "";
     }
 

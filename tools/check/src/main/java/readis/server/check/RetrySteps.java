@@ -86,7 +86,7 @@ record RetrySteps(StageRun run, List<Step.Rule> nestedRules) {
                         draws, missing.size(), allowed.size()));
             }
             Received received = run.target().client(1).ask(run.encode(step.text(1)), run.deadline());
-            received.require("The reply, which may be any of the " + allowed.size() + ",",
+            received.require("The reply, which may be any of the " + allowed.size() + " values,",
                     actual -> allowed.contains(actual) ? actual : allowed.getFirst());
             missing.remove(received.reply());
         }

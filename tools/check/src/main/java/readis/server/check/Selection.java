@@ -17,13 +17,13 @@ final class Selection {
     /// The tasks that a reader returns to after chapter 09.
     static final List<String> DEFERRED_TASKS = List.of("yt23", "yt24");
 
-    @Option(names = "--track", paramLabel = "NAME", split = ",", description = "Choose the stages of these tracks.")
+    @Option(names = "--track", paramLabel = "NAME", split = ",", description = "Check the stages of these tracks.")
     private List<String> tracks = new ArrayList<>();
 
-    @Option(names = "--stage", paramLabel = "ID", split = ",", description = "Choose these stages.")
+    @Option(names = "--stage", paramLabel = "ID", split = ",", description = "Check these stages.")
     private List<String> ids = new ArrayList<>();
 
-    @Option(names = "--skip", paramLabel = "ID", split = ",", description = "Leave these stages out.")
+    @Option(names = "--skip", paramLabel = "ID", split = ",", description = "Skip these stages.")
     private List<String> skippedIds = new ArrayList<>();
 
     @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)

@@ -72,7 +72,7 @@ final class Target implements Closeable {
             case ENDED -> ".";
             case NOT_LISTENING -> " " + deadline.within() + ".\n"
                     + "It must listen on the port that follows --port, before it waits for anything else.\n"
-                    + "If it only needs longer to start, raise --timeout.";
+                    + "If it just needs more time to start, raise --timeout.";
         };
     }
 

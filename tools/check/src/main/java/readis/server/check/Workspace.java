@@ -72,7 +72,7 @@ record Workspace(Path folder, List<String> notes, List<String> missing) {
 
     private static Path copy(SubmittedFiles submitted, Entry entry, Path root) throws IOException {
         if (FileNames.leavesItsFolder(entry.name())) {
-            throw new IOException("its zip has a file outside of its folder: " + entry.name());
+            throw new IOException("its zip has a path that leads outside its folder: " + entry.name());
         }
         Path file = FileNames.resolve(root, entry.name());
         Files.createDirectories(entry.name().endsWith("/") ? file : file.getParent());

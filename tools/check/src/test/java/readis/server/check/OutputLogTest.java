@@ -40,7 +40,7 @@ class OutputLogTest {
         String flood = NOISE.repeat(500);
         assertThat(runAndPrint("first\n" + flood + trace(new IllegalStateException("lost")) + flood + "last"))
                 .startsWith("java.lang.IllegalStateException: lost\n\tat readis").endsWith("last");
-        assertThat(log.text()).containsSubsequence("first", "lines are left out", "last")
+        assertThat(log.text()).containsSubsequence("first", "lines omitted", "last")
                 .hasSizeBetween(2 * OutputLog.CHARACTERS_PER_END - 100, 2 * OutputLog.CHARACTERS_PER_END + 100);
     }
 

@@ -36,8 +36,8 @@ public final class ClusterCommand implements Callable<Integer> {
     private int replicas;
 
     @CommandLine.Option(names = "--port", paramLabel = "PORT",
-            description = "The first client port (7000; without --dir, the next free one). The cluster bus uses each"
-                    + " port + 10000.")
+            description = "The first client port (7000; if that is in use and --dir is not given, the next free one)."
+                    + " The cluster bus uses each port + 10000.")
     private Integer firstPort;
 
     @CommandLine.Option(names = "--dir", paramLabel = "FOLDER",

@@ -80,7 +80,7 @@ public final class FailoverDemo implements Callable<Integer> {
         sentinels.forEach(port -> Thread.ofVirtual().start(() -> follow(port)));
         Thread writer = Thread.ofVirtual().start(new PersistentWriter(servers, this::say));
         System.out.printf("""
-                A master runs at port %s, with replicas at %s and %s. Three sentinels monitor them (%s to %s).
+                A master runs on port %s, with replicas on %s and %s. Three sentinels monitor them (%s to %s).
                 A client writes ten times per second.
                 """, firstPort, firstPort + 1, firstPort + 2, sentinels.getFirst(), sentinels.getLast());
         do {

@@ -34,7 +34,7 @@ final class GroupRoles {
         String files = nodes.stream().flatMap(node -> node.roleFiles().stream()).map(Path::toString)
                 .collect(Collectors.joining("\n  "));
         return """
-                According to the saved roles, node %s is the master. It may start without the data of its last run, \
+                According to the saved roles, node %s is the master. It may start without the data from its last run, \
                 and overwrite the data stored by %s. No file was changed.
                 To choose a master, make sure that the YAML file declares the node whose data you want to keep as the \
                 master, with the same 'appendonly' as in its last run. Then remove these files, which hold the saved roles:
@@ -77,7 +77,7 @@ final class GroupRoles {
                     .formatted(master.node().port(), ports(persistent)));
         }
         if (!overwrittenBy(master).isEmpty()) {
-            return Optional.of("master %s may lack the data of its last run, and overwrites the data stored by %s."
+            return Optional.of("master %s may lack the data from its last run, but will overwrite the data stored by %s."
                     .formatted(master.node().port(), ports(overwrittenBy(master))));
         }
         return Optional.empty();

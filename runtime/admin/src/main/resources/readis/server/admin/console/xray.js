@@ -15,7 +15,7 @@ const GATE_CONDITIONS = new Map([
   ["modules", "no module refuses the command, for example because of a namespace limit"],
   ["slot", "the keys are in one hash slot, and this cluster node can serve the request"],
   ["memory", "used memory is within maxmemory, or can be freed by eviction"],
-  ["disk", "saving snapshots and writing the AOF are not failing"],
+  ["disk", "no snapshot or AOF error is blocking writes"],
   ["read-only replica", "this is neither a read-only replica nor a master below min-replicas-to-write"],
   ["replicas", "all attached replicas are known to support hash field TTLs"],
   ["subscriber", "the command is allowed while a RESP2 client is subscribed"],
@@ -26,8 +26,8 @@ const GATE_CONDITIONS = new Map([
   ["replica", "a replica's connection does not access the keyspace"],
   ["injected fault", "no test has injected a fault for this command"],
   ["pause", "clients are not paused for this command"],
-  ["queue", "no transaction is open, in which the command would be queued"],
-  ["snapshot", "a write need not wait for a running snapshot to save its key"],
+  ["queue", "the command does not have to be queued for EXEC"],
+  ["snapshot", "the write does not have to wait for a running snapshot to save its key"],
 ]);
 
 function nanos(number) {
