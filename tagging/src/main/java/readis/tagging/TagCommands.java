@@ -61,7 +61,8 @@ final class TagCommands {
                 Command.named("tagcount").summary("Returns the number of keys with a tag.").syntax("tag")
                         .flags(READONLY, FAST, OWN_DATABASE)
                         .tips(SUMMED).runs(this::count),
-                Command.named("taginfo").summary("Returns how many keys have a tag, how many have a TTL, and their size.")
+                Command.named("taginfo")
+                        .summary("Returns how many keys have the tag, how many of them have a TTL, and their size.")
                         .complexity("O(N) with N being the number of keys with the tag.")
                         .syntax("tag").flags(READONLY, OWN_DATABASE)
                         .tips("request_policy:all_shards", "response_policy:special")

@@ -62,7 +62,7 @@ final class SimulatedHost implements Host {
         sentThisSecond = second == world.now() / 1000 ? sentThisSecond + 1 : 1;
         second = world.now() / 1000;
         if (sentThisSecond > MAX_MESSAGES_PER_SECOND) {
-            throw new IllegalStateException("the judge allows a node " + MAX_MESSAGES_PER_SECOND + " messages per second");
+            throw new IllegalStateException("a node may send at most " + MAX_MESSAGES_PER_SECOND + " messages per second");
         }
         node.didOperation(true);
     }
@@ -75,7 +75,7 @@ final class SimulatedHost implements Host {
     @Override
     public void after(long millis, Runnable action) {
         if (timers.size() >= MAX_TIMERS) {
-            throw new IllegalStateException("the judge allows a node " + MAX_TIMERS + " timers at once");
+            throw new IllegalStateException("a node may have at most " + MAX_TIMERS + " timers at once");
         }
         timers.add(new Timer(now() + Math.clamp(millis, 1, Integer.MAX_VALUE), order++, action));
     }

@@ -74,7 +74,7 @@ record WeekExercise(Grading grading, Path repository, Path results) {
 
     /// A note alone is no sign of work: a scratch file gets one too.
     private RowResult notBegun(Intake intake) {
-        return untested(Status.NOT_BEGUN, "Not started. The tasks are in %sREADME.md.\n%s"
+        return untested(Status.NOT_BEGUN, "Not begun. The tasks are in %sREADME.md.\n%s"
                 .formatted(folder(), String.join("\n", intake.notes())).strip());
     }
 

@@ -24,7 +24,7 @@ public interface SnapshotFormat {
 
             @Override
             public void next(Sink sink) {
-                throw new IllegalStateException("the snapshot has already been written completely");
+                throw new IllegalStateException("there are no more pieces to write");
             }
         };
 

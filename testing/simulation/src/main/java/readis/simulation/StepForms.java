@@ -96,7 +96,7 @@ record StepForms(List<String> nodes) {
             case "NODE", "NODES" -> require(nodes.contains(word),
                     quoted + " is not a node; use " + String.join(", ", nodes));
             case "TIME", "[-]TIME" -> require(word.matches(part.equals("TIME") ? TIME : "-?(" + TIME + ")"),
-                    quoted + " is not a time like 200ms or 5s, in whole numbers and below 1000s");
+                    quoted + " is not a time: use a whole number with a unit, such as 200ms or 5s, below 1000s");
             case "COUNT" -> require(word.matches("[1-9]\\d{0,8}"), quoted + " is not a number from 1 to 999999999");
             case "KEY" -> require(word.matches("[\\w:{}-]+"), quoted + " may have only letters, digits and _:{}-");
             default -> require(word.equals(part), "expected '" + part + "' instead of " + quoted);

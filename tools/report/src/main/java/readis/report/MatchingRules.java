@@ -162,7 +162,8 @@ final class MatchingRules {
         if (knowsNoName && Moodle.seemAnonymous(List.copyOf(labels.values())) && !Moodle.isWorksheet(gradebook.table())) {
             return "Moodle's folders seem to be anonymous. Use the assignment's grading worksheet as the roster. ";
         }
-        return (!gradebook.nameColumns().isEmpty() ? "" : "The roster has no names. Export it again, on Brightspace with "
-                + "Last Name and First Name under User Details. ") + "An unknown name may be a team's. " + TEAMS + " ";
+        return (!gradebook.nameColumns().isEmpty() ? "" : "The roster has no names. Export it again with names "
+                + "(on Brightspace, select Last Name and First Name under User Details). ")
+                + "An unknown name may be a team's. " + TEAMS + " ";
     }
 }

@@ -210,7 +210,7 @@ class MatchingTest {
         match("Student,ID\nIda Voss,17\nBo Kim,18\nAda Lee,19\n", "teamblue_18_901_a", "leeada_19_902_a");
         assertThat(list.matching.orElseThrow().doubts()).singleElement().asString().contains("check 18", "a team's");
         match(WORKSHEET, "Ida Voss_801*");
-        assertThat(list.matching.orElseThrow().doubts()).singleElement().asString().contains("another assignment's");
+        assertThat(list.matching.orElseThrow().doubts()).singleElement().asString().contains("for another assignment");
         match("Identifier,Full name\nParticipant 1,Иван Петров\nParticipant 2,Анна Ким\n", "????? ????_1*");
         assertThat(list.matching.orElseThrow().doubts()).singleElement().asString().contains("Participant 1", "a team's");
     }

@@ -64,7 +64,7 @@ class UnpackedExportTest {
 
     @Test
     void aBadZipIsRefusedWithTheCause() throws IOException {
-        assertThatIOException().isThrownBy(() -> entries("ada/../../A.java")).withMessageContaining("outside of its folder");
+        assertThatIOException().isThrownBy(() -> entries("ada/../../A.java")).withMessageContaining("outside its folder");
         assertThatIOException().isThrownBy(() -> entries("ada/A.java", "ada\\A.java")).withMessageContaining("two files");
         Path text = Files.writeString(root.resolve("gradebook.csv"), "ID,Lab\n");
         assertThatIOException().isThrownBy(() -> UnpackedExport.of(text)).withMessageContaining("cannot be unpacked");

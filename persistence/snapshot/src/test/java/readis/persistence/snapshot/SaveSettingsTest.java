@@ -44,7 +44,7 @@ class SaveSettingsTest {
     @Test
     void dbfilenameIsANameInsideDir() {
         assertThatThrownBy(() -> server.set("dbfilename", "../x")).hasMessage("dbfilename can't be a path, just a filename");
-        assertThatThrownBy(() -> server.set("dbfilename", "\0")).hasMessageContaining("can't be the name of a file");
+        assertThatThrownBy(() -> server.set("dbfilename", "\0")).hasMessageContaining("must be a valid file name");
         server.set("dbfilename", "other.rdb");
         assertThat(server.saves().file()).isEqualTo(LosingDisk.root().resolve("other.rdb"));
         server.set("dbfilename", "");

@@ -62,7 +62,8 @@ class CheckProcessTest {
                 .waitFor()).isOne();
         assertThat(read("marks/grades.csv")).containsSubsequence("student,score,max_score,stage_jm1,seed,status,notes",
                 "\"'=bob\",0,1,0,1,stopped", "\"ada\",1,1,1,1,graded", "\"eve\",0,1,0,1,refused",
-                "\"mal\",,,,1,not graded,\"its zip has a file outside", "\"server.py\",,,,1,not graded");
+                "\"mal\",,,,1,not graded,\"its zip has a path that leads outside",
+                "\"server.py\",,,,1,not graded");
         assertThat(read("marks/cards/=bob/card.txt")).contains("exited with status 3");
         assertThat(folder.resolve("class/ada/project/log")).doesNotExist();
     }
