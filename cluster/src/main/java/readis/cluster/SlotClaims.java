@@ -30,10 +30,11 @@ record SlotClaims(ClusterContext cluster, MessageSender sender, ClusterRoles rol
     /// Whether this node's master replicates `peer`, which claims slots. Delayed heartbeats can reveal that after the peer's
     /// claim has been applied, so the claim is applied again. Redis 7.2 waits for a claim to change.
     ///
-    /// A stale heartbeat can also show the master as a replica. That leaves its slots without an owner, so this requires
-    /// full coverage.
+    /// A stale heartbeat can also show the master as a replica. So this is false while there is a sign of that: the master
+    /// has a higher epoch than `peer`, or coverage is incomplete, as it is when the master's slots have been released.
     private boolean isSubReplicaOf(ClusterNode peer) {
-        return cluster.myself().master().filter(master -> master.isReplicaOf(peer)).isPresent()
+        return cluster.myself().master()
+                .filter(master -> master.isReplicaOf(peer) && master.configEpoch() <= peer.configEpoch()).isPresent()
                 && !cluster.map().claimedBy(peer).isEmpty() && ClusterHealth.isFullyCovered(cluster.map());
     }
 

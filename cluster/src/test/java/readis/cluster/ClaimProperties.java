@@ -147,6 +147,17 @@ class ClaimProperties {
         assertThat(node.calls).doesNotContain("follow b");
     }
 
+    /// All four heartbeats are delayed ones. `c` takes the slots that the first has left without an owner.
+    @Example
+    void aClaimOlderThanItsMastersDoesNotMoveAReplica() {
+        ScriptedNode node = new ScriptedNode("d", fullyCovered(5));
+        node.from("a").asReplicaOf("d").send(MessageType.PING);
+        node.from("c").claiming(4, 0, 1).send(MessageType.PING);
+        node.from("a").asReplicaOf("c").send(MessageType.PING);
+        node.from("c").claiming(4, 0, 1).send(MessageType.PING);
+        assertThat(node.calls).doesNotContain("follow c");
+    }
+
     private static Topology fullyCovered(int epochOfA) {
         return Topology.of("a master - " + epochOfA + " 0-1", "b master - 7 2", "c master - 1", "d slave a 0",
                 "e master - 2 3-16383");
