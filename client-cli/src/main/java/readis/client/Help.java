@@ -47,7 +47,7 @@ record Help(CommandDocs docs, boolean coloured) {
         }
         return name.startsWith("@")
                 ? "No such group: '%s'. The groups are @%s.\n".formatted(name, String.join(", @", docs.groups()))
-                : "No such command: '%s'. Type \"help\" to see how to list the commands.\n".formatted(name);
+                : "No such command on the server: '%s'. Type \"help\" to see how to list its commands.\n".formatted(name);
     }
 
     private String entry(CommandDoc doc, boolean withGroup) {

@@ -40,7 +40,7 @@ class HelpTest {
 
     @Test
     void anUnknownTopicIsReported() {
-        assertThat(help.about(List.of("nosuch"))).startsWith("No such command: 'nosuch'.");
+        assertThat(help.about(List.of("nosuch"))).startsWith("No such command on the server: 'nosuch'.");
         assertThat(help.about(List.of("@nosuch"))).startsWith("No such group: '@nosuch'.").contains("@generic, @server");
     }
 
