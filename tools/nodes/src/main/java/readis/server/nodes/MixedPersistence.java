@@ -3,6 +3,8 @@ package readis.server.nodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import readis.server.config.ConfigurationLine;
 import readis.server.config.NodeSettings;
@@ -12,6 +14,7 @@ import readis.server.config.NodeSettings;
 final class MixedPersistence {
 
     private static final String DEFAULT_SAVE_POINTS = "3600 1 300 100 60 10000";
+    private static final Pattern SAVE_POINT = Pattern.compile("\\d+ +\\d+");
 
     private MixedPersistence() {
     }
@@ -42,9 +45,15 @@ final class MixedPersistence {
         }
         if (NodePersistence.savesSnapshots(node)) {
             return "only snapshots (save \"%s\"): a crash loses the writes since the last one, which may be every key"
-                    .formatted(savePoints(node));
+                    .formatted(normalized(savePoints(node)));
         }
         return "no persistence: any restart can lose every key";
+    }
+
+    /// Neither the order of save points nor a repeated one has any effect.
+    private static String normalized(String savePoints) {
+        return SAVE_POINT.matcher(savePoints).results().map(MatchResult::group).distinct().sorted()
+                .collect(Collectors.joining(" "));
     }
 
     /// As in redis.conf, each `save` line adds to the earlier ones, and an empty one clears them.

@@ -28,6 +28,9 @@ class MixedPersistenceTest {
             appendonly: yes | appendonly: YES, appendfsync: EVERYSEC | 0
             appendonly: yes | appendonly: yes, save: ""              | 0
             appendonly: no  | save: 3600 1 300 100 60 10000          | 0
+            save: 60 1 30 2 | save: 30 2 60 1                        | 0
+            save: 60 1      | save: [60 1, 60 1]                     | 0
+            save: 60 1 30 2 | save: 60 2 30 1                        | 1
             appendonly: no  | appendfsync: always                    | 0
             """)
     void aDifferenceCountsIfItChangesWhatARestartLoads(String one, String other, int expected) throws IOException {
