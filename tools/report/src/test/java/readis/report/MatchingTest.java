@@ -286,7 +286,7 @@ class MatchingTest {
         assertNoMarks(roster.formatted("ivoss", "bkim"), ida, "52012-9034 - Ivan Voss - Oct 5, 2026 1224 PM");
         assertNoMarks("Username,Last Name,First Name\n#ivoss,Voss,Ivan\n", ida);
         assertNoMarks(roster.formatted("ivan.voss", "bkim"), ida);
-        assertThat(advice()).contains("with Last Name and First Name");
+        assertThat(advice()).contains("select Last Name and First Name");
     }
 
     @Test
