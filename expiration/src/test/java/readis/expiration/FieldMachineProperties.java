@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.function.Supplier;
+import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
@@ -66,7 +68,14 @@ class FieldMachineProperties {
 
     @Provide
     Arbitrary<Talk> talks() {
-        return Combinators.combine(HashSteps.settings(), StepArbitraries.conversations(Mortality.fieldSteps()))
-                .as(Talk::new);
+        Arbitrary<Step> steps = Arbitraries.frequencyOf(
+                Tuple.of(6, Mortality.fieldSteps()), Tuple.of(1, shortLivedFields()), Tuple.of(1, StepArbitraries.passes()));
+        return Combinators.combine(HashSteps.settings(), StepArbitraries.conversations(steps)).as(Talk::new);
+    }
+
+    /// Without these, few fields expire: most commands that set a TTL miss their field, or fail their condition.
+    private static Arbitrary<Step> shortLivedFields() {
+        return Combinators.combine(StepArbitraries.keys(), StepArbitraries.lifetimes(), HashSteps.names())
+                .as("HSETEX %s PX %s FIELDS 1 %s x"::formatted).map(Step::of);
     }
 }
