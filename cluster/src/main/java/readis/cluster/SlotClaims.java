@@ -29,13 +29,16 @@ record SlotClaims(ClusterContext cluster, MessageSender sender, ClusterRoles rol
 
     /// Whether this node's master replicates `peer`, which claims slots. Delayed heartbeats can reveal that after the peer's
     /// claim has been applied, so the claim is applied again. Redis 7.2 waits for a claim to change.
-    ///
-    /// A stale heartbeat can also show the master as a replica. So this is false while there is a sign of that: the master
-    /// has a higher epoch than `peer`, or coverage is incomplete, as it is when the master's slots have been released.
     private boolean isSubReplicaOf(ClusterNode peer) {
         return cluster.myself().master()
-                .filter(master -> master.isReplicaOf(peer) && master.configEpoch() <= peer.configEpoch()).isPresent()
-                && !cluster.map().claimedBy(peer).isEmpty() && ClusterHealth.isFullyCovered(cluster.map());
+                .filter(master -> master.isReplicaOf(peer) && !mayBeStaleRole(master, peer)).isPresent()
+                && !cluster.map().claimedBy(peer).isEmpty();
+    }
+
+    /// A stale heartbeat can also show `master` as a replica of `peer`. There are two signs of that: it has a higher epoch
+    /// than `peer`, or coverage is incomplete, as it is when its slots have been released.
+    private boolean mayBeStaleRole(ClusterNode master, ClusterNode peer) {
+        return master.configEpoch() > peer.configEpoch() || !ClusterHealth.isFullyCovered(cluster.map());
     }
 
     /// Processes an UPDATE: the claim of a third node that this one has missed.
