@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import readis.protocol.Request;
 import readis.storage.Effect;
 
-/// The data set of a [SimulatedServer]: the list of all writes that it has applied. Nothing is ever overwritten, so a lost,
+/// The data set of a [SimulatedServer]: the list of all writes that it has applied. No write overwrites another, so a lost,
 /// duplicated or reordered write stays visible.
 final class AppliedWrites {
 
