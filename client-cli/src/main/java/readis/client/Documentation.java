@@ -46,7 +46,12 @@ final class Documentation implements Supplier<CommandDocs> {
             docs = docs.filter(known -> !known.commands().isEmpty());
         }
         if (request.name().equalsIgnoreCase("module") && reply.equals(Reply.OK)) {
-            docs = Optional.empty();
+            forget();
         }
+    }
+
+    /// Makes the next [#get()] ask again, because the available commands may have changed.
+    void forget() {
+        docs = Optional.empty();
     }
 }

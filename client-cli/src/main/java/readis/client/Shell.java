@@ -122,6 +122,7 @@ final class Shell {
             screen.show("To talk to another server type: connect <host> <port>\n");
         } else {
             dialogue.moveTo(new Address.Tcp(words.get(1).toString(), (int) port));
+            documentation.forget();
         }
     }
 

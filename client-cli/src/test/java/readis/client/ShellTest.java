@@ -116,6 +116,13 @@ class ShellTest {
     }
 
     @Test
+    void helpAsksAgainAfterConnectingToAnotherServer() {
+        dialogue.connect();
+        List.of("help set", "connect localhost 7000", "help set", "help del").forEach(line -> shell.run(Bytes.of(line)));
+        assertThat(server.heard()).containsExactly("COMMAND DOCS", "COMMAND DOCS");
+    }
+
+    @Test
     void oneCommandFailsOnlyWhenErrorsShall() {
         assertThat(shell.runOnce(Request.of("PING"), ONCE, true)).isZero();
         assertThat(shell.runOnce(Request.of("INFO"), ONCE, false)).isZero();
