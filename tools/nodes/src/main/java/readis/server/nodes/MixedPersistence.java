@@ -3,7 +3,6 @@ package readis.server.nodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import readis.server.config.ConfigurationLine;
@@ -14,7 +13,7 @@ import readis.server.config.NodeSettings;
 final class MixedPersistence {
 
     private static final String DEFAULT_SAVE_POINTS = "3600 1 300 100 60 10000";
-    private static final Pattern SAVE_POINT = Pattern.compile("\\d+ +\\d+");
+    private static final Pattern SAVE_POINT = Pattern.compile("(\\d+)\\s+(\\d+)");
 
     private MixedPersistence() {
     }
@@ -50,10 +49,10 @@ final class MixedPersistence {
         return "no persistence: any restart can lose every key";
     }
 
-    /// Neither the order of save points nor a repeated one has any effect.
+    /// The order of save points, a repeated one and extra spaces have no effect.
     private static String normalized(String savePoints) {
-        return SAVE_POINT.matcher(savePoints).results().map(MatchResult::group).distinct().sorted()
-                .collect(Collectors.joining(" "));
+        return SAVE_POINT.matcher(savePoints).results().map(point -> point.group(1) + " " + point.group(2))
+                .distinct().sorted().collect(Collectors.joining(" "));
     }
 
     /// As in redis.conf, each `save` line adds to the earlier ones, and an empty one clears them.

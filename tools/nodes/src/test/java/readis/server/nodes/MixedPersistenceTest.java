@@ -30,6 +30,8 @@ class MixedPersistenceTest {
             appendonly: no  | save: 3600 1 300 100 60 10000          | 0
             save: 60 1 30 2 | save: 30 2 60 1                        | 0
             save: 60 1      | save: [60 1, 60 1]                     | 0
+            save: 60 1      | save: 60  1                            | 0
+            save: 60 1      | save: 60\t1                            | 0
             save: 60 1 30 2 | save: 60 2 30 1                        | 1
             appendonly: no  | appendfsync: always                    | 0
             """)
