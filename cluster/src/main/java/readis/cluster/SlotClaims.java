@@ -35,8 +35,9 @@ record SlotClaims(ClusterContext cluster, MessageSender sender, ClusterRoles rol
                 && !cluster.map().claimedBy(peer).isEmpty();
     }
 
-    /// A stale heartbeat can also show `master` as a replica of `peer`. There are two signs of that: it has a higher epoch
-    /// than `peer`, or coverage is incomplete, as it is when its slots have been released.
+    /// A stale heartbeat can also show `master` as a replica of `peer`. Two signs suggest that: it has a higher epoch
+    /// than `peer`, or coverage is incomplete, as it is when its slots have been released. Neither is conclusive: a real
+    /// chain can have a sign, and a stale role can lack both.
     private boolean mayBeStaleRole(ClusterNode master, ClusterNode peer) {
         return master.configEpoch() > peer.configEpoch() || !ClusterHealth.isFullyCovered(cluster.map());
     }
