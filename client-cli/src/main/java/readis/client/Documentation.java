@@ -30,6 +30,10 @@ final class Documentation implements Supplier<CommandDocs> {
     public CommandDocs get() {
         if (docs.isEmpty() && mayAsk.getAsBoolean()) {
             docs = dialogue.ask(Request.of("COMMAND", "DOCS")).map(CommandDocs::of);
+            if (dialogue.wasInterrupted()) {
+                // Asking again would block every prompt for as long as the server does not reply.
+                docs = Optional.of(CommandDocs.NONE);
+            }
         }
         return known();
     }

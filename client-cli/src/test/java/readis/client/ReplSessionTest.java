@@ -61,6 +61,23 @@ class ReplSessionTest {
         assertThat(server.heard()).containsExactly("INCR x");
     }
 
+    @Test
+    void ctrlCGivesUpTheHintsUntilTheNextConnect() {
+        AtomicReference<ReplSession> running = new AtomicReference<>();
+        ScriptedServer silent = new ScriptedServer(_ -> {
+            running.get().interrupt();
+            return List.of();
+        });
+        try (ReplSession session = session(silent, ReplyFormatter.TERMINAL)) {
+            running.set(session);
+            List.of("connect localhost 7000", "clear", "help get", "connect localhost 7001").forEach(line -> {
+                session.run(line);
+                session.nextPrompt();
+            });
+        }
+        assertThat(silent.heard()).filteredOn("COMMAND DOCS"::equals).hasSize(2);
+    }
+
     private static List<Reply> answerWithBacklog(String request) {
         if (request.equals("UNSUBSCRIBE")) {
             return List.of(Reply.array(Reply.bulk("unsubscribe"), Reply.bulk("a"), new Reply.Int(0)));
