@@ -45,7 +45,8 @@ public final class FailureDigest implements Function<List<String>, String> {
                 .map(title -> "    " + title + "\n").collect(Collectors.joining());
     }
 
-    private static Optional<String> law(String report) {
+    /// The ID and the first sentence of the report's law.
+    static Optional<String> law(String report) {
         return find(LAW, report);
     }
 

@@ -2,6 +2,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +15,9 @@ import java.util.stream.Collectors;
 ///
 /// The exec plugin closes the class loader when [#run] returns, so every class of this folder must be loaded by then.
 public final class FailureSummary implements Runnable {
+
+    /// Set by `./readis test`. It is `.` for all modules.
+    private static final String TESTED_FOLDER = "readis.tested";
 
     private final FailureDigest digest = new FailureDigest();
     private final MavenBuild build;
@@ -32,9 +36,30 @@ public final class FailureSummary implements Runnable {
         }
         List.of(".txt", ".log", ".note").forEach(suffix -> files(suffix).forEach(File::delete));
         TestCounts counts = new TestCounts(build.modules());
+        if (build.options().containsKey(TESTED_FOLDER)) {
+            serveLauncher();
+        }
         NamedTests.require(build, counts);
         silenceOtherReports();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> print(counts)));
+    }
+
+    private void serveLauncher() {
+        Path tested = build.modules().get(0).resolve(build.options().getProperty(TESTED_FOLDER)).normalize();
+        build.skipTestsOutside(tested);
+        if (build.isQuiet() && !build.treatsFailuresSpecially()) {
+            build.beforeVerdict(this::exitWithoutAdvice);
+        }
+        new Progress(build, tested, this::reports).start();
+    }
+
+    /// Maven would go on to print each error with about 14 lines of advice, and then exit with the same status.
+    private void exitWithoutAdvice() {
+        if (build.hasFailed()) {
+            build.errors().stream().filter(error -> reports().isEmpty() || !error.contains("maven-surefire-plugin"))
+                    .forEach(error -> System.out.println("[ERROR] " + error));
+            System.exit(1);
+        }
     }
 
     /// These are not set in the pom, because a build without the root module, such as an exercise's, has no summary.
@@ -50,7 +75,7 @@ public final class FailureSummary implements Runnable {
     }
 
     private void print(TestCounts counts) {
-        List<String> reports = files(".txt").stream().map(FailureSummary::read).collect(Collectors.toList());
+        List<String> reports = reports();
         files(".note").forEach(note -> System.out.println(read(note)));
         // After a compiler error or a crashed JVM, "Failures: 0" would read as a success.
         boolean hasFailedOutsideTests = build.hasFailed() && reports.isEmpty();
@@ -61,6 +86,10 @@ public final class FailureSummary implements Runnable {
             System.out.printf("%n%s", digest.apply(reports));
         }
         System.out.flush();
+    }
+
+    private List<String> reports() {
+        return files(".txt").stream().map(FailureSummary::read).collect(Collectors.toList());
     }
 
     /// Oldest first.

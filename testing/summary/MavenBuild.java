@@ -5,6 +5,8 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,32 +32,68 @@ final class MavenBuild {
         return call(request(), "getLoggingLevel").equals(ERRORS_ONLY);
     }
 
+    /// Whether `-e` asks for stack traces, or `--fail-never` for the status 0.
+    boolean treatsFailuresSpecially() {
+        return (Boolean) call(request(), "isShowErrors") || call(request(), "getReactorFailureBehavior").equals("FAIL_NEVER");
+    }
+
     /// The folders of the selected modules, beginning with the root.
     List<Path> modules() {
-        return ((List<?>) call(session, "getProjects")).stream()
-                .map(project -> ((File) call(project, "getBasedir")).toPath()).collect(Collectors.toList());
+        return projects().map(MavenBuild::folder).collect(Collectors.toList());
+    }
+
+    void skipTestsOutside(Path folder) {
+        projects().filter(project -> !folder(project).startsWith(folder))
+                .forEach(project -> ((Properties) call(project, "getProperties")).setProperty("skipTests", "true"));
     }
 
     boolean hasFailed() {
-        return (Boolean) call(call(session, "getResult"), "hasExceptions");
+        return !errors().isEmpty();
+    }
+
+    List<String> errors() {
+        return ((List<?>) call(call(session, "getResult"), "getExceptions")).stream()
+                .map(error -> ((Throwable) error).getMessage()).collect(Collectors.toList());
     }
 
     void fail(String reason) {
         call(call(session, "getResult"), "addException", new Exception(reason));
     }
 
-    /// Runs `check` after the last module, while it can still turn BUILD SUCCESS into BUILD FAILURE.
+    /// Runs `check` after the last module, while it can still turn BUILD SUCCESS into BUILD FAILURE. The check that was
+    /// added last runs first.
     void beforeVerdict(Runnable check) {
+        on("sessionEnded", event -> check.run());
+    }
+
+    /// Passes the module's folder and the plugin's goal, such as `compile`, to `action`.
+    ///
+    /// @param event `mojoStarted`, `mojoSucceeded` or `mojoFailed`
+    void onGoal(String event, BiConsumer<Path, String> action) {
+        on(event, details -> action.accept(folder(call(details, "getProject")),
+                (String) call(call(details, "getMojoExecution"), "getGoal")));
+    }
+
+    /// @param name a method of Maven's `ExecutionListener`
+    private void on(String name, Consumer<Object> action) {
         Object original = call(request(), "getExecutionListener");
         Class<?> listener = method(request(), "getExecutionListener").getReturnType();
         InvocationHandler handler = (proxy, event, arguments) -> {
-            if (event.getName().equals("sessionEnded")) {
-                check.run();
+            if (event.getName().equals(name)) {
+                action.accept(arguments[0]);
             }
             return event.invoke(original, arguments);
         };
         call(request(), "setExecutionListener",
                 Proxy.newProxyInstance(listener.getClassLoader(), new Class<?>[] {listener}, handler));
+    }
+
+    private Stream<?> projects() {
+        return ((List<?>) call(session, "getProjects")).stream();
+    }
+
+    private static Path folder(Object project) {
+        return ((File) call(project, "getBasedir")).toPath();
     }
 
     private Object request() {
@@ -64,7 +102,10 @@ final class MavenBuild {
 
     private static Object call(Object target, String name, Object... arguments) {
         try {
-            return method(target, name).invoke(target, arguments);
+            Method method = method(target, name);
+            // The class of Maven's events is not public.
+            method.setAccessible(true);
+            return method.invoke(target, arguments);
         } catch (ReflectiveOperationException failed) {
             throw new IllegalStateException("Cannot call " + name + " in this version of Maven", failed);
         }

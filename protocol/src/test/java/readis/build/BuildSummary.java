@@ -1,5 +1,6 @@
 package readis.build;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,12 @@ public final class BuildSummary {
     /// False in an IDE, in the grader, and in a build without the root module. There, tests print for themselves.
     public static boolean isPrinted() {
         return !FOLDER.isEmpty();
+    }
+
+    /// The folder of the module under test, from the repository's root, as `./readis test` takes it.
+    public static String module() {
+        Path root = Path.of(FOLDER).getParent().getParent();
+        return root.relativize(Path.of(System.getProperty("basedir"))).toString().replace(File.separatorChar, '/');
     }
 
     /// Has `line` printed once, however many modules report it.

@@ -70,11 +70,11 @@ class FailureDigestTest {
 
     private static String report(String law, String... input) {
         Method test = testOf(law);
-        return new FailureReport(test.getDeclaringClass(), Optional.of(test), error(input), "mvn -Dtest=").text();
+        return new FailureReport(test.getDeclaringClass(), Optional.of(test), error(input), "test %s").text();
     }
 
     private static String withoutLaw(Throwable error) {
-        return new FailureReport(FailureDigestTest.class, Optional.empty(), error, "mvn -Dtest=").text();
+        return new FailureReport(FailureDigestTest.class, Optional.empty(), error, "test %s").text();
     }
 
     private static Throwable error(String... input) {

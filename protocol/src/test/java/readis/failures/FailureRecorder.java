@@ -96,8 +96,7 @@ public final class FailureRecorder implements TestExecutionListener {
             case CI -> " -Pci";
             case LONG -> " -Plong";
         };
-        return "mvn -q verify%s -pl :%s -am -Dseed=%s -Dtest=".formatted(
-                profile, System.getProperty("readis.module"), System.getProperty("readis.seed"));
+        return "./readis test " + BuildSummary.module() + " '%s' -Dseed=" + System.getProperty("readis.seed") + profile;
     }
 
     private void write(TestIdentifier test, FailureReport report, String entries) {

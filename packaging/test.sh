@@ -1,0 +1,47 @@
+# ./readis test [MODULE] [TEST] [MAVEN OPTION ...]: translates its arguments into one "mvn verify". Sourced by ./readis.
+# The progress and the report come from testing/summary, which runs inside Maven.
+
+# Prints the folder of each module that the pom with prefix $1 lists outside its profiles, and of their own modules.
+module_folders() {
+    for module in $(sed -n '1,/<\/modules>/s|.*<module>\(.*\)</module>.*|\1|p' "$home/${1}pom.xml"); do
+        printf '%s\n' "$1$module"
+        (module_folders "$1$module/")
+    done
+}
+
+# Prints the modules in folder $1, separated by commas.
+modules_in() {
+    module_folders '' | folder=$1 awk 'index($0 "/", ENVIRON["folder"] "/") == 1' | paste -s -d , -
+}
+
+unknown_module() {
+    say "unknown module '$1'. Name one of these, or a folder such as runtime that contains several:"
+    module_folders '' | sort | paste -s -d ' ' - | fold -s -w 110 | sed 's/^/    /' >&2
+    say 'to test an exercise, run ./readis grade with its ID'
+    exit 2
+}
+
+is_name() { [ "${1#-}" = "$1" ]; }
+
+run_tests() {
+    tested=. modules=
+    case ${1:--} in
+        -* | *Test* | *Properties* | *[#*]*) ;;
+        *)
+            # As the shell completes a folder's name.
+            tested=${1#./} && tested=${tested%/}
+            modules=$(modules_in "$tested")
+            [ -n "$modules" ] || unknown_module "$1"
+            shift ;;
+    esac
+    if is_name "${1:--}"; then
+        ! is_name "${2:--}" || wrong_usage "unknown argument '$2'. Separate several tests by commas"
+        selection=$1
+        shift
+        set -- "-Dtest=$selection" "$@"
+    fi
+    find_jdk
+    need_maven
+    say 'building and testing (the first time Maven also fetches libraries) ...'
+    become_maven verify "-Dreadis.tested=$tested" ${modules:+-pl "$modules" -am} "$@"
+}

@@ -1,0 +1,98 @@
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// Prints what `./readis test` is doing: when a module's tests begin and end, each law as soon as it is found broken, and
+/// otherwise a line every ten seconds.
+final class Progress {
+
+    private static final long MAX_SILENT_SECONDS = 10;
+    private static final long POLL_MILLIS = 200;
+    /// Surefire's goal.
+    private static final String TEST = "test";
+
+    private final MavenBuild build;
+    private final Path root;
+    private final Set<Path> tested;
+    private final Supplier<List<String>> reports;
+    private final long start = System.nanoTime();
+    /// The goal that each busy module is running.
+    private final Map<Path, String> goals = new TreeMap<>();
+    private final Set<String> announced = new HashSet<>();
+    private int finished;
+    private long secondOfLastLine;
+
+    Progress(MavenBuild build, Path folder, Supplier<List<String>> reports) {
+        this.build = build;
+        this.reports = reports;
+        root = build.modules().get(0);
+        tested = build.modules().stream().filter(module -> module.startsWith(folder))
+                .filter(module -> Files.isDirectory(module.resolve("src/test/java"))).collect(Collectors.toSet());
+    }
+
+    void start() {
+        build.onGoal("mojoStarted", this::begin);
+        build.onGoal("mojoSucceeded", (module, goal) -> end(module, goal, "passed"));
+        build.onGoal("mojoFailed", (module, goal) -> end(module, goal, "FAILED"));
+        // The exec plugin would wait for a thread that is no daemon.
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
+            Thread thread = new Thread(task, "progress");
+            thread.setDaemon(true);
+            return thread;
+        });
+        Future<?> polling = timer.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        build.beforeVerdict(() -> polling.cancel(false));
+    }
+
+    private synchronized void begin(Path module, String goal) {
+        goals.put(module, goal);
+        if (runsTests(module, goal)) {
+            print(activity(module));
+        }
+    }
+
+    private synchronized void end(Path module, String goal, String verdict) {
+        goals.remove(module);
+        if (runsTests(module, goal)) {
+            finished++;
+            String share = tested.size() == 1 ? "" : " (" + finished + " of " + tested.size() + " modules)";
+            print(verdict + " " + root.relativize(module) + share);
+        }
+    }
+
+    private synchronized void poll() {
+        for (String report : reports.get()) {
+            FailureDigest.law(report).filter(announced::add).ifPresent(law -> print("broken: " + law));
+        }
+        if (seconds() - secondOfLastLine >= MAX_SILENT_SECONDS && !goals.isEmpty()) {
+            print("still " + goals.keySet().stream().map(this::activity).collect(Collectors.joining(", ")));
+        }
+    }
+
+    private boolean runsTests(Path module, String goal) {
+        return goal.equals(TEST) && tested.contains(module);
+    }
+
+    private String activity(Path module) {
+        return (runsTests(module, goals.get(module)) ? "testing " : "building ") + root.relativize(module);
+    }
+
+    private void print(String line) {
+        secondOfLastLine = seconds();
+        System.out.printf("%4s s  %s%n", secondOfLastLine, line);
+    }
+
+    private long seconds() {
+        return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
+    }
+}
