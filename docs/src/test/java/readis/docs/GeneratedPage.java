@@ -10,7 +10,7 @@ import java.nio.file.Path;
 /// A page that is derived from the code: compared with what the code says, or written anew.
 final class GeneratedPage {
 
-    private static final String COMMAND = "mvn verify -pl docs -am -Dregenerate=true -Dtest='*ReferenceTest,LawIndexTest'";
+    private static final String COMMAND = "./readis test docs '*ReferenceTest,LawIndexTest' -Dregenerate=true";
 
     /// Stands at the top of each such page.
     static final String NOTE = "<!-- Generated from the code: do not edit, run " + COMMAND + " -->";

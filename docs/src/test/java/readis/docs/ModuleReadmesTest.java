@@ -30,7 +30,13 @@ class ModuleReadmesTest {
     @TestFactory
     Stream<DynamicTest> everyModuleGivesItsTestCommand() {
         return each(repository.rooms().stream().flatMap(room -> room.modules().stream())
-                .filter(module -> Files.exists(module.resolve("README.md"))), new ReadmeRules(repository)::testCommands);
+                .filter(module -> Files.exists(module.resolve("README.md"))), new ReadmeRules(repository)::testCommand);
+    }
+
+    @Test
+    void everyTestCommandOfAnyPageSelectsTests() {
+        ReadmeRules rules = new ReadmeRules(repository);
+        assertThat(repository.pages()).allSatisfy(page -> assertThat(rules.selections(page)).isEmpty());
     }
 
     @Test
@@ -94,19 +100,23 @@ class ModuleReadmesTest {
         SmallRepository small = SmallRepository.in(folder).write(README, """
                 ```diff Wire wire.WireProperties#arrives
                 ```
-                    mvn -q verify -pl wire -am -Dtest='WireProperties'
+                    ./readis test wire WireProperties
                 """);
         assertThat(new ReadmeRules(small.repository()).experiments(folder.resolve("wire"))).containsExactly(
-                "the edit's command is missing: mvn -q verify -pl MODULE -am -Dtest='WireProperties#arrives'");
+                "the edit's command is missing: ./readis test MODULE 'WireProperties#arrives'");
     }
 
     @Test
     void aWrongCommandIsReported(@TempDir Path folder) {
         SmallRepository small = SmallRepository.in(folder).write(README, """
-                    mvn verify -pl wire -am
-                    mvn verify -pl wire -am -Plast -Dtest='wire.*Properties,WireTest'
+                    ./readis test wrie
+                    ./readis test wire 'wire.*Properties,WireTest' -Pci
+                Run `./readis test wire 'WireProperties#arrives'`, and then `./readis test wire 'WireProperties#leaves'`.
                 """);
-        assertThat(new ReadmeRules(small.repository()).testCommands(folder.resolve("wire"))).containsExactly(
-                "the test command is missing: mvn verify -pl wire -am -Plast", "wire has no test WireTest");
+        ReadmeRules rules = new ReadmeRules(small.repository());
+        assertThat(rules.testCommand(folder.resolve("wire")))
+                .containsExactly("the test command is missing: ./readis test wire");
+        assertThat(rules.selections(folder.resolve(README))).containsExactly(
+                "there is no module wrie", "wire has no test WireTest", "wire has no test WireProperties#leaves");
     }
 }

@@ -13,19 +13,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import readis.docs.JavaFile.Member;
 
-/// Checks the reading path and the test commands of a module's README. Each check returns its complaints.
+/// Checks the reading path of a module's README, and the test commands of any page. Each check returns its complaints.
 final class ReadmeRules {
 
     static final String PATH_HEADING = "The core idea in 30 minutes";
     /// Half an hour, at the pace of a reader who is new to the code.
     static final int MOST_LINES = 160;
 
+    private static final String TEST = "./readis test ";
     private static final Pattern STOP = Pattern.compile("(?m)^\\| \\[[^]]+]\\(([^)]+)\\) \\|([^|]*)\\|");
     private static final Pattern NAME = Pattern.compile("`(\\w+)`");
     private static final Pattern OWN_CALL = Pattern.compile("(?<![.\\w])[a-z]\\w*(?=\\()|(?<=this::)\\w+");
     private static final Pattern BLANKED = Pattern.compile("(\\w+)#(\\w+)");
     private static final Pattern REPAIRED = Pattern.compile("(?ms)^kind = repair$.*^stub = [\\w.]*?(\\w+)$");
-    private static final Pattern SELECTION = Pattern.compile("(?m)^ +mvn .*-pl (\\S+) .*-Dtest='?([^'# \\n]+)");
+    private static final Pattern SELECTION = Pattern.compile("\\./readis test ([a-z][\\w/-]*)(?: '?([\\w*][\\w*.,#]*))?");
     private static final Pattern EDIT = Pattern.compile("(?m)^```diff \\S+ (?:\\w+\\.)*(\\w+#\\w+)$");
 
     private final Repository repository;
@@ -159,21 +160,27 @@ final class ReadmeRules {
                 .map(MatchResult::group).toList();
     }
 
-    /// The README has the command that runs only this module's tests, or a nested module's if it has none. Every test
-    /// that one of its commands selects exists in that command's module.
-    List<String> testCommands(Path module) {
-        String text = Repository.read(module.resolve("README.md"));
-        List<Path> tested = hasTests(module) ? List.of(module) : Repository.filesUnder(module, "pom.xml").stream()
-                .map(Path::getParent).filter(ReadmeRules::hasTests).toList();
-        List<String> commands = tested.stream().map(folder -> repository.name(folder).replace('\\', '/'))
-                .map("mvn verify -pl %s -am -Plast"::formatted).toList();
+    /// The README has the command that runs the tests of this module, or of one that is nested in it.
+    List<String> testCommand(Path module) {
+        List<String> commands = Repository.filesUnder(module, "pom.xml").stream()
+                .map(pom -> TEST + repository.name(pom.getParent()).replace('\\', '/')).toList();
+        return Repository.read(module.resolve("README.md")).lines().map(String::strip).anyMatch(commands::contains)
+                ? List.of() : List.of("the test command is missing: " + String.join(", or ", commands));
+    }
+
+    /// Every module that a command on the page names exists, and has the tests that the command selects.
+    List<String> selections(Path page) {
         List<String> complaints = new ArrayList<>();
-        if (text.lines().map(line -> line.strip().replace("mvn -q ", "mvn ")).noneMatch(commands::contains)) {
-            complaints.add("the test command is missing: " + String.join(", or ", commands));
+        for (MatchResult command : SELECTION.matcher(Repository.read(page)).results().toList()) {
+            String module = command.group(1);
+            Path folder = repository.root().resolve(module);
+            if (!Files.isDirectory(folder) || Repository.filesUnder(folder, "pom.xml").isEmpty()) {
+                complaints.add("there is no module " + module);
+            } else if (command.group(2) != null) {
+                Stream.of(command.group(2).split(",", -1)).filter(pattern -> !selectsATest(folder, pattern))
+                        .forEach(pattern -> complaints.add("%s has no test %s".formatted(module, pattern)));
+            }
         }
-        SELECTION.matcher(text).results().forEach(command -> Stream.of(command.group(2).split(",", -1))
-                .filter(pattern -> !selectsATest(command.group(1), pattern))
-                .forEach(pattern -> complaints.add("%s has no test %s".formatted(command.group(1), pattern))));
         return complaints;
     }
 
@@ -184,19 +191,19 @@ final class ReadmeRules {
         if (tests.isEmpty()) {
             return List.of("there is no Break-it edit that names a test and its method");
         }
-        List<String> commands = text.lines().filter(line -> line.startsWith("    mvn -q verify -pl ")).toList();
-        return tests.stream().map("-am -Dtest='%s'"::formatted)
-                .filter(options -> commands.stream().noneMatch(command -> command.endsWith(options)))
-                .map("the edit's command is missing: mvn -q verify -pl MODULE %s"::formatted).toList();
+        List<String> commands = text.lines().filter(line -> line.startsWith("    " + TEST)).toList();
+        return tests.stream().map(" '%s'"::formatted)
+                .filter(test -> commands.stream().noneMatch(command -> command.endsWith(test)))
+                .map(test -> "the edit's command is missing: " + TEST + "MODULE" + test).toList();
     }
 
-    private static boolean hasTests(Path module) {
-        return Files.isDirectory(module.resolve("src/test/java"));
-    }
-
-    private boolean selectsATest(String module, String pattern) {
-        Pattern file = Pattern.compile(".*/" + pattern.replace('.', '/').replace("*", "\\w*") + "\\.java");
-        return Repository.filesUnder(repository.root().resolve(module).resolve("src/test/java"), ".java").stream()
-                .anyMatch(test -> file.matcher(test.toString().replace('\\', '/')).matches());
+    /// A method is matched by its name alone, in the file of its class.
+    private static boolean selectsATest(Path folder, String pattern) {
+        String[] classAndMethod = pattern.split("#", -1);
+        String name = classAndMethod[0].replace('.', '/').replace("*", "\\w*");
+        Pattern file = Pattern.compile(".*/src/test/java/(.*/)?" + name + "\\.java");
+        return Repository.filesUnder(folder, ".java").stream()
+                .filter(test -> file.matcher(test.toString().replace('\\', '/')).matches())
+                .anyMatch(test -> classAndMethod.length == 1 || Repository.read(test).contains(classAndMethod[1] + "("));
     }
 }

@@ -18,7 +18,7 @@ public final class Figure {
 
     private static final String HEAD = """
             <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %s %s" width="%s" role="img">
-            <!-- Generated from the code: do not edit, run mvn verify -Dregenerate=true. -->
+            <!-- Generated from the code: do not edit, run ./readis test docs/site -Dregenerate=true. -->
             <title>%s</title>
             <style>
             svg { --paper: #fdfcfa; --ink: #24221f; --faint: #6d675f; --rule: #d5cfc5; --shade: #f4f1ec;

@@ -39,7 +39,8 @@ class StepFiguresTest {
             Files.writeString(file, figure.svg());
         }
         assertThat(Files.readString(file))
-                .as("%s has drifted from the code: run mvn verify -Dregenerate=true, and check that its captions hold", name)
+                .as("%s has drifted from the code: run ./readis test docs/site -Dregenerate=true, "
+                        + "and check that its captions hold", name)
                 .isEqualTo(figure.svg());
     }
 }

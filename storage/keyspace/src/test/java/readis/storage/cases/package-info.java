@@ -27,5 +27,5 @@
 /// and TTL of `a` and `b`. The checksum records all that for Redis, so the quick tests need no Redis. With `-Pci` both
 /// servers run each case, and a failure shows the cases that differ. To record a new or changed row:
 ///
-///     mvn test -Pci -Dregenerate=true -pl storage/lists -am -Dtest=ListCasesTest
+///     ./readis test storage/lists ListCasesTest -Pci -Dregenerate=true
 package readis.storage.cases;
