@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /// @param text in Markdown, without the heading; empty if the README has no such section
 record Assumptions(Path readme, String text) {
 
-    static final String HEADING = "### Assumptions";
+    static final String HEADING = "## Assumptions";
     private static final Pattern SECTION = Pattern.compile("(?ms)^" + HEADING + "\n(.*?)(?=^#|\\z)");
     /// The file and the anchor of a link within the project. Either may be empty.
     private static final Pattern TARGET = Pattern.compile("(?<=]\\()([^):#]*)((?:#[^)]*)?)(?=\\))");

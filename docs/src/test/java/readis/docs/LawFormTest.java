@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LawFormTest {
 
     private static final String ROW = "| WIR-1 | **Bytes arrive.** The wire must be plugged in. |\n";
-    private static final String ASSUMPTIONS = "\n### Assumptions\n\nThe power is on.\n\n";
+    private static final String ASSUMPTIONS = "\n## Assumptions\n\nThe power is on.\n\n";
 
     @TempDir
     private Path folder;

@@ -42,7 +42,7 @@ class LawIndexSampleTest {
         small.replace(STATEMENTS, "`Wire.end`. |", """
                 `Wire.end`. |
 
-                ### Assumptions
+                ## Assumptions
 
                 See [a](../docs/01-wire.md#a), [b](#b), [c](plug/README.md) and [d](https://redis.io/#d).
 

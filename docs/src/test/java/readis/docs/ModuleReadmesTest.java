@@ -27,6 +27,14 @@ class ModuleReadmesTest {
         return each(repository.rooms().stream().map(Room::folder), new ReadmeRules(repository)::readingPath);
     }
 
+    @Test
+    void theCentralLawsAndTheExperimentFollowThePath() {
+        assertThat(repository.rooms()).allSatisfy(module -> assertThat(
+                Repository.read(module.readme()).lines().filter(line -> line.startsWith("## ")))
+                .startsWith("## " + ReadmeRules.PATH_HEADING, "## The laws", "## Break it")
+                .endsWith("## More laws", Assumptions.HEADING));
+    }
+
     @TestFactory
     Stream<DynamicTest> everyModuleGivesItsTestCommand() {
         return each(repository.rooms().stream().flatMap(room -> room.modules().stream())
