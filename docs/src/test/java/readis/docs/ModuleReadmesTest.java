@@ -24,7 +24,7 @@ class ModuleReadmesTest {
 
     @TestFactory
     Stream<DynamicTest> everyTopLevelModuleBeginsWithAShortPath() {
-        return each(repository.rooms().stream().map(Room::folder), new ReadmeRules(repository)::readingPath);
+        return each(repository.rooms().stream().map(Room::folder), new ReadmeRules(repository)::guidedPath);
     }
 
     @Test
@@ -71,25 +71,33 @@ class ModuleReadmesTest {
                 .write("wire/Wire.java", "class Wire { void send() { } void end() {" + "\n".repeat(200) + "} }")
                 .write("exercises/01a/exercise.properties", "kind = rebuild\ntask.1.blank = wire.Wire#send\n")
                 .write(README, "# Wire\n## " + ReadmeRules.PATH_HEADING
-                        + "\n| [Wire](Wire.java) | `send`, `receive`, `end` | . |\n");
-        assertThat(new ReadmeRules(small.repository()).readingPath(folder.resolve("wire"))).containsExactly(
+                        + "\n| [Wire](Wire.java) | `send`, `receive`, `end` | " + "word ".repeat(70) + "|\n");
+        assertThat(new ReadmeRules(small.repository()).guidedPath(folder.resolve("wire"))).containsExactly(
                 "the path has 1 files, not three to six", "Wire.send solves 01a: link it above the table",
-                "there is no Wire.receive", "the path has 202 lines, more than " + ReadmeRules.MOST_LINES);
+                "there is no Wire.receive", "the path has 202 lines, more than " + ReadmeRules.MOST_LINES,
+                "a note on Wire.java has over 69 words");
     }
 
     @Test
     void aSolutionOnThePathIsAnnouncedAboveTheTable(@TempDir Path folder) {
         String heading = "# Wire\n## " + ReadmeRules.PATH_HEADING + "\n";
         String warning = "Do [01a](../exercises/01a/README.md) first.\n";
-        String table = "| [Wire](Wire.java) | `end` | . |\n".repeat(2) + "| [Wire](Wire.java) | `send` | . |\n";
+        String table = """
+                | [Plug](Plug.java) | `fit` | . |
+                | [Wire](Wire.java) | `end` | . |
+                | [Wire](Wire.java) | `send` | . |
+                | [Lamp](Lamp.java) | `glow` | . |
+                """;
         SmallRepository small = SmallRepository.in(folder)
+                .write("wire/Plug.java", "class Plug { void fit() { } }")
                 .write("wire/Wire.java", "class Wire { void send() { } void end() { } }")
+                .write("wire/Lamp.java", "class Lamp { void glow() { } }")
                 .write("exercises/01a/exercise.properties", "kind = rebuild\ntask.1.blank = wire.Wire#send\n");
         ReadmeRules rules = new ReadmeRules(small.repository());
         small.write(README, heading + warning + table);
-        assertThat(rules.readingPath(folder.resolve("wire"))).isEmpty();
+        assertThat(rules.guidedPath(folder.resolve("wire"))).isEmpty();
         small.write(README, heading + table + warning);
-        assertThat(rules.readingPath(folder.resolve("wire")))
+        assertThat(rules.guidedPath(folder.resolve("wire")))
                 .containsExactly("Wire.send solves 01a: link it above the table");
     }
 
@@ -98,8 +106,9 @@ class ModuleReadmesTest {
         SmallRepository small = SmallRepository.in(folder)
                 .write("wire/Wire.java", "class Wire { void send() { frame(); } void frame() { end(); } void end() { } }")
                 .write("exercises/01b/exercise.properties", "kind = repair\nstub = wire.Wire\n")
-                .write(README, "# Wire\n## " + ReadmeRules.PATH_HEADING + "\n| [Wire](Wire.java) | `send`, `end` | . |\n");
-        assertThat(new ReadmeRules(small.repository()).readingPath(folder.resolve("wire")))
+                .write(README, "# Wire\n## " + ReadmeRules.PATH_HEADING
+                        + "\n| [Wire](Wire.java) | `send` | . |\n| [Wire](Wire.java) | `end` | . |\n");
+        assertThat(new ReadmeRules(small.repository()).guidedPath(folder.resolve("wire")))
                 .contains("the path skips Wire.frame, which leads to end", "Wire solves 01b: link it above the table");
     }
 

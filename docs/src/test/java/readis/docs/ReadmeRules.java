@@ -6,7 +6,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -19,9 +21,11 @@ final class ReadmeRules {
     static final String PATH_HEADING = "The core idea in 30 minutes";
     /// Half an hour, at the pace of a reader who is new to the code.
     static final int MOST_LINES = 160;
+    /// A longer note holds several ideas: give the file a second row.
+    static final int MOST_NOTE_WORDS = 69;
 
     private static final String TEST = "./readis test ";
-    private static final Pattern STOP = Pattern.compile("(?m)^\\| \\[[^]]+]\\(([^)]+)\\) \\|([^|]*)\\|");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[[^]]+]\\(([^)]+)\\) \\|([^|]*)\\|([^|]*)\\|");
     private static final Pattern NAME = Pattern.compile("`(\\w+)`");
     private static final Pattern OWN_CALL = Pattern.compile("(?<![.\\w])[a-z]\\w*(?=\\()|(?<=this::)\\w+");
     private static final Pattern BLANKED = Pattern.compile("(\\w+)#(\\w+)");
@@ -50,50 +54,52 @@ final class ReadmeRules {
 
     /// The README begins with three to six files. The members that it names exist and are short. If one of them solves
     /// an exercise, the text above the table links that exercise, so that a student can do it first.
-    List<String> readingPath(Path module) {
+    List<String> guidedPath(Path module) {
         String[] sections = Repository.read(module.resolve("README.md")).split("\n## ", -1);
         if (sections.length < 2 || !sections[1].startsWith(PATH_HEADING)) {
             return List.of("the first section is not \"" + PATH_HEADING + "\"");
         }
         List<String> complaints = new ArrayList<>();
-        List<MatchResult> stops = STOP.matcher(sections[1]).results().toList();
+        Map<Path, List<String>> stops = stopsOf(module, sections[1]);
         if (stops.size() < 3 || stops.size() > 6) {
             complaints.add("the path has %s files, not three to six".formatted(stops.size()));
         }
-        List<Member> members = membersOf(module, stops);
-        long lines = 0;
-        for (MatchResult stop : stops) {
-            List<String> names = namesAt(stop);
-            Path file = module.resolve(stop.group(1));
-            String introduction = sections[1].substring(0, stops.getFirst().start());
+        List<Member> members = membersOf(stops.keySet());
+        String introduction = ROW.split(sections[1], 2)[0];
+        stops.forEach((file, names) -> {
             complaints.addAll(unannouncedSolutions(file, names, introduction));
-            lines += checkStop(file, names, members, complaints);
             complaints.addAll(skippedMethods(typeIn(file), names, members));
-        }
+        });
+        long lines = checkStops(stops, members, complaints);
         if (lines > MOST_LINES) {
             complaints.add("the path has %s lines, more than %s".formatted(lines, MOST_LINES));
         }
+        ROW.matcher(sections[1]).results().filter(row -> row.group(3).strip().split(" ", -1).length > MOST_NOTE_WORDS)
+                .forEach(row -> complaints.add("a note on %s has over %s words".formatted(row.group(1), MOST_NOTE_WORDS)));
         return complaints;
     }
 
     /// The lines of the members that a module's path names.
     static long pathLines(Path module) {
-        String section = Repository.read(module.resolve("README.md")).split("\n## ", -1)[1];
-        List<MatchResult> stops = STOP.matcher(section).results().toList();
-        List<Member> members = membersOf(module, stops);
-        return stops.stream()
-                .mapToLong(stop -> checkStop(module.resolve(stop.group(1)), namesAt(stop), members, new ArrayList<>()))
-                .sum();
+        Map<Path, List<String>> stops = stopsOf(module, Repository.read(module.resolve("README.md")).split("\n## ", -1)[1]);
+        return checkStops(stops, membersOf(stops.keySet()), new ArrayList<>());
     }
 
-    private static List<Member> membersOf(Path module, List<MatchResult> stops) {
-        return JavaFile.parse(stops.stream().map(stop -> module.resolve(stop.group(1)))
-                .filter(file -> file.toString().endsWith(".java") && Files.exists(file)).toList())
-                .stream().flatMap(file -> file.members().stream()).toList();
+    /// The files of a path, each with the names in all its rows.
+    private static Map<Path, List<String>> stopsOf(Path module, String section) {
+        Map<Path, List<String>> stops = new LinkedHashMap<>();
+        ROW.matcher(section).results().forEach(row ->
+                stops.computeIfAbsent(module.resolve(row.group(1)), _ -> new ArrayList<>()).addAll(namesIn(row)));
+        return stops;
     }
 
-    private static List<String> namesAt(MatchResult stop) {
-        return NAME.matcher(stop.group(2)).results().map(found -> found.group(1)).toList();
+    private static List<Member> membersOf(Set<Path> files) {
+        return JavaFile.parse(files.stream().filter(file -> file.toString().endsWith(".java") && Files.exists(file))
+                .toList()).stream().flatMap(file -> file.members().stream()).toList();
+    }
+
+    private static List<String> namesIn(MatchResult row) {
+        return NAME.matcher(row.group(2)).results().map(found -> found.group(1)).toList();
     }
 
     private List<String> unannouncedSolutions(Path file, List<String> names, String introduction) {
@@ -136,7 +142,15 @@ final class ReadmeRules {
         return file.getFileName().toString().replace(".java", "");
     }
 
-    /// Adds the complaints about one file of a path, and returns the number of lines to read in it.
+    /// Adds the complaints about missing files and names, and returns the number of lines to read.
+    private static long checkStops(Map<Path, List<String>> stops, List<Member> members, List<String> complaints) {
+        long lines = 0;
+        for (Map.Entry<Path, List<String>> stop : stops.entrySet()) {
+            lines += checkStop(stop.getKey(), stop.getValue(), members, complaints);
+        }
+        return lines;
+    }
+
     private static long checkStop(Path file, List<String> names, List<Member> members, List<String> complaints) {
         String type = typeIn(file);
         if (!Files.exists(file) || names.isEmpty()) {

@@ -161,6 +161,20 @@ class SourceBrowserTest {
     }
 
     @Test
+    void splittingARowGivesEachNoteItsMethodsAndKeepsEveryAddress(@TempDir Path folder) throws IOException {
+        SmallBook split = SmallSource.in(folder);
+        split.add("store/README.md", Files.readString(folder.resolve("store/README.md")).replace("`put`, `size`",
+                "`put` | A put counts. |\n| [`Store`](src/main/java/store/Store.java) | `size`"));
+        split.write();
+        Element page = split.page("store/core-idea.html");
+        assertThat(page.select(".step h2").eachText()).containsExactly("1. Store", "1. Store, continued", "2. Gate");
+        assertThat(page.select(".step:contains(STO-1, and logs) [data-method]").eachAttr("data-method"))
+                .containsExactly("size");
+        assertThat(page.select("[id]").eachAttr("id")).doesNotHaveDuplicates()
+                .containsAll(book.page("store/core-idea.html").select("[id]").eachAttr("id"));
+    }
+
+    @Test
     void aGuidedPathFoldsOnlyWhatAnExerciseAsksToWrite() throws IOException {
         assertThat(book.page("store/core-idea.html").select(".methods details:not([open]):has(pre) summary").eachText())
                 .containsExactly("size, which you write in exercise 02a");

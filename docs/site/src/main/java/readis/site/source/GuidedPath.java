@@ -20,8 +20,8 @@ import readis.site.BookPage;
 import readis.site.Markdown;
 import readis.site.Tables;
 
-/// A module's reading path, as its README gives it. Each row of the table is a step: the members that the row names, and a
-/// note on what to notice. [PathPage] shows it.
+/// A module's guided path, as its README gives it. Each row of the table is a step: the members that the row names, and a
+/// note on what to notice. Consecutive rows of one file share a number. [PathPage] shows it.
 final class GuidedPath {
 
     static final String HEADING = "The core idea in 30 minutes";
@@ -163,11 +163,22 @@ final class GuidedPath {
         }
     }
 
+    /// Whether the step before it is in the same file.
+    boolean isContinuation(Step step) {
+        int position = steps.indexOf(step);
+        return position > 0 && steps.get(position - 1).file().equals(step.file());
+    }
+
+    long number(Step step) {
+        return steps.subList(0, steps.indexOf(step) + 1).stream().filter(other -> !isContinuation(other)).count();
+    }
+
+    /// Splitting a row changes no address, because a continuation's has its file's number and its own row.
     String anchor(Step step) {
-        return "step-" + (steps.indexOf(step) + 1);
+        return "step-" + number(step) + (isContinuation(step) ? "-row-" + (steps.indexOf(step) + 1) : "");
     }
 
     String anchor(Step step, Code name) {
-        return anchor(step) + "-" + name.getLiteral();
+        return "step-" + number(step) + "-" + name.getLiteral();
     }
 }

@@ -59,8 +59,8 @@ final class PathPage {
 
     String sidebar() {
         return "<h2>Steps</h2>\n<ul>\n" + run.map(_ -> "<li>" + Hrefs.link("#example", "The example")).orElse("")
-                + path.steps().stream().map(step -> "<li>" + Hrefs.link("#" + path.anchor(step), step.name()))
-                        .collect(joining("\n"))
+                + path.steps().stream().filter(step -> !path.isContinuation(step))
+                        .map(step -> "<li>" + Hrefs.link("#" + path.anchor(step), step.name())).collect(joining("\n"))
                 + run.map(_ -> "\n<li>" + Hrefs.link("#break-it", "Break it")).orElse("") + "\n</ul>\n";
     }
 
@@ -95,15 +95,16 @@ final class PathPage {
         List<Member> methods = path.members(step);
         return """
                 <section class="step" id="%s">
-                <div class="notice"><h2>%s. %s</h2>
+                <div class="notice"><h2>%s. %s%s</h2>
                 <p>%s</p>
                 %s%s</div>
                 <div class="fields" id="%s">%s</div>
                 <div class="methods">
                 %s</div>
                 </section>
-                """.formatted(path.anchor(step), path.steps().indexOf(step) + 1,
-                Hrefs.link(hrefs.to(Address.ofSource(step.file())), step.name()), Markdown.inside(step.note()),
+                """.formatted(path.anchor(step), path.number(step),
+                Hrefs.link(hrefs.to(Address.ofSource(step.file())), step.name()),
+                path.isContinuation(step) ? ", continued" : "", Markdown.inside(step.note()),
                 code.notes().inRedis(methods).map("<p class=\"in-source\">%s</p>\n"::formatted).orElse(""),
                 code.index().file(step.file()).map(file -> code.termsIn(file, methods)).orElse(""),
                 fieldsAnchor(step), fieldListings(step),
