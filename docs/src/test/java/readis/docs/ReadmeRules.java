@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import readis.docs.JavaFile.Member;
 
-/// Checks the reading path of a module's README, and the test commands of any page. Each check returns its complaints.
+/// Checks the guided path of a module's README, and the test commands of any page. Each check returns its complaints.
 final class ReadmeRules {
 
     static final String PATH_HEADING = "The core idea in 30 minutes";

@@ -53,7 +53,7 @@ final class Links {
         });
     }
 
-    /// A link whose text names a member of a source file leads to that member. A link to a README's reading path leads
+    /// A link whose text names a member of a source file leads to that member. A link to a README's guided path leads
     /// to that path's own page.
     private String turned(BookPage page, String target, String text) {
         if (target.matches("[a-z]+:.*")) {

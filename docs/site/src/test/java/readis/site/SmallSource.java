@@ -3,7 +3,7 @@ package readis.site;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// Adds two modules to a [SmallBook]: `store`, with a reading path, a law and a command, and `server`, which uses it.
+/// Adds two modules to a [SmallBook]: `store`, with a guided path, a law and a command, and `server`, which uses it.
 final class SmallSource {
 
     static final String STORE = "store/src/main/java/store/Store.java";

@@ -41,13 +41,13 @@ final class GuidedPath {
     private final SourceIndex index;
     private final Optional<Story> story;
 
-    /// None if the page has no reading path. Its links must still be those of its Markdown file.
+    /// None if the page has no guided path. Its links must still be those of its Markdown file.
     static Optional<GuidedPath> of(BookPage page, SourceIndex index) {
         return heading(page, HEADING).map(heading -> new GuidedPath(page, heading, index))
                 .filter(path -> !path.steps.isEmpty());
     }
 
-    /// The files that a page links in its reading path; none if it has no path.
+    /// The files that a page links in its guided path; none if it has no path.
     static List<Path> files(BookPage page) {
         return heading(page, HEADING).stream().flatMap(GuidedPath::blocksAfter)
                 .flatMap(block -> Tables.all(Link.class, block).stream()).map(link -> BookLinks.fileOf(page, link)).toList();

@@ -59,7 +59,7 @@ final class SourceIndex {
         files.put(file.path(), file);
     }
 
-    /// A reading path may name the functions of a Lua file.
+    /// A guided path may name the functions of a Lua file.
     private static List<Member> luaFunctions(SourceFile file) {
         return !file.name().endsWith(".lua") ? List.of() : LUA_FUNCTION.matcher(file.text()).results()
                 .map(found -> new Member(file, Member.Kind.METHOD, found.group(1), found.group(1),

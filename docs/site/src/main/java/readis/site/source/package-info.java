@@ -1,4 +1,4 @@
-/// The source browser: the modules' files as pages in which each name is a link, and each reading path as one page.
+/// The source browser: the modules' files as pages in which each name is a link, and each guided path as one page.
 /// [SourceBrowser][readis.site.source.SourceBrowser] is its entry point.
 ///
 /// **Reading the source.** `SourceTree` chooses the files, and a `Compilation` lets javac resolve their names.
