@@ -53,7 +53,9 @@ class ClusterExampleTest {
     /// `c` reports that to `b`. With `b` itself, that makes two of three masters, so `b` broadcasts FAIL.
     private void theMastersAgreeOnAFailure() {
         assertThat(b.node("a").flags()).contains(NodeFlag.PFAIL);
+        assertThat(b.recipients(FAIL)).isEmpty();
         deliver(PING, c, b);
+        assertThat(b.recipients(FAIL)).contains("c", "d", "e");
         deliver(FAIL, b, c);
         assertThat(c.node("a").flags()).contains(NodeFlag.FAIL);
     }
@@ -67,6 +69,8 @@ class ClusterExampleTest {
         e.advance(1000);
         assertThat(d.map.epochs().current()).isEqualTo(4);
         assertThat(e.map.epochs().current()).isEqualTo(4);
+        assertThat(d.recipients(AUTH_REQUEST)).contains("b", "c");
+        assertThat(e.recipients(AUTH_REQUEST)).contains("b", "c");
     }
 
     /// **A master votes once.** The request from `d` reaches `b` first, and gets its vote for epoch 4. `e` gets no reply.
@@ -74,14 +78,17 @@ class ClusterExampleTest {
         deliver(AUTH_REQUEST, d, b);
         deliver(AUTH_REQUEST, e, b);
         assertThat(b.recipients(AUTH_ACK)).containsExactly("d");
+        assertThat(b.map.epochs().lastVote()).isEqualTo(4);
     }
 
     /// **A majority elects one.** One vote is not enough. With that of `c`, `d` wins, and claims the slot with config epoch
     /// 4. That is higher than the 1 of `a`, so `b` accepts the claim.
     private void aMajorityElectsOne() {
         deliver(AUTH_ACK, b, d);
+        assertThat(d.map.myself().isMaster()).as("d has won with one vote").isFalse();
         deliver(AUTH_REQUEST, d, c);
         deliver(AUTH_ACK, c, d);
+        assertThat(d.map.myself().configEpoch()).isEqualTo(4);
         deliver(PONG, d, b);
         assertThat(b.map.owner(2326)).contains(b.node("d"));
     }
@@ -92,6 +99,7 @@ class ClusterExampleTest {
         deliver(PING, a, b);
         assertThat(b.map.owner(2326)).contains(b.node("d"));
         deliver(UPDATE, b, a);
+        assertThat(a.map.myself().slotCount()).isZero();
         assertThat(a.map.myself().master()).contains(a.node("d"));
     }
 

@@ -75,6 +75,7 @@ class ExpirationExampleTest {
     private void aWriteIsRefused() {
         assertThat(server.ask("SET offer cake")).isEqualTo(new Gate.Verdict.Answer(Errors.OUT_OF_MEMORY));
         assertThat(server.ask("DEL menu")).isEqualTo(Gate.Verdict.PASS);
+        assertThat(client.heardReplay()).containsExactly("DEL menu");
     }
 
     private void advanceTo(long millis) {

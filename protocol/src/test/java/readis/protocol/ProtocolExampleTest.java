@@ -15,6 +15,7 @@ class ProtocolExampleTest {
 
     private final RequestDecoder decoder = new RequestDecoder();
     private final WireBuffer output = new WireBuffer();
+    private ByteBuffer input;
 
     @Test
     void aSetArrivesInThreePieces() {
@@ -28,12 +29,15 @@ class ProtocolExampleTest {
     /// which also remembers that it has seen the `\r`.
     private void firstPiece() {
         assertThat(receive("*3\r")).isEqualTo(Decoded.incomplete());
+        assertThat(decoder.held()).isEqualTo("*3".length());
     }
 
     /// **The second piece.** The `\n` completes the header, which announces three words. The first arrives whole, and the
     /// start of the second stays in `payload`.
     private void secondPiece() {
         assertThat(receive("\n$3\r\nSET\r\n$3\r\nte")).isEqualTo(Decoded.incomplete());
+        assertThat(decoder.heldWords()).isEqualTo("SET".length());
+        assertThat(decoder.held()).isEqualTo("te".length());
     }
 
     /// **The last piece.** It has the rest, and so completes the request. The decoder stops there, and leaves the start
@@ -41,6 +45,7 @@ class ProtocolExampleTest {
     private void lastPiece() {
         assertThat(receive("a\r\n$5\r\ngreen\r\n*2"))
                 .isEqualTo(new Decoded.Complete<>(Request.of("SET", "tea", "green")));
+        assertThat(US_ASCII.decode(input).toString()).isEqualTo("*2");
     }
 
     /// **The reply.** SET answers with a simple string, which becomes a `+`, the text and a line end.
@@ -50,6 +55,7 @@ class ProtocolExampleTest {
     }
 
     private Decoded<Request> receive(String piece) {
-        return decoder.decode(ByteBuffer.wrap(piece.getBytes(US_ASCII)), RequestLimits.DEFAULT);
+        input = ByteBuffer.wrap(piece.getBytes(US_ASCII));
+        return decoder.decode(input, RequestLimits.DEFAULT);
     }
 }

@@ -27,6 +27,7 @@ class PubSubExampleTest {
         server.ask(SHOP, "SET price 3");
         server.messages().notifications().classes().set("$KE");
         server.ask(BOB, "SUBSCRIBE __keyspace@0__:price");
+        server.ask(ANN, "SUBSCRIBE __keyevent@0__:set");
         aWriteBecomesAMessage();
         server.messages().notifications().classes().set("");
         server.speak(ANN, RespVersion.RESP3);
@@ -39,6 +40,8 @@ class PubSubExampleTest {
     private void clientsSubscribe() {
         server.ask(ANN, "SUBSCRIBE news.tea");
         server.ask(BOB, "PSUBSCRIBE news.* jobs.* *.tea");
+        assertThat(topics(Subject.CHANNEL)).containsExactly("news.tea");
+        assertThat(topics(Subject.PATTERN)).containsExactly("news.*", "jobs.*", "*.tea");
     }
 
     /// **A message fans out.** One lookup finds Ann. Then every pattern is tested, and Bob gets a copy for each of the two
@@ -54,16 +57,18 @@ class PubSubExampleTest {
     /// after the next message, and never receives it.
     private void aMessageIsLost() {
         server.ask(ANN, "UNSUBSCRIBE news.tea");
+        assertThat(topics(Subject.CHANNEL)).isEmpty();
         assertThat(server.ask(SHOP, "PUBLISH news.tea sale")).isEqualTo(Reply.integer(0));
         server.ask(ANN, "SUBSCRIBE news.tea");
         assertThat(server.heard(ANN)).isEmpty();
     }
 
     /// **A write becomes a message.** `notify-keyspace-events` is now `$KE`, so a SET is published on the key's channel and
-    /// on the event's. Bob has subscribed to the first. He learns what happened, but not the new value.
+    /// on the event's. Bob follows the first, and Ann the second. They learn what happened, but not the new value.
     private void aWriteBecomesAMessage() {
         server.ask(SHOP, "SET price 4");
         assertThat(server.heard(BOB)).containsExactly(push("message", "__keyspace@0__:price", "set"));
+        assertThat(server.heard(ANN)).containsExactly(push("message", "__keyevent@0__:set", "price"));
     }
 
     /// **A cached key is invalidated.** Notifications are off again. Ann has switched to RESP3 and sent CLIENT TRACKING ON,
@@ -74,8 +79,13 @@ class PubSubExampleTest {
         server.ask(SHOP, "SET price 5");
         assertThat(server.heard(ANN)).containsExactly(
                 new Reply.Push(List.of(Reply.bulk("invalidate"), Reply.array(Reply.bulk("price")))));
+        assertThat(server.messages().tracking().listens()).isFalse();
         server.ask(SHOP, "SET price 6");
         assertThat(server.heard(ANN)).isEmpty();
+    }
+
+    private List<String> topics(Subject subject) {
+        return server.messages().to(subject).topics().stream().map(Object::toString).toList();
     }
 
     private static Reply push(String... words) {

@@ -32,16 +32,19 @@ class ReplicationExampleTest {
         master.write(0, "tea");
         runUntil(11_200);
         assertThat(replica.writes()).containsExactly("0 tea");
+        assertThat(offset(master)).as("the bytes of PING, SELECT and APPEND").isEqualTo(14 + 23 + 25);
         assertThat(offset(replica)).isEqualTo(offset(master));
     }
 
     /// **The link breaks.** The master sends a transaction, but only 50 of its bytes arrive. They include MULTI and the
     /// first write. The replica applies nothing without the EXEC, so its offset stays before the transaction.
     private void theLinkBreaks() {
+        long before = offset(master);
         network.cutAfter(50);
         master.write(0, "milk", "sugar");
         runUntil(11_300);
         assertThat(replica.writes()).containsExactly("0 tea");
+        assertThat(offset(replica)).isEqualTo(before).isLessThan(offset(master));
     }
 
     /// **The replica resumes.** It reconnects, and sends PSYNC with the replication ID and the next byte that it needs.
@@ -50,13 +53,19 @@ class ReplicationExampleTest {
         runUntil(11_900);
         assertThat(replica.writes()).containsExactly("0 tea", "0 milk", "0 sugar");
         assertThat(master.node().masterRole().requests().partial()).isEqualTo(1);
+        assertThat(replica.fullSyncs()).as("full syncs, including the first").isOne();
     }
 
     /// **The replica acknowledges.** It reports its offset once per second. Only now does the master know that the writes
     /// have arrived; WAIT counts such acknowledgements.
     private void theReplicaAcknowledges() {
+        assertThat(acknowledged()).isLessThan(offset(master));
         runUntil(12_100);
-        assertThat(master.node().masterRole().replicas().getFirst().acknowledged).isEqualTo(offset(master));
+        assertThat(acknowledged()).isEqualTo(offset(master));
+    }
+
+    private long acknowledged() {
+        return master.node().masterRole().replicas().getFirst().acknowledged;
     }
 
     private void runUntil(long millis) {

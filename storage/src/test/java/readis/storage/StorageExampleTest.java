@@ -2,6 +2,8 @@ package readis.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
 
@@ -15,6 +17,7 @@ class StorageExampleTest {
     @Test
     void theTableGrowsOneBucketAtATime() {
         client.ask("MSET bob milk gus juice ann tea");
+        client.heardEvents();
         aKeyIsStored();
         theTableIsFull();
         aReadMovesABucket();
@@ -26,7 +29,8 @@ class StorageExampleTest {
     /// and the SET is propagated.
     private void aKeyIsStored() {
         client.ask("SET cem coffee");
-        assertThat(client.heardEvents()).endsWith("new cem", "set cem");
+        assertThat(bucket(3)).containsExactly("cem", "ann");
+        assertThat(client.heardEvents()).containsExactly("new cem", "set cem");
         assertThat(client.heardReplay()).endsWith("SET cem coffee");
         assertThat(dict.buckets()).isEqualTo(4);
     }
@@ -36,12 +40,14 @@ class StorageExampleTest {
     private void theTableIsFull() {
         client.ask("SET eve cocoa");
         assertThat(dict.buckets()).isEqualTo(4 + 8);
+        assertThat(keysPerTable()).containsExactly(4L, 1L);
     }
 
     /// **A read moves a bucket.** GET first migrates bucket 0, with `bob`. Then it misses `eve` in the old table, and finds
     /// her in the new one.
     private void aReadMovesABucket() {
         assertThat(client.ask("GET eve")).isEqualTo(Reply.bulk("cocoa"));
+        assertThat(keysPerTable()).containsExactly(3L, 2L);
     }
 
     /// **A value is replaced.** This SET migrates bucket 1. It finds `ann` in the old table, and replaces her value there.
@@ -49,7 +55,7 @@ class StorageExampleTest {
     private void aValueIsReplaced() {
         client.ask("SET ann water");
         assertThat(client.heardEvents()).endsWith("set ann").doesNotContain("new ann");
-        assertThat(dict.isRehashing()).isTrue();
+        assertThat(keysPerTable()).containsExactly(2L, 3L);
     }
 
     /// **The rehash ends.** The next lookup skips the empty bucket 2, and migrates the last one. One more bit of the hash
@@ -57,5 +63,18 @@ class StorageExampleTest {
     private void theRehashEnds() {
         assertThat(client.ask("GET ann")).isEqualTo(Reply.bulk("water"));
         assertThat(dict.buckets()).isEqualTo(8);
+        assertThat(bucket(3)).containsExactly("cem");
+        assertThat(bucket(7)).containsExactly("ann");
+    }
+
+    private List<String> bucket(int index) {
+        List<String> chain = new ArrayList<>();
+        dict.scan(index, (key, _) -> chain.add(key.toString()));
+        return chain;
+    }
+
+    /// The old table comes first.
+    private List<Long> keysPerTable() {
+        return dict.figures().stream().map(TableFigures::keys).toList();
     }
 }

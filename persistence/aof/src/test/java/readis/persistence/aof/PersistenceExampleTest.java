@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import readis.persistence.Archive;
 import readis.persistence.LosingDisk;
 import readis.persistence.snapshot.Snapshot;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.storage.Conversation;
@@ -21,6 +22,7 @@ class PersistenceExampleTest {
     private final long start = HandClock.BEGINNING;
     private LosingDisk disk = new LosingDisk();
     private LogHouse server = LogHouse.on(disk, "appendfsync", "always");
+    private final StringBuilder snapshotFile = new StringBuilder();
 
     @Test
     void aLogIsTornAndKeysChangeDuringASnapshot() {
@@ -33,7 +35,7 @@ class PersistenceExampleTest {
         Snapshot snapshot = new Snapshot(client().keyspace(), Archive.format(client()));
         client().keyspace().guardBy(snapshot);
         aSnapshotBegins(snapshot);
-        keysChange();
+        keysChange(snapshot);
         theScanEnds(snapshot);
     }
 
@@ -43,7 +45,7 @@ class PersistenceExampleTest {
         client().ask("MSET ann 10 bob 20");
         assertThat(logFile()).isEmpty();
         server.log().flush();
-        assertThat(logFile()).hasSize(71);
+        assertThat(fsyncedLog()).hasSize(71).containsSubsequence("SELECT", "MSET");
     }
 
     /// **A transaction is not fsynced.** The policy is now `everysec`, and Ann pays Bob 5. The flush writes the transaction
@@ -52,6 +54,7 @@ class PersistenceExampleTest {
         transaction("DECRBY ann 5", "INCRBY bob 5");
         server.log().flush();
         assertThat(logFile()).containsSubsequence("MULTI", "DECRBY", "INCRBY", "EXEC");
+        assertThat(fsyncedLog()).hasSize(71);
     }
 
     /// **The machine crashes.** The last 20 bytes are lost, so the file ends inside INCRBY. Recovery first loads the log's
@@ -59,6 +62,7 @@ class PersistenceExampleTest {
     /// stays at 71, the file is truncated there, and no part of the payment is applied.
     private void theMachineCrashes() {
         crashAndLose(20);
+        assertThat(logFile()).containsSubsequence("MULTI", "DECRBY", "INCRBY").doesNotContain("EXEC");
         server = LogHouse.on(disk);
         assertThat(client().ask("MGET ann bob")).isEqualTo(Reply.array(Reply.bulk("10"), Reply.bulk("20")));
         assertThat(logFile()).hasSize(71);
@@ -69,17 +73,18 @@ class PersistenceExampleTest {
     private void aSnapshotBegins(Snapshot snapshot) {
         snapshot.step();
         snapshot.step();
-        assertThat(snapshot.isOver()).isFalse();
+        assertThat(newBytes(snapshot)).contains("bob").doesNotContain("ann");
     }
 
     /// **Keys change.** `bob` is saved already. `ann` is ahead of the scan, so its old value, 10, is written just before the
     /// change. `kim` is new, in bucket 1: it has no old value to write. Both are added to `early`. Each SET calls
     /// `beforeChange` twice, and the second call writes nothing.
-    private void keysChange() {
+    private void keysChange(Snapshot snapshot) {
         client().ask("SET bob 25");
         client().ask("SET ann 4");
         client().ask("SET kim 1");
         assertThat(client().ask("GET ann")).isEqualTo(Reply.bulk("4"));
+        assertThat(newBytes(snapshot)).containsOnlyOnce("ann").doesNotContain("bob", "kim");
     }
 
     /// **The scan ends.** It skips `kim` and `ann`, because they are in `early`. The snapshot holds the data as it was at
@@ -88,7 +93,8 @@ class PersistenceExampleTest {
         while (!snapshot.isOver()) {
             snapshot.step();
         }
-        Conversation loaded = Archive.load(snapshot.take().bytes(), List.of());
+        assertThat(newBytes(snapshot)).doesNotContain("ann", "bob", "kim");
+        Conversation loaded = Archive.load(Bytes.ofLatin1(snapshotFile.toString()), List.of());
         assertThat(loaded.ask("MGET ann bob")).isEqualTo(Reply.array(Reply.bulk("10"), Reply.bulk("20")));
         assertThat(loaded.holds("kim")).isEmpty();
     }
@@ -111,6 +117,17 @@ class PersistenceExampleTest {
 
     private Conversation client() {
         return server.conversation();
+    }
+
+    /// Moves what the snapshot has written since the last call to its file.
+    private String newBytes(Snapshot snapshot) {
+        String bytes = snapshot.take().bytes().toLatin1();
+        snapshotFile.append(bytes);
+        return bytes;
+    }
+
+    private String fsyncedLog() {
+        return LogHouse.text(disk.crash(_ -> 0), "appendonly.aof.1.incr.aof");
     }
 
     private String logFile() {
