@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -46,6 +48,26 @@ class OnePathTest {
         assertThat(page.select(".moment:not([hidden]) h3").eachText()).containsExactly("3. A scan");
         assertThat(page.select(".failed").eachAttr("data-line")).containsExactly("33");
         assertThat(book.site().resolve("index.html")).doesNotExist();
+        assertThat(terminal.toString()).doesNotContain("passes");
+    }
+
+    @Test
+    void anEditThatTheExampleMissesIsNamedAndLeadsToTheProperties() throws IOException, InterruptedException {
+        git("init");
+        git("add", ".");
+        git("-c", "user.name=test", "-c", "user.email=test@example.org", "commit", "-m", "The shop");
+        assertThat(writePath().select(".edited")).isEmpty();
+        book.edit(TILL, "price > 0", "price >= 0");
+        assertThat(writePath().select(".edited").text()).contains("You have edited Till.", "describe the unedited code");
+        assertThat(terminal.toString()).containsSubsequence("The example passes.", "./readis test shop");
+    }
+
+    /// Ignores the user's settings, such as signed commits, and the variables that a Git hook sets.
+    private void git(String... arguments) throws IOException, InterruptedException {
+        ProcessBuilder git = new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList())
+                .directory(book.root().toFile()).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        git.environment().keySet().retainAll(List.of("PATH"));
+        assertThat(git.start().waitFor()).isZero();
     }
 
     @Test

@@ -80,6 +80,11 @@ final class GuidedPath {
         return readme;
     }
 
+    /// The module's folder, as commands name it.
+    String module() {
+        return Hrefs.anchorOf(readme.file().getParent());
+    }
+
     /// The README's question and its answer, which links the chapter.
     List<Node> introduction() {
         return blocksAfter(readme.document().getFirstChild()).filter(Paragraph.class::isInstance).toList();

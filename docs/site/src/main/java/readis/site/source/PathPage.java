@@ -157,8 +157,10 @@ final class PathPage {
                 <h2 id="break-it">Break it</h2>
                 %s<p>To watch the example run with this edit or one of your own, run this in the repository's root. Then open
                 the page that it names, or reload it.</p>
-                <pre><code>./readis book --path %s</code></pre>
-                """.formatted(html(path.breakIt()), escaped(Hrefs.anchorOf(path.readme().file().getParent())));
+                <pre><code>./readis book --path %2$s</code></pre>
+                <p>The example is only one run, so it can pass although your edit breaks a law. This runs the properties:</p>
+                <pre><code>./readis test %2$s</code></pre>
+                """.formatted(html(path.breakIt()), escaped(path.module()));
     }
 
     private String linkTo(GuidedPath next) {

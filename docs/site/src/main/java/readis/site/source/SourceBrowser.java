@@ -47,6 +47,7 @@ public final class SourceBrowser {
     private final LinkedCode code;
     private final FileLists lists;
     private final ExerciseMethods exercises;
+    private final List<Path> edited;
     private final List<GuidedPath> paths = new ArrayList<>();
     private final Map<Story, RecordedRun> runs = new HashMap<>();
 
@@ -80,6 +81,7 @@ public final class SourceBrowser {
         code = new LinkedCode(index, laws, notes, new Terms(project), new HashMap<>());
         lists = new FileLists(tree, index, pages.keySet());
         exercises = new ExerciseMethods(project);
+        edited = EditedFiles.in(tree);
         for (BookPage page : pages.values()) {
             bookLinks.connect(page, titles.apply(page));
             GuidedPath.of(page, index).ifPresent(paths::add);
@@ -141,6 +143,10 @@ public final class SourceBrowser {
     public String recordPath(BookPage readme, Frame frame, Consumer<String> progress) throws IOException {
         GuidedPath path = paths.stream().filter(found -> found.readme().equals(readme)).findFirst().orElseThrow();
         record(path.story().stream().toList(), progress);
+        if (path.story().map(runs::get).filter(run -> run.problem().isEmpty()).isPresent()) {
+            progress.accept("  The example passes. It is only one run; to check the laws with the properties, run:");
+            progress.accept("    ./readis test " + path.module());
+        }
         return page(path, frame);
     }
 
@@ -183,7 +189,16 @@ public final class SourceBrowser {
         PathPage page = new PathPage(path, code, exercises, path.story().map(runs::get));
         Optional<GuidedPath> next = paths.stream().skip(paths.indexOf(path) + 1L).findFirst();
         return frame.around(path.address(), path.title(), page.sidebar(),
-                brokenNotice(new Hrefs(path.address())) + page.html(next));
+                brokenNotice(new Hrefs(path.address())) + editedNotice(path) + page.html(next));
+    }
+
+    private String editedNotice(GuidedPath path) {
+        String names = path.steps().stream().filter(step -> edited.contains(step.file())).map(GuidedPath.Step::name)
+                .distinct().collect(joining(", "));
+        return names.isEmpty() ? "" : """
+                <div class="edited"><p>You have edited %s. The listings and values show your version, but the texts on this
+                page describe the unedited code.</p></div>
+                """.formatted(escaped(names));
     }
 
     private String errorsIn(SourceFile file) {
