@@ -34,7 +34,8 @@ final class MavenBuild {
 
     /// Whether `-e` asks for stack traces, or `--fail-never` for the status 0.
     boolean treatsFailuresSpecially() {
-        return (Boolean) call(request(), "isShowErrors") || call(request(), "getReactorFailureBehavior").equals("FAIL_NEVER");
+        return (Boolean) call(request(), "isShowErrors")
+                || call(request(), "getReactorFailureBehavior").equals("FAIL_NEVER");
     }
 
     /// The folders of the selected modules, beginning with the root.

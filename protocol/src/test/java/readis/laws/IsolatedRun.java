@@ -47,7 +47,8 @@ record IsolatedRun(String test, ShrinkingMode shrinking) {
             assertThat(methods).as("tests named %s", test).isNotEmpty();
             return methods.stream().flatMap(method -> run(type, method).stream()
                     .filter(failure -> !isMissedCoverage(failure))
-                    .map(failure -> new FailureReport(type, Optional.of(method), failure, "./readis test '%s'"))).findFirst();
+                    .map(failure -> new FailureReport(type, Optional.of(method), failure, "./readis test '%s'")))
+                    .findFirst();
         } catch (IOException | ClassNotFoundException missing) {
             throw new IllegalStateException("cannot load " + test + ": compile the tests of its module first", missing);
         } finally {
