@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import readis.protocol.Bytes;
+import readis.protocol.InlineWords;
 import readis.protocol.Reply;
 import readis.protocol.command.CommandException;
 
@@ -27,8 +28,10 @@ record Shebang(String engine, List<String> options, int length) {
         if (end < 0) {
             throw new CommandException(Reply.error("ERR Invalid script shebang"));
         }
-        List<String> words = Arrays.asList(source.substring(2, end).split(" ", -1));
-        return Optional.of(new Shebang(words.getFirst(), words.subList(1, words.size()), end));
+        List<String> words = InlineWords.split(text.slice(0, end))
+                .orElseThrow(() -> new CommandException(Reply.error("ERR Invalid engine in script shebang")))
+                .stream().map(Bytes::toLatin1).toList();
+        return Optional.of(new Shebang(words.getFirst().substring(2), words.subList(1, words.size()), end));
     }
 
     /// The flags of a script; that it has a shebang at all means that it knows what it promises.

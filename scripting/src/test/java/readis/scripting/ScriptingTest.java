@@ -37,6 +37,14 @@ class ScriptingTest {
     }
 
     @Test
+    void aShebangIsSplitLikeAnInlineCommand() {
+        for (String line : List.of("#!lua\r", "#!lua flags=no-writes\r", "#!lua\t \"flags=no-writes\" ")) {
+            assertThat(workshop.eval(line + "\nreturn 1")).isEqualTo(Reply.integer(1));
+        }
+        assertThat(workshop.eval("#!lua \"a\nreturn 1")).isEqualTo(Reply.error("ERR Invalid engine in script shebang"));
+    }
+
+    @Test
     void anErrorTellsScriptAndLine() {
         String script = "\nreturn redis.call('GET')";
         assertThat(workshop.eval(script)).isEqualTo(Reply.error("ERR Wrong number of args calling Redis "
