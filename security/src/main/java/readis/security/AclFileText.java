@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import readis.protocol.ByteOrderMark;
 import readis.protocol.Bytes;
 
 /// Parses and writes an ACL file: one line `user NAME RULES...` per user. The whole file is parsed before any user changes,
@@ -33,7 +34,7 @@ final class AclFileText {
     /// @throws InvalidRuleException listing all errors
     static Map<Bytes, UserRules> parse(String file, Bytes text, RuleContext context) {
         AclFileText parser = new AclFileText(file, context);
-        String[] lines = text.toLatin1().split("\n", -1);
+        String[] lines = ByteOrderMark.strip(text).toLatin1().split("\n", -1);
         for (int i = 0; i < lines.length; i++) {
             String line = lines[i].replaceAll("^[ \t\r]+|[ \t\r]+$", "");
             if (!line.isEmpty()) {

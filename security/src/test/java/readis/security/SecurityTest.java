@@ -3,6 +3,8 @@ package readis.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +78,16 @@ class SecurityTest {
         harness.files.put("users.acl", good);
         assertThat(harness.ask(admin, "ACL LOAD")).isEqualTo(Reply.OK);
         assertThat(AclFileText.of(harness.security.users())).isEqualTo(good);
+    }
+
+    @Test
+    void aFileMayStartWithAByteOrderMark() {
+        harness.set("aclfile", "users.acl");
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            harness.files.put("users.acl", Bytes.owning("\uFEFFuser bob on >p\u00e4ss\r\n".getBytes(charset)));
+            assertThat(harness.ask(admin, "ACL LOAD")).isEqualTo(Reply.OK);
+            assertThat(AclFileText.of(harness.security.users()).toString()).contains(Passwords.hash(Bytes.of("p\u00e4ss")));
+        }
     }
 
     @Test

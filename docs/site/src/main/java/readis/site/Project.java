@@ -2,11 +2,15 @@ package readis.site;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import readis.protocol.ByteOrderMark;
+import readis.protocol.Bytes;
 
 /// The project as a tree of files. All paths that come and go are relative to its root.
 ///
@@ -50,7 +54,8 @@ public record Project(Path root) {
 
     public String read(Path file) {
         try {
-            return Files.readString(root.resolve(file));
+            Bytes text = ByteOrderMark.strip(Bytes.owning(bytes(file)));
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(text.lend())).toString();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -20,7 +20,7 @@ class OnePageBookTest {
     void aDeadLinkIsRefused(@TempDir Path folder) throws IOException {
         Files.createDirectories(folder.resolve("docs"));
         Files.writeString(folder.resolve("pom.xml"), "<module>docs</module>");
-        Files.writeString(folder.resolve("docs/README.md"), "# A\n[b](b.md) [c](README.md#c) [a](README.md#a)\n");
+        Files.writeString(folder.resolve("docs/README.md"), "\uFEFF# A\n[b](b.md) [c](README.md#c) [a](README.md#a)\n");
         assertThatThrownBy(() -> new Book(new Project(folder)).write(folder.resolve("site")))
                 .isInstanceOf(DeadLinksException.class)
                 .hasMessage("these links lead nowhere:\ndocs/README.md: b.md\ndocs/README.md: README.md#c");

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import readis.protocol.ByteOrderMark;
 import readis.server.config.ConfigurationLine;
 import readis.server.nodes.FreePorts;
 
@@ -30,7 +31,8 @@ record TestSettings(List<ConfigurationLine> wanted, boolean usesTls) {
 
     /// A copy with the settings of `text`, in the syntax of `redis.conf`.
     TestSettings withText(String text) {
-        return with(text.lines().map(String::strip).filter(line -> !line.isEmpty() && !line.startsWith("#"))
+        return with(ByteOrderMark.strip(text).lines().map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .map(line -> ConfigurationLine.ofText(PLACE, line)));
     }
 

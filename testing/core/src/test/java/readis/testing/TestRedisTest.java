@@ -47,7 +47,7 @@ class TestRedisTest {
     @Test
     void settingsCanBeWrittenAsInAFile() {
         try (TestRedis other = TestRedis.builder().config("maxmemory 128mb").config("""
-                # A comment
+                \uFEFF# A comment after a byte-order mark
                 requirepass "two words"
                 """).start()) {
             assertThat(other.call("CONFIG", "GET", "maxmemory")).isEqualTo(Map.of("maxmemory", "134217728"));

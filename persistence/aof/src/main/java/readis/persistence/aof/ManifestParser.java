@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import readis.persistence.aof.LogFile.Kind;
+import readis.protocol.ByteOrderMark;
 import readis.protocol.Bytes;
 import readis.protocol.InlineWords;
 import readis.protocol.Integers;
@@ -36,11 +37,15 @@ final class ManifestParser {
     }
 
     Manifest parse(Bytes text, LineReader reader) throws ManifestException {
-        if (text.isEmpty()) {
+        ByteOrderMark mark = ByteOrderMark.of(text);
+        if (mark.isUtf16()) {
+            throw new ManifestException("The AOF manifest starts with a UTF-16 byte-order mark. Save it as UTF-8");
+        }
+        int start = mark.length();
+        if (start == text.length()) {
             throw new ManifestException("Found an empty AOF manifest");
         }
         int number = 1;
-        int start = 0;
         while (start < text.length()) {
             int end = lineEnd(text, start);
             boolean whole = end < text.length();

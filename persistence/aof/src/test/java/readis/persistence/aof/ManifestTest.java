@@ -3,6 +3,7 @@ package readis.persistence.aof;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import readis.protocol.Bytes;
 
@@ -25,6 +26,15 @@ class ManifestTest {
     void anOddNameIsSpelledAsRedisSpellsIt() {
         assertThat(new LogFile("a\nb\t\"\u0001", 1, LogFile.Kind.BASE).line())
                 .isEqualTo("file \"a\\nb\\t\\\"\\x01\" seq 1 type b\n");
+    }
+
+    @Test
+    void aByteOrderMarkIsSkippedOrNamed() throws ManifestException {
+        String text = "file a seq 1 type b\r\n";
+        assertThat(Manifest.parse(Bytes.of("\uFEFF" + text))).isEqualTo(Manifest.parse(Bytes.of(text)));
+        refused("\uFEFF", "Found an empty AOF manifest");
+        assertThatThrownBy(() -> Manifest.parse(Bytes.owning(text.getBytes(StandardCharsets.UTF_16))))
+                .hasMessageContaining("UTF-16 byte-order mark");
     }
 
     private static void refused(String text, String reason) {

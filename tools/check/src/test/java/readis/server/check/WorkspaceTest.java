@@ -88,8 +88,10 @@ class WorkspaceTest {
         submit("run.sh", "\uFEFFexec ./server\r\n");
         submit("server", "#!/bin/sh\r\ntrue\r\n");
         submit("reply.resp", "+OK\r\n");
+        Files.writeString(submission.resolve("build.sh"), "\uFEFFmake\r\n", StandardCharsets.UTF_16LE);
         Path folder = workspace("./run.sh").folder();
         assertThat(Files.readString(folder.resolve("run.sh"))).isEqualTo("exec ./server\n");
+        assertThat(Files.readString(folder.resolve("build.sh"))).isEqualTo("make\n");
         assertThat(Files.readString(folder.resolve("server"))).doesNotContain("\r");
         assertThat(Files.readString(folder.resolve("reply.resp"))).endsWith("\r\n");
         assertThat(folder.resolve("server").toFile().canExecute()).isTrue();

@@ -14,6 +14,7 @@ import readis.persistence.FileFailure;
 import readis.persistence.aof.LogWalk;
 import readis.persistence.aof.ManifestWalk;
 import readis.persistence.rdb.RdbVersion;
+import readis.protocol.ByteOrderMark;
 import readis.protocol.Bytes;
 import readis.server.rdb.HexDump;
 
@@ -92,9 +93,14 @@ public final class AofCommand implements Callable<Integer> {
 
     /// An AOF starts with a command or an annotation, or with the zeros that a crash can leave. Anything else may be intact.
     private static void requireKnownFormat(Path path, InputStream bytes) throws IOException {
-        bytes.mark(1);
-        int first = bytes.read();
+        bytes.mark(ByteOrderMark.UTF_8.length());
+        Bytes start = Bytes.owning(bytes.readNBytes(ByteOrderMark.UTF_8.length()));
         bytes.reset();
+        if (ByteOrderMark.of(start) != ByteOrderMark.NONE) {
+            throw new IOException(path + " starts with a byte-order mark. An AOF is binary, so the editor may have changed "
+                    + "its values too: restore a backup, and use an editor that preserves bytes.");
+        }
+        int first = start.isEmpty() ? 0 : Byte.toUnsignedInt(start.at(0));
         if (first > 0 && first != '*' && first != '#') {
             throw new IOException(path + " has an unknown format: it starts with neither a command nor an RDB header. "
                     + "Check it with the tools of the server that wrote it.");

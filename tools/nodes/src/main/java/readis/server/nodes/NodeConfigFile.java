@@ -3,7 +3,6 @@ package readis.server.nodes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -16,6 +15,7 @@ import readis.persistence.FileDisk;
 import readis.persistence.FileReplacement;
 import readis.protocol.SurrogateEscape;
 import readis.server.config.ConfigurationLine;
+import readis.server.config.ConfigurationText;
 import readis.server.config.NodeSettings;
 
 /// The configuration file of one node of a multi-node YAML file: `DIR/PORT/generated.conf`.
@@ -131,12 +131,13 @@ final class NodeConfigFile {
         return member.isPresent() ? address(member.get()) : saved;
     }
 
-    private boolean hasSavedRole() throws IOException {
+    private boolean hasSavedRole() {
         return previousFile.isPresent() && (!previousFile.get().equals(path()) || hasSameDeclaration());
     }
 
-    private boolean hasSameDeclaration() throws IOException {
-        return Files.exists(path()) && Files.readAllLines(path(), StandardCharsets.ISO_8859_1).contains(declaration());
+    private boolean hasSameDeclaration() {
+        return Files.exists(path())
+                && ConfigurationText.read(new FileDisk(), path()).text().lines().anyMatch(declaration()::equals);
     }
 
     private String declaration() {

@@ -34,6 +34,16 @@ class NodeConfigFileTest {
     }
 
     @Test
+    void theRolesSurviveAnEditorsByteOrderMark() throws IOException {
+        List<NodeConfigFile> files = generate(PAIR);
+        failOver(files);
+        for (NodeConfigFile file : files) {
+            Files.writeString(file.path(), "\uFEFF" + Files.readString(file.path()));
+        }
+        assertThat(generate(PAIR)).extracting(NodeConfigFile::role).containsExactly("replica of 7001", "master");
+    }
+
+    @Test
     void declaringAnotherMasterResetsTheRoles() throws IOException {
         generate(PAIR);
         assertThat(generate("nodes: [{port: 7000, role: replica}, {port: 7001}]")).extracting(NodeConfigFile::role)
@@ -101,8 +111,9 @@ class NodeConfigFileTest {
     @Test
     void aLocalClusterRefusesTheFoldersOfOtherServers() throws IOException {
         generate(PAIR);
+        Files.writeString(folder.resolve("7000/redis.conf"), "\uFEFFcluster-enabled yes\r\n");
         try (LocalCluster cluster = new LocalCluster(folder, List.of(7000, 7001), 1, List.of())) {
-            assertThatThrownBy(cluster::startAll).hasMessageContaining("files that this command did not create");
+            assertThatThrownBy(cluster::startAll).hasMessageContaining("7001 has files that this command did not create");
         }
     }
 
