@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import readis.protocol.ByteOrderMark;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
 import readis.protocol.SurrogateEscape;
@@ -26,7 +27,7 @@ final class EvalMode {
 
     private static Bytes read(String file) {
         try {
-            return Bytes.owning(Files.readAllBytes(Path.of(file)));
+            return ByteOrderMark.strip(Bytes.owning(Files.readAllBytes(Path.of(file))));
         } catch (IOException unreadable) {
             throw new Failure("Can't open file '" + file + "'", unreadable);
         }

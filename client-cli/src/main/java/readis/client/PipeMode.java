@@ -15,7 +15,8 @@ import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
-/// `--pipe`: mass insertion. Sends the standard input unparsed, and counts the replies (Redis: `pipeMode`).
+/// `--pipe`: mass insertion. Sends the standard input unparsed, except for a leading byte-order mark, and counts the replies
+/// (Redis: `pipeMode`).
 ///
 ///     input --> sender thread --> server --> receiver thread --> counters <-- main thread: progress, timeout
 ///
@@ -25,6 +26,7 @@ final class PipeMode implements Mode {
 
     private static final int CHUNK_SIZE = 64 * 1024;
     private static final long CHECK_INTERVAL_MS = 100;
+    private static final String UNREADABLE = "Error reading from stdin";
 
     private final InputStream input;
     private final Duration timeout;
@@ -57,10 +59,10 @@ final class PipeMode implements Mode {
 
     private void send(SocketConnection connection, Progress progress) {
         try {
+            write(connection, ByteBuffer.wrap(readStart().lend()));
             byte[] chunk = new byte[CHUNK_SIZE];
             for (int length = read(chunk); length >= 0; length = read(chunk)) {
-                connection.write(ByteBuffer.wrap(chunk, 0, length));
-                sentBytes.addAndGet(length);
+                write(connection, ByteBuffer.wrap(chunk, 0, length));
             }
             progress.showLine("All data transferred. Waiting for the last reply...");
             isInputSent = true;
@@ -74,11 +76,24 @@ final class PipeMode implements Mode {
         }
     }
 
+    private void write(SocketConnection connection, ByteBuffer bytes) throws IOException {
+        connection.write(bytes);
+        sentBytes.addAndGet(bytes.limit());
+    }
+
+    private Bytes readStart() {
+        try {
+            return CommandInput.readStart(input);
+        } catch (IOException unreadable) {
+            throw new Failure(UNREADABLE, unreadable);
+        }
+    }
+
     private int read(byte[] chunk) {
         try {
             return input.read(chunk);
         } catch (IOException unreadable) {
-            throw new Failure("Error reading from stdin", unreadable);
+            throw new Failure(UNREADABLE, unreadable);
         }
     }
 

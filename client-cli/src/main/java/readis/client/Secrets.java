@@ -21,7 +21,7 @@ final class Secrets {
 
     /// Whether `line` can hold a password.
     static boolean mayBeIn(String line) {
-        return InlineWords.split(Bytes.of(line)).map(words -> mayBeIn(lower(words)))
+        return InlineWords.split(CommandInput.withoutMark(Bytes.of(line))).map(words -> mayBeIn(lower(words)))
                 .orElseGet(() -> line.toLowerCase(Locale.ROOT)
                         .matches("(?s).*(auth|pass|setuser|admin-token|connect.*@).*"));
     }

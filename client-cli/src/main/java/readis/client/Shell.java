@@ -73,7 +73,7 @@ final class Shell {
 
     /// @param interval the pause after each request
     boolean run(Bytes line, Duration interval) {
-        Optional<List<Bytes>> words = InlineWords.split(line);
+        Optional<List<Bytes>> words = InlineWords.split(CommandInput.withoutMark(line));
         if (words.isEmpty()) {
             screen.show("Invalid argument(s)\n");
             return true;

@@ -43,7 +43,8 @@ class SecretsProperties {
                 "'auth' hunter2", "AUTH \"hunter2", "AUTH", "SENTINEL SET m auth-pass hunter2",
                 "SENTINEL CONFIG SET sentinel-pass hunter2", "CONNECT redis://alice:hunter2@host",
                 "CONNECT \"redis://alice:hunter2@host");
-        return Combinators.combine(Arbitraries.of("", " ", "2 ", "2  ", "XRAY "), commands, Arbitraries.of(true, false))
+        return Combinators.combine(Arbitraries.of("", " ", "2 ", "2  ", "XRAY ", "\uFEFF"), commands,
+                        Arbitraries.of(true, false))
                 .as((before, command, small) -> before + (small ? command.toLowerCase(Locale.ROOT) : command));
     }
 }
