@@ -45,6 +45,12 @@ record CommandDocs(SortedMap<String, CommandDoc> commands) {
         return found.map(doc -> doc.subcommands().getOrDefault(second, doc));
     }
 
+    /// Whether it has HELP's `topic`: a command's words, a group's name after `@`, or nothing for the overview.
+    boolean covers(List<String> topic) {
+        return topic.isEmpty() || find(topic).isPresent()
+                || (topic.getFirst().startsWith("@") && !inGroup(topic.getFirst().substring(1)).isEmpty());
+    }
+
     /// The commands and subcommands of `group`, by name.
     List<CommandDoc> inGroup(String group) {
         List<CommandDoc> found = new ArrayList<>();

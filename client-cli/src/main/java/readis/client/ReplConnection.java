@@ -68,6 +68,11 @@ final class ReplConnection implements Connection {
         }
     }
 
+    /// Shows the role that `earlier` had, until the server reports one.
+    void assumeRoleOf(ReplConnection earlier) {
+        role.assume(earlier.role.text());
+    }
+
     String prompt() {
         return state.get().text(role.text() + (isSubscribed() ? "(subscribed mode)" : ""));
     }

@@ -35,8 +35,14 @@ final class ReplSession implements Closeable {
     }
 
     private Connection open(Dialogue.Connector connector, Address address) throws IOException {
-        lastOpened = Optional.of(new ReplConnection(connector.open(address), news::pushed, dialogue::state));
-        return lastOpened.get();
+        // The dialogue reconnects after Ctrl-C, and would then wait for the same server's reply to the login.
+        if (wasInterrupted() && documentation.isFetching()) {
+            throw new IOException("no reply to COMMAND DOCS");
+        }
+        ReplConnection opened = new ReplConnection(connector.open(address), news::pushed, dialogue::state);
+        lastOpened.filter(_ -> wasInterrupted()).ifPresent(opened::assumeRoleOf);
+        lastOpened = Optional.of(opened);
+        return opened;
     }
 
     private Optional<ReplConnection> connection() {
@@ -49,9 +55,10 @@ final class ReplSession implements Closeable {
         dialogue.connect();
     }
 
-    /// Fetches what the hints and the prompt still lack, if that is safe, and returns the prompt.
+    /// Fetches what the hints and the prompt still lack, if that is safe, and returns the prompt. After Ctrl-C it fetches
+    /// nothing, because the server may not be replying.
     String nextPrompt() {
-        CommandDocs _ = documentation.get();
+        documentation.fetchIfDue();
         if (maySendOwnRequest()) {
             connection().ifPresent(ReplConnection::queryRoleIfDue);
         }
@@ -60,7 +67,7 @@ final class ReplSession implements Closeable {
 
     /// A request would be queued in a transaction, refused to a subscriber, or use up the user's ASKING.
     private boolean maySendOwnRequest() {
-        return !dialogue.isInTransaction() && !isSubscribed()
+        return !wasInterrupted() && !dialogue.isInTransaction() && !isSubscribed()
                 && connection().filter(open -> !open.mayHaveOneShotFlag()).isPresent();
     }
 

@@ -29,6 +29,10 @@ final class ServerRole {
         return text;
     }
 
+    void assume(String role) {
+        text = role;
+    }
+
     void observe(Request request, Reply reply) {
         // The lag and the state of the link are soon out of date, so they are shown only until the next command.
         if (text.startsWith("(replica")) {

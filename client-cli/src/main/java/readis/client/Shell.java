@@ -113,7 +113,7 @@ final class Shell {
 
     private void help(List<Bytes> words) {
         List<String> topic = words.subList(1, words.size()).stream().map(Bytes::toString).toList();
-        screen.show(new Help(documentation.get(), form.isForPeople()).about(topic));
+        screen.show(new Help(documentation.about(topic), form.isForPeople()).about(topic));
     }
 
     private void connect(List<Bytes> words) {
@@ -122,7 +122,7 @@ final class Shell {
             screen.show("To talk to another server type: connect <host> <port>\n");
         } else {
             dialogue.moveTo(new Address.Tcp(words.get(1).toString(), (int) port));
-            documentation.forget();
+            documentation.markOutdated();
         }
     }
 

@@ -2,6 +2,7 @@ package readis.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -9,6 +10,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import readis.protocol.Reply;
 
 /// The REPL on a connection that is very busy, or lost.
@@ -62,20 +65,52 @@ class ReplSessionTest {
     }
 
     @Test
-    void ctrlCGivesUpTheHintsUntilTheNextConnect() {
-        AtomicReference<ReplSession> running = new AtomicReference<>();
-        ScriptedServer silent = new ScriptedServer(_ -> {
-            running.get().interrupt();
+    void aMistypedConnectKeepsTheHints() {
+        ScriptedServer server = new ScriptedServer(_ -> List.of(SampleDocs.reply()));
+        try (ReplSession session = session(address -> {
+            if (!address.equals(Target.DEFAULT.address())) {
+                throw new IOException("Connection refused");
+            }
+            return server.open(address);
+        }, ReplyFormatter.TERMINAL)) {
+            session.connect();
+            session.nextPrompt();
+            assertThat(type(session, "connect localhost 7000")).isEqualTo(Prompt.NOT_CONNECTED);
+            assertThat(session.hints().hint("DEL ")).isEqualTo("key [key ...]");
+        }
+    }
+
+    /// The user presses Ctrl-C whenever the REPL waits for the server, which falls silent after the first line.
+    @ParameterizedTest
+    @CsvSource({"PING, connect localhost 7000, not connected>", "AUTH secret, help nosuch, not connected>",
+        "REPLICAOF localhost 7000, GET k, 127.0.0.1:6379(replica)>"})
+    void oneCtrlCGivesThePromptBack(String first, String second, String prompt) {
+        AtomicReference<ReplSession> waiting = new AtomicReference<>();
+        ScriptedServer server = new ScriptedServer(_ -> {
+            if (waiting.get() == null) {
+                return List.of(Reply.OK);
+            }
+            waiting.get().interrupt();
             return List.of();
         });
-        try (ReplSession session = session(silent, ReplyFormatter.TERMINAL)) {
-            running.set(session);
-            List.of("connect localhost 7000", "clear", "help get", "connect localhost 7001").forEach(line -> {
-                session.run(line);
-                session.nextPrompt();
-            });
+        try (ReplSession session = session(server, ReplyFormatter.TERMINAL)) {
+            type(session, first);
+            waiting.set(session);
+            server.heard().clear();
+            assertThat(type(session, second)).isEqualTo(prompt + " ");
+            assertThat(server.heard()).hasSize(1);
+            waiting.set(null);
+            server.heard().clear();
+            type(session, "PING");
+            assertThat(server.heard()).contains("INFO replication").doesNotContain("COMMAND DOCS");
         }
-        assertThat(silent.heard()).filteredOn("COMMAND DOCS"::equals).hasSize(2);
+    }
+
+    /// Runs `line` as [Repl] does, and returns the next prompt.
+    private static String type(ReplSession session, String line) {
+        session.clearInterrupt();
+        session.run(line);
+        return session.nextPrompt();
     }
 
     private static List<Reply> answerWithBacklog(String request) {
@@ -87,7 +122,7 @@ class ReplSessionTest {
         return replies;
     }
 
-    private static ReplSession session(ScriptedServer server, ReplyFormatter form) {
+    private static ReplSession session(Dialogue.Connector server, ReplyFormatter form) {
         PrintStream ignored = new PrintStream(OutputStream.nullOutputStream());
         return new ReplSession(Target.DEFAULT, server, false, form, new Screen(ignored, ignored), () -> 0);
     }

@@ -14,7 +14,7 @@ class ReplPlantedBugsTest {
 
     @Test
     void theRoleIsQueriedBeforeEveryPrompt() {
-        PlantedBug.in(ReplSession.class).replace("CommandDocs _ = documentation.get();",
+        PlantedBug.in(ReplSession.class).replace("documentation.fetchIfDue();",
                 "if (!dialogue.isInTransaction()) { dialogue.ask(ReplicaStatus.QUESTION); }")
                 .assertCaughtBy(ReplProperties.class, PROPERTY);
     }

@@ -79,12 +79,13 @@ class NewerFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"VALKEY081, may be intact", "REDIS0015, may be intact", "REDIS0080, may be intact", "OTHER, unknown format"})
+    @CsvSource({"VALKEY081, may be intact", "REDIS0015, may be intact", "REDIS0080, may be intact", "OTHER, unknown format",
+        "\uFEFF*1, byte-order mark"})
     void anUnknownFormatIsNeverTruncated(String header, String message) throws IOException {
         Path file = Files.writeString(directory.resolve("base.rdb"), header);
         assertThat(run(new AofCommand(out, out), 1, file.toString())).contains(message).doesNotContain("corrupt");
         run(new AofCommand(out, out, new ByteArrayInputStream(new byte[] {'y', '\n'})), 1, file.toString(), "--fix");
-        assertThat(file).hasContent(header);
+        assertThat(Files.readString(file)).isEqualTo(header);
     }
 
     @Test
