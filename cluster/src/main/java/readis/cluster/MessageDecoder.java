@@ -1,6 +1,7 @@
 package readis.cluster;
 
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -32,7 +33,6 @@ final class MessageDecoder {
     private static final int TYPE_AT = 12;
     private static final int EXTENSIONS_AT = 2214;
     private static final int MARKS_AT = 2253;
-    private static final String SEPARATORS = " \t\n\u000b\f\r,=";
 
     private final ByteBuffer input;
     private final int length;
@@ -199,7 +199,7 @@ final class MessageDecoder {
         from.get(bytes);
         int end = 0;
         while (end < size && bytes[end] != 0) {
-            if (SEPARATORS.indexOf(bytes[end]) >= 0) {
+            if (isSeparator(bytes[end])) {
                 throw new IllegalArgumentException("Received a name with spaces, commas or equals signs");
             }
             end++;
@@ -207,10 +207,17 @@ final class MessageDecoder {
         return new String(bytes, 0, end, StandardCharsets.UTF_8);
     }
 
+    private static boolean isSeparator(byte character) {
+        return switch (character) {
+            case ' ', '\t', '\n', '\u000b', '\f', '\r', ',', '=' -> true;
+            default -> false;
+        };
+    }
+
     private BitSet slots() {
         byte[] bytes = new byte[MessageFormat.SLOTS];
         input.get(bytes);
-        return BitSet.valueOf(bytes);
+        return BitSet.valueOf(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer());
     }
 
     private int number() {

@@ -28,7 +28,7 @@ final class NodesFile {
 
     private static String auxiliaryFields(ClusterNode node) {
         String nickname = node.nickname().isEmpty() ? "" : ",nodename=" + node.nickname();
-        return ",tls-port=%s%s,shard-id=%s".formatted(node.ports().tlsPort(), nickname, node.shardId());
+        return ",tls-port=" + node.ports().tlsPort() + nickname + ",shard-id=" + node.shardId();
     }
 
     /// One line of CLUSTER NODES, with the TLS port for a TLS client.
@@ -40,8 +40,7 @@ final class NodesFile {
         String flags = node.flags().stream().filter(NodeFlag::isShown).map(NodeFlag::toString)
                 .collect(Collectors.joining(","));
         return String.join(" ", List.of(node.id(),
-                "%s:%s@%s".formatted(node.ip(), port, node.ports().busPort())
-                        + (names.isEmpty() ? "" : "," + names),
+                node.ip() + ":" + port + "@" + node.ports().busPort() + (names.isEmpty() ? "" : "," + names),
                 flags.isEmpty() ? "noflags" : flags,
                 node.master().map(ClusterNode::id).orElse("-"),
                 String.valueOf(node.pingSent), String.valueOf(node.lastPong),

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Reads the text of a [NodesFile] (Redis: `clusterLoadConfig`).
 final class NodesReader {
 
     private static final int FIRST_SLOT = 8;
+    private static final Pattern WHITESPACE = Pattern.compile("\\s+");
 
     private final ClusterMap map;
     private final long now;
@@ -31,7 +33,7 @@ final class NodesReader {
         NodesReader reader = new NodesReader(map, now, isBusTls);
         text.lines().filter(line -> !line.isBlank()).forEach(line -> {
             try {
-                reader.readLine(Arrays.asList(line.strip().split("\\s+", -1)));
+                reader.readLine(Arrays.asList(WHITESPACE.split(line.strip(), -1)));
             } catch (IllegalArgumentException | IndexOutOfBoundsException corrupt) {
                 throw new IllegalArgumentException(line, corrupt);
             }
@@ -128,7 +130,9 @@ final class NodesReader {
             return;
         }
         String[] ends = text.split("-", -1);
-        for (int slot = Integer.parseInt(ends[0]); slot <= Integer.parseInt(ends[ends.length - 1]); slot++) {
+        int first = Integer.parseInt(ends[0]);
+        int last = Integer.parseInt(ends[ends.length - 1]);
+        for (int slot = first; slot <= last; slot++) {
             map.assign(slot, node);
         }
     }

@@ -3,6 +3,7 @@ package readis.cluster;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -32,8 +33,12 @@ class ClusterArchitectureTest {
     private static final Map<List<String>, List<List<String>>> MAY_USE = Map.of(STATE, List.of(), ROUTING, List.of(STATE),
             BUS, List.of(STATE), FAILURE_DETECTION, List.of(STATE, BUS), ELECTIONS, List.of(STATE, BUS),
             DISPATCH, List.of(STATE, ROUTING, BUS, FAILURE_DETECTION, ELECTIONS));
-    private static final JavaClasses CLASSES = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("readis.cluster");
+    /// The rules concern only this package, so the classes that it uses are not imported.
+    private static final JavaClasses CLASSES = ArchConfiguration.withThreadLocalScope(configuration -> {
+        configuration.setResolveMissingDependenciesFromClassPath(false);
+        return new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
+                .importPackages("readis.cluster");
+    });
 
     private static String file(JavaClass type) {
         return type.getBaseComponentType().getName().replaceAll(".*\\.|\\$.*", "");

@@ -3,6 +3,7 @@ package readis.cluster;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import readis.protocol.RandomId;
@@ -17,6 +18,7 @@ record Topology(List<String> lines) {
     /// Three masters with two slots each, and two replicas of `a`.
     static final Topology SMALL = of("a master - 1 0-1", "b master - 2 2-3", "c master - 3 4-5", "d slave a 0",
             "e slave a 0");
+    private static final Pattern TIMES_EPOCH_AND_LINK = Pattern.compile(" \\d+ \\d+ (\\d+) (dis)?connected");
 
     static Topology of(String... lines) {
         return new Topology(List.of(lines));
@@ -55,7 +57,7 @@ record Topology(List<String> lines) {
 
     /// The sorted lines of a `nodes.conf`, without heartbeat times and link states, which need not survive a restart.
     static List<String> durable(String file) {
-        return file.replaceAll(" \\d+ \\d+ (\\d+) (dis)?connected", " $1").lines().sorted().toList();
+        return TIMES_EPOCH_AND_LINK.matcher(file).replaceAll(" $1").lines().sorted().toList();
     }
 
     static List<String> durable(ClusterMap map) {
