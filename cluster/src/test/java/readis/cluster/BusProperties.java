@@ -50,7 +50,7 @@ class BusProperties {
 
     private static void coverFailovers(Map<Long, Set<String>> owners) {
         Statistics.label("failover").collect(owners.size() > 1)
-                .coverage(coverage -> coverage.check(true).percentage(share -> share > 10));
+                .coverage(coverage -> coverage.check(true).percentage(share -> share > 30));
     }
 
     /// Suspicion takes up to 1.5 timeouts, agreement another half, and the election two seconds. `b` has a single replica:

@@ -73,6 +73,13 @@ class ClusterPlantedBugsTest {
     }
 
     @Test
+    @Rejects("CLU-7")
+    void aReplicaStaysInAChain() {
+        PlantedBug.in(SlotClaims.class).replace("leaveChain(peer, header);", "")
+                .assertCaughtBy(ConvergenceProperties.class, "aNodeLearnsWhatItHasMissed");
+    }
+
+    @Test
     @Rejects("CLU-8")
     void suspectedMastersCountAsReachable() {
         PlantedBug.in(ClusterHealth.class).replace("ClusterNode::isReachable", "node -> !node.is(NodeFlag.FAIL)")

@@ -71,6 +71,8 @@ class ConvergenceProperties {
                 missed(START, "b", move(0, "a", "c") + "; wait 1000 ms; " + move(0, "c", "a"), "aabcc", unchanged),
                 missed(START + ", f slave b 0", "c", "e> CLUSTER REPLICATE @b; f> CLUSTER REPLICATE @a", "aabcc",
                         "d of a, e of b, f of a"),
+                missed(START + ", x master - 0, y slave x 0", "y", "x> CLUSTER REPLICATE @b", "aabcc",
+                        unchanged + ", x of b, y of b"),
                 missed(START, "c", "b> CLUSTER ADDSLOTS 16383", "aabccb", unchanged),
                 missed(START, "d", move(0, "a", "c"), "cabcc", unchanged),
                 missed(START, "e", move(0, "a", "c") + "; " + move(1, "a", "c"), "ccbcc", "a of c, d of c, e of c"),
