@@ -102,8 +102,8 @@ class ActiveExpiryProperties {
 
     /// The same conversation, with a search after every step and without.
     static void nobodyNotices(List<Step> steps, Function<Conversation, Runnable> search) {
-        Conversation searched = Mortality.conversation();
-        Conversation alone = Mortality.conversation();
+        Conversation searched = Mortality.conversation(Mortality.BASIC_TYPES);
+        Conversation alone = Mortality.conversation(Mortality.BASIC_TYPES);
         Runnable cycle = search.apply(searched);
         for (Step step : steps) {
             Optional<Reply> reply = searched.take(step);

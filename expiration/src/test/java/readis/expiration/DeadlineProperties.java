@@ -24,19 +24,19 @@ class DeadlineProperties {
     @Property(tries = 500)
     @Law("EXP-2")
     void setDiscardsAnyEarlierDeadline(@ForAll("conversations") List<Step> conversation) {
-        setForgets(conversation, Mortality.ROOMS);
+        setForgets(conversation, Mortality.BASIC_TYPES);
     }
 
     @Property(tries = 500)
     @Law("EXP-3")
     void aTimeToLiveNeverGrowsByItself(@ForAll("idlings") Tuple2<Long, List<Step>> idling) {
-        onlyRunsDown(idling, Mortality.ROOMS);
+        onlyRunsDown(idling, Mortality.BASIC_TYPES);
     }
 
     @Property(tries = 500)
     @Law("EXP-4")
     void persistUndoesExpire(@ForAll("conversations") List<Step> conversation) {
-        persistUndoes(conversation, Mortality.ROOMS);
+        persistUndoes(conversation, Mortality.BASIC_TYPES);
     }
 
     static void setForgets(List<Step> conversation, Rooms rooms) {

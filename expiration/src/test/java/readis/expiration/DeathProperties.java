@@ -59,7 +59,7 @@ class DeathProperties {
     }
 
     static void diesAfterItsDeadline(long lifetime, Function<InstantSource, DeadlinePolicy> policy) {
-        Conversation talk = new Conversation(Mortality.ROOMS, policy);
+        Conversation talk = new Conversation(Mortality.BASIC_TYPES, policy);
         talk.ask("SET a x PX " + lifetime);
         talk.pass(lifetime);
         assertThat(talk.ask("PTTL a")).as("in the millisecond of the deadline").isEqualTo(Reply.integer(0));
@@ -74,6 +74,8 @@ class DeathProperties {
     Arbitrary<Request> calls() {
         return Arbitraries.of(Mortality.conversation().table().commands())
                 .filter(command -> !TELLING_OF_TABLES.contains(command.name()))
+                // PFSELFTEST takes long and touches no data.
+                .filter(command -> !command.name().equals("pfselftest"))
                 .flatMap(command -> Mortality.calls(command, List.of("a", "a", "b"))).withoutEdgeCases();
     }
 

@@ -108,7 +108,7 @@ class EvictionProperties {
     private static List<Look> looks(Scene scene, Function<Pressure, Guard> guard) {
         Pressure pressure = new Pressure(scene);
         Conversation talk = pressure.talk();
-        Conversation replica = new Conversation(Mortality.ROOMS, _ -> _ -> false);
+        Conversation replica = new Conversation(Mortality.BASIC_TYPES, _ -> _ -> false);
         List<Look> looks = new ArrayList<>();
         for (Step step : scene.steps()) {
             Optional<Command> command = pressure.command(step);

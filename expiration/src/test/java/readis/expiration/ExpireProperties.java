@@ -42,7 +42,7 @@ class ExpireProperties {
     @Property
     @Law("EXP-6")
     void conditionsHoldAsRedisHasThem(@ForAll("wishes") Wish wish) {
-        conditionsHold(wish, Mortality.ROOMS);
+        conditionsHold(wish, Mortality.BASIC_TYPES);
     }
 
     static void conditionsHold(Wish wish, Rooms rooms) {

@@ -40,32 +40,32 @@ class FieldDeadlineProperties {
     @Law("EXP-21")
     void whatIsWrittenAnewLivesForEver(@ForAll("conversations") List<Step> conversation,
             @ForAll("writings") String writing) {
-        forgetsTheDeadline(conversation, writing, Mortality.ROOMS);
+        forgetsTheDeadline(conversation, writing, Mortality.BASIC_TYPES);
     }
 
     @Property(tries = 300)
     @Law("EXP-21")
     void whatIsChangedOrTakenElsewhereKeepsItsDeadline(@ForAll("lifetimes") long lifetime,
             @ForAll("changes") String change) {
-        keepsTheDeadline(lifetime, change, Mortality.ROOMS);
+        keepsTheDeadline(lifetime, change, Mortality.BASIC_TYPES);
     }
 
     @Property(tries = 300)
     @Law("EXP-22")
     void allHexpiresAreOne(@ForAll("conversations") List<Step> conversation, @ForAll("seconds") long seconds) {
-        areOne(conversation, seconds, Mortality.ROOMS);
+        areOne(conversation, seconds, Mortality.BASIC_TYPES);
     }
 
     @Property(tries = 300)
     @Law("EXP-23")
     void conditionsHoldFieldByField(@ForAll("wishes") Wish one, @ForAll("wishes") Wish other) {
-        grants(one, other.from(), Mortality.ROOMS);
+        grants(one, other.from(), Mortality.BASIC_TYPES);
     }
 
     @Property(tries = 300)
     @Law("EXP-24")
     void hpersistUndoesHexpire(@ForAll("conversations") List<Step> conversation, @ForAll("lifetimes") long lifetime) {
-        undoes(conversation, lifetime, Mortality.ROOMS);
+        undoes(conversation, lifetime, Mortality.BASIC_TYPES);
     }
 
     private static Conversation after(List<Step> conversation, Rooms rooms) {

@@ -25,7 +25,7 @@ class FieldDeathProperties {
     @Property(tries = 500)
     @Law("EXP-20")
     void noCommandSeesADeadField(@ForAll("trials") Trial trial) {
-        seesNoDead(trial, Mortality.ROOMS);
+        seesNoDead(trial, Mortality.BASIC_TYPES);
     }
 
     /// Puts the same question to two hashes: of one the field `x` has died, in the other it never was. But for the HDEL that

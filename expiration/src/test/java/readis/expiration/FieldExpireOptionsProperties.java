@@ -36,7 +36,7 @@ class FieldExpireOptionsProperties {
     }
 
     private static void check(FieldState state, String line, String condition, long ttl) {
-        TestDatabase database = new TestDatabase(Mortality.ROOMS, ClockDeadlines::new).advance(-2);
+        TestDatabase database = new TestDatabase(Mortality.BASIC_TYPES, ClockDeadlines::new).advance(-2);
         database.given("HSET h other x" + (state == FieldState.MISSING ? "" : " f x"));
         if (state == FieldState.WITH_TTL || state == FieldState.EXPIRED) {
             database.given("HPEXPIREAT h " + (state == FieldState.EXPIRED ? START - 1 : START + TTL) + " FIELDS 1 f");
@@ -67,7 +67,7 @@ class FieldExpireOptionsProperties {
     @Example
     @Law("EXP-24")
     void hpersistPropagatesOnlyTheFieldsThatLostATtl() {
-        TestDatabase database = new TestDatabase(Mortality.ROOMS, ClockDeadlines::new)
+        TestDatabase database = new TestDatabase(Mortality.BASIC_TYPES, ClockDeadlines::new)
                 .given("HSET h a x b x c x", "HPEXPIRE h 1 FIELDS 1 a", "HPEXPIRE h 9 FIELDS 1 b").advance(2);
 
         assertThat(database.execute("HPERSIST h FIELDS 4 a b c d")).isEqualTo(new Outcome(

@@ -34,7 +34,7 @@ class FieldSearchProperties {
 
     /// A graveyard put into the world, with a stopwatch that only burials move.
     private static final class Site {
-        private final Conversation talk = Mortality.conversation();
+        private final Conversation talk = Mortality.conversation(Mortality.BASIC_TYPES);
         private final Database database = talk.keyspace().databases().getFirst();
         private final Graveyard graveyard;
 
@@ -111,8 +111,8 @@ class FieldSearchProperties {
 
     /// The same conversation, with a search after every step and without.
     private static void nobodyNotices(List<Step> steps, Function<Conversation, Runnable> search) {
-        Conversation searched = Mortality.conversation();
-        Conversation alone = Mortality.conversation();
+        Conversation searched = Mortality.conversation(Mortality.BASIC_TYPES);
+        Conversation alone = Mortality.conversation(Mortality.BASIC_TYPES);
         Runnable cycle = search.apply(searched);
         for (Step step : steps) {
             Optional<Reply> reply = searched.take(step);

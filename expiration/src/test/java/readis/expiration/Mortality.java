@@ -16,6 +16,7 @@ import readis.storage.Rooms;
 import readis.storage.Step;
 import readis.storage.StepArbitraries;
 import readis.storage.StringSteps;
+import readis.storage.hashes.HashFixture;
 
 /// Conversations about mortal keys: which commands take part, and what is said.
 final class Mortality {
@@ -26,6 +27,11 @@ final class Mortality {
 
     /// The commands of storage and of this module.
     static final Rooms ROOMS = Rooms.STORAGE.and(EXPIRATION);
+
+    /// The generic, string and hash commands, and those of this module. Building the rows of the other types too would
+    /// take most of a short try's time.
+    static final Rooms BASIC_TYPES =
+            EXPIRATION.and((keyspace, clock) -> new HashFixture().rows(keyspace, clock).commands());
 
     private Mortality() {
     }

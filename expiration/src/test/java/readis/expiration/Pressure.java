@@ -28,7 +28,7 @@ final class Pressure {
         Gate.Verdict check(Command command, Request request);
     }
 
-    private final Conversation talk = Mortality.conversation();
+    private final Conversation talk = Mortality.conversation(Mortality.BASIC_TYPES);
     private final Eviction eviction;
 
     Pressure(Scene scene) {

@@ -65,9 +65,18 @@ public enum CommandFlag {
     /// database is looked at [where it is read][Session#isConfined()]; one about connections or transactions concerns the
     /// client's own. What else there is may reach everything, until its row says that it does not.
     static boolean staysInDatabase(Set<CommandFlag> flags, List<AclCategory> categories, List<KeySpec> keys) {
-        boolean isOwn = keys.stream().anyMatch(spec -> !spec.isNoKey()) || categories.contains(AclCategory.CONNECTION)
+        boolean isOwn = hasKey(keys) || categories.contains(AclCategory.CONNECTION)
                 || categories.contains(AclCategory.TRANSACTION);
         return isOwn && !flags.contains(ADMIN) && !flags.contains(BEYOND_DATABASE);
+    }
+
+    private static boolean hasKey(List<KeySpec> keys) {
+        for (KeySpec spec : keys) {
+            if (!spec.isNoKey()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// The name on the wire.

@@ -21,14 +21,17 @@ import readis.protocol.Request;
 /// table and only a `GeT` has to be made small first.
 public final class CommandTable {
 
-    private final Map<String, Command> commands = new LinkedHashMap<>();
-    private final Map<String, Command> called = new LinkedHashMap<>();
-    private final Map<Bytes, Optional<Command>> spellings = new HashMap<>();
+    private final Map<String, Command> commands;
+    private final Map<String, Command> called;
+    private final Map<Bytes, Optional<Command>> spellings;
 
     /// The table of these rows.
     ///
     /// @throws IllegalArgumentException when two rows have one name
     public CommandTable(List<Command> rows) {
+        commands = LinkedHashMap.newLinkedHashMap(rows.size());
+        called = LinkedHashMap.newLinkedHashMap(rows.size());
+        spellings = HashMap.newHashMap(2 * rows.size());
         int number = 0;
         for (Command row : rows) {
             number = row.numberFrom(number);
