@@ -40,13 +40,15 @@ public final class FailureSummary implements Runnable {
             serveLauncher();
         }
         NamedTests.require(build, counts);
+        new Forks(build).start();
         silenceOtherReports();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> print(counts)));
     }
 
     private void serveLauncher() {
         Path tested = build.modules().get(0).resolve(build.options().getProperty(TESTED_FOLDER)).normalize();
-        build.skipTestsOutside(tested);
+        build.modules().stream().filter(module -> !module.startsWith(tested))
+                .forEach(module -> build.properties(module).setProperty("skipTests", "true"));
         if (build.isQuiet() && !build.treatsFailuresSpecially()) {
             build.beforeVerdict(this::exitWithoutAdvice);
         }
@@ -65,6 +67,8 @@ public final class FailureSummary implements Runnable {
     /// These are not set in the pom, because a build without the root module, such as an exercise's, has no summary.
     private void silenceOtherReports() {
         build.options().setProperty("readis.failures", folder.getPath());
+        // To divide the classes among forks, Surefire discovers the tests in this JVM.
+        System.setProperty("readis.failures", folder.getPath());
         build.options().putIfAbsent("jqwik.reporting.usejunitplatform", "true");
         if (build.isQuiet()) {
             // Surefire logs each failure twice, at any length. The logger's prefix differs between Maven 3 and 4.

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 /// would make Maven a dependency of the root pom, which every module inherits.
 final class MavenBuild {
 
+    /// Surefire's goal.
+    static final String TEST_GOAL = "test";
     /// `MavenExecutionRequest.LOGGING_LEVEL_ERROR`, which `-q` selects.
     private static final int ERRORS_ONLY = 3;
 
@@ -43,9 +45,10 @@ final class MavenBuild {
         return projects().map(MavenBuild::folder).collect(Collectors.toList());
     }
 
-    void skipTestsOutside(Path folder) {
-        projects().filter(project -> !folder(project).startsWith(folder))
-                .forEach(project -> ((Properties) call(project, "getProperties")).setProperty("skipTests", "true"));
+    /// The properties of a module's pom. One that is set applies to the module's later goals.
+    Properties properties(Path module) {
+        return (Properties) call(projects().filter(project -> folder(project).equals(module)).findFirst().orElseThrow(),
+                "getProperties");
     }
 
     boolean hasFailed() {

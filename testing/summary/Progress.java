@@ -18,8 +18,6 @@ final class Progress {
 
     private static final long MAX_SILENT_SECONDS = 10;
     private static final long POLL_MILLIS = 200;
-    /// Surefire's goal.
-    private static final String TEST = "test";
 
     private final MavenBuild build;
     private final Path root;
@@ -80,7 +78,7 @@ final class Progress {
     }
 
     private boolean runsTests(Path module, String goal) {
-        return goal.equals(TEST) && tested.contains(module);
+        return goal.equals(MavenBuild.TEST_GOAL) && tested.contains(module);
     }
 
     private String activity(Path module) {

@@ -6,8 +6,11 @@ import com.sun.source.util.TreeScanner;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import readis.docs.JavaFile.Member;
@@ -18,6 +21,8 @@ final class Sizes {
     static final int LONGEST_LINE = 125;
 
     private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?[\\w.]+\\.(\\w+);$");
+
+    private static final Pattern WORD = Pattern.compile("\\w+");
 
     private Sizes() {
     }
@@ -50,8 +55,8 @@ final class Sizes {
         List<String> unused = new ArrayList<>();
         for (JavaFile file : files) {
             String rest = IMPORT.matcher(file.text()).replaceAll("");
-            IMPORT.matcher(file.text()).results().map(found -> found.group(1))
-                    .filter(name -> !Pattern.compile("\\b" + name + "\\b").matcher(rest).find())
+            Set<String> words = WORD.matcher(rest).results().map(MatchResult::group).collect(Collectors.toSet());
+            IMPORT.matcher(file.text()).results().map(found -> found.group(1)).filter(name -> !words.contains(name))
                     .forEach(name -> unused.add(file.path().getFileName() + ": " + name));
         }
         return unused;

@@ -2,6 +2,8 @@ package readis.build;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
@@ -21,6 +23,13 @@ public final class TestSelection implements PostDiscoveryFilter, TestExecutionLi
     private static final Set<String> TAGS_WITH_ORACLE = Set.of("oracle", "ci", "long");
     /// The current test and its containers.
     private static final Set<TestIdentifier> RUNNING = ConcurrentHashMap.newKeySet();
+    /// At every discovery, jqwik would log that its database is off. This class is loaded before the first one. A logger
+    /// keeps its level only while it is referenced.
+    private static final Logger JQWIK_SETTINGS = Logger.getLogger("net.jqwik.engine.DefaultJqwikConfiguration");
+
+    static {
+        JQWIK_SETTINGS.setLevel(Level.WARNING);
+    }
 
     @Override
     public FilterResult apply(TestDescriptor test) {

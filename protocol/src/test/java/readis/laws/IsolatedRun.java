@@ -29,10 +29,8 @@ import readis.seed.SeedListener;
 /// @param test `Class` or `Class#method`
 record IsolatedRun(String test, ShrinkingMode shrinking) {
 
-    /// The failure is expected, so it is not printed or replayed.
-    private static final Map<String, String> QUIET = Map.of(
-            "jqwik.reporting.usejunitplatform", "true", "jqwik.database", "target/jqwik-planted-bugs",
-            "jqwik.failures.after.default", "RANDOM_SEED");
+    /// The failure is expected, so it is not printed.
+    private static final Map<String, String> QUIET = Map.of("jqwik.reporting.usejunitplatform", "true");
 
     Optional<FailureReport> firstFailure(Map<String, byte[]> replacements) {
         String[] names = test.split("#", 2);

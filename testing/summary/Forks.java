@@ -1,0 +1,59 @@
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Properties;
+import java.util.Set;
+
+/// Spreads a module's test classes over the cores that no other module is using, by setting Surefire's `forkCount`.
+///
+/// A fixed count would waste time while several modules run, because each JVM spends seconds on loading and compiling the
+/// same classes.
+final class Forks {
+
+    /// More would be idle, because one class then takes most of a module's time.
+    private static final int MAX_FORKS = 6;
+    /// This leaves most of the memory to other programs.
+    private static final long BYTES_PER_FORK = 2_000_000_000L;
+
+    private final MavenBuild build;
+    private final Set<Path> busy = new HashSet<>();
+    private final int limit = limit();
+
+    Forks(MavenBuild build) {
+        this.build = build;
+    }
+
+    /// A `-DforkCount` of the user's overrides the module's property.
+    void start() {
+        // With several forks, Surefire loads the test classes in Maven's own JVM.
+        if (Runtime.version().feature() >= Integer.parseInt(root().getProperty("maven.compiler.release"))) {
+            build.onGoal("mojoStarted", this::begin);
+            build.onGoal("mojoSucceeded", (module, goal) -> end(module));
+            build.onGoal("mojoFailed", (module, goal) -> end(module));
+        }
+    }
+
+    private synchronized void begin(Path module, String goal) {
+        Properties properties = build.properties(module);
+        if (goal.equals(MavenBuild.TEST_GOAL) && Boolean.parseBoolean(properties.getProperty("test.parallel"))) {
+            properties.setProperty("forkCount", String.valueOf(Math.max(1, limit - busy.size())));
+        }
+        busy.add(module);
+    }
+
+    private synchronized void end(Path module) {
+        busy.remove(module);
+    }
+
+    private Properties root() {
+        return build.properties(build.modules().get(0));
+    }
+
+    /// `getTotalMemorySize` replaces the deprecated method only from Java 14 on.
+    @SuppressWarnings("deprecation")
+    private static int limit() {
+        long memory = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalPhysicalMemorySize();
+        return (int) Math.min(memory / BYTES_PER_FORK, Math.min(MAX_FORKS, Runtime.getRuntime().availableProcessors()));
+    }
+}
