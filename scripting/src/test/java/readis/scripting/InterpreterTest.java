@@ -57,12 +57,12 @@ class InterpreterTest {
     @Test
     void garbageOfOneScriptIsNotCountedForTheNext() {
         Workshop harness = new Workshop();
-        harness.scripting().directives().get(1).set("8mb");
+        harness.scripting().directives().get(1).set("2mb");
         for (int i = 0; i < 5; i++) {
-            assertThat(harness.eval("local t = {} for i = 1, 6e4 do t[i] = {i} end return #t"))
-                    .isEqualTo(Reply.integer(60_000));
-            assertThat(harness.eval("local t = {} for i = 1, 4e4 do t[i] = ('x'):rep(100) .. i end return #t"))
-                    .isEqualTo(Reply.integer(40_000));
+            assertThat(harness.eval("local t = {} for i = 1, 1.4e4 do t[i] = {i} end return #t"))
+                    .isEqualTo(Reply.integer(14_000));
+            assertThat(harness.eval("local t = {} for i = 1, 9e3 do t[i] = ('x'):rep(100) .. i end return #t"))
+                    .isEqualTo(Reply.integer(9_000));
         }
     }
 

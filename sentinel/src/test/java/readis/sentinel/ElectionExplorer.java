@@ -67,6 +67,8 @@ final class ElectionExplorer {
     }
 
     private final List<Fact> allFacts = new ArrayList<>();
+    /// By the bits of their facts, which many states share.
+    private final Map<Long, List<Input>> messages = new HashMap<>();
     private final Map<String, Local> locals = new HashMap<>();
     private final Map<Global, Optional<Step>> reached = new HashMap<>();
     private final Deque<Global> frontier = new ArrayDeque<>();
@@ -78,20 +80,21 @@ final class ElectionExplorer {
         visit(new Global(VOTERS.stream().map(host -> new Local(host, List.of())).toList(), 0, false), Optional.empty());
         while (!frontier.isEmpty()) {
             Global state = frontier.remove();
-            List<Fact> facts = IntStream.range(0, allFacts.size()).filter(bit -> (state.facts() >> bit & 1) == 1)
-                    .mapToObj(allFacts::get).toList();
-            for (Fact fact : facts) {
-                if (isViolation(fact, facts)) {
-                    throw new AssertionError("unsafe: " + facts + " after" + trace(state));
-                }
-                if (fact instanceof Input message) {
-                    offer(state, message);
-                }
-            }
+            messages.computeIfAbsent(state.facts(), _ -> checkedMessages(state)).forEach(message -> offer(state, message));
             Stream.of(Move.values()).filter(move -> move != Move.CRASH || !state.hasCrashed())
                     .forEach(move -> offer(state, move));
         }
         return reached.size();
+    }
+
+    /// The messages among the facts of `state`, which must be safe.
+    private List<Input> checkedMessages(Global state) {
+        List<Fact> facts = IntStream.range(0, allFacts.size()).filter(bit -> (state.facts() >> bit & 1) == 1)
+                .mapToObj(allFacts::get).toList();
+        if (facts.stream().anyMatch(fact -> isViolation(fact, facts))) {
+            throw new AssertionError("unsafe: " + facts + " after" + trace(state));
+        }
+        return facts.stream().filter(Input.class::isInstance).map(Input.class::cast).toList();
     }
 
     /// How many different pairs of leader and epoch occurred.
