@@ -25,7 +25,7 @@ public final class TestSelection implements PostDiscoveryFilter, TestExecutionLi
     private static final Set<TestIdentifier> RUNNING = ConcurrentHashMap.newKeySet();
     /// At every discovery, jqwik would log that its database is off. This class is loaded before the first one. A logger
     /// keeps its level only while it is referenced.
-    private static final Logger JQWIK_SETTINGS = Logger.getLogger("net.jqwik.engine.DefaultJqwikConfiguration");
+    private static final Logger JQWIK_SETTINGS = Logger.getLogger("net.jqwik.engine.JqwikConfiguration");
 
     static {
         JQWIK_SETTINGS.setLevel(Level.WARNING);
