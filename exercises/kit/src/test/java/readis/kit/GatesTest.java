@@ -51,7 +51,9 @@ class GatesTest {
         String wanted = System.getProperty("exercise", "");
         List<Exercise> graded = wanted.isEmpty() ? course.exercises()
                 : Stream.of(wanted.split(",")).map(course::exercise).toList();
-        return graded.stream().map(exercise -> new Pending(exercise, WORKERS.submit(() -> gates.apply(exercise)))).toList()
+        // The last exercises take longest. If they started last, one worker would finish long before the other.
+        return graded.reversed().stream()
+                .map(exercise -> new Pending(exercise, WORKERS.submit(() -> gates.apply(exercise)))).toList()
                 .stream().map(Pending::container);
     }
 
