@@ -39,16 +39,29 @@ class WeeklyExercisesTest {
                 .isEqualTo(COURSE.exercise(key.getLast()).tasks().stream().map(ExerciseTask::number).toList()));
     }
 
+    @Test
+    void aWeeksMaximumIsTheSumOfItsTasks() throws IOException {
+        assertThat(assignments()).allSatisfy(row -> assertThat(row.maximum()).as("%s", row)
+                .isEqualTo(tasks(row).stream().map(exercise(row)::task).mapToInt(ExerciseTask::points).sum()));
+    }
+
     @TestFactory
     @Tag("ci")
     @Tag("slow")
     Stream<DynamicTest> onlyTheWorkOfThatWeekGetsTheMaximum(@TempDir Path folder) throws IOException {
         // Both syllabuses may have the same assignment.
         Set<List<Object>> seen = new HashSet<>();
-        return assignments().filter(row -> seen.add(List.of(row.selection(), row.maximum())))
+        return assignments().filter(row -> !goesFromStarterToSolution(row))
+                .filter(row -> seen.add(List.of(row.selection(), row.maximum())))
                 .map(row -> DynamicTest.dynamicTest(row.toString(), () -> row.assertMaximumOnlyFor(
                         work(exercise(row), tasks(row).getLast()), work(exercise(row), tasks(row).getFirst() - 1),
                         Files.createTempDirectory(folder, "week"))));
+    }
+
+    /// Other checks grade both: [GatesTest] the starter, and [WeeksCheck] the solution, with all tries.
+    private static boolean goesFromStarterToSolution(Assignment row) {
+        Exercise exercise = exercise(row);
+        return tasks(row).size() == exercise.tasks().size() && work(exercise, 0).equals(Starter.files(COURSE, exercise));
     }
 
     private static Stream<Assignment> assignments() throws IOException {
