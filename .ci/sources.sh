@@ -3,9 +3,13 @@
 JAVA_HOME=$(./readis jdk)
 export JAVA_HOME
 
-echo 'asking Maven for the libraries'
-mvn --batch-mode --quiet -Plint,browser,long -Dmaven.main.skip -Dmaven.test.skip test-compile dependency:build-classpath \
-    -DexcludeGroupIds=readis,io.github.readis "-Dmdep.outputFile=target/libraries.txt" </dev/null
+# .ci/run asks once for all its steps.
+if [ -z "${LIBRARIES_ARE_LISTED:-}" ]; then
+    echo 'asking Maven for the libraries'
+    mvn --batch-mode --quiet -Plint,browser,long -Dmaven.main.skip -Dmaven.test.skip test-compile \
+        dependency:build-classpath -DexcludeGroupIds=readis,io.github.readis -Dmdep.outputFile=target/libraries.txt \
+        </dev/null
+fi
 
 roots=()
 libraries=()
