@@ -7,19 +7,30 @@ import java.util.stream.Collectors;
 
 /// Chooses the report that best explains a bug, and lists the other broken laws above it.
 ///
-/// One bug often fails many tests, in an order that depends on the file system. The best report names a law and has the
-/// smallest input. The texts are those of `readis.failures.FailureReport`.
+/// One bug often fails many tests, in an order that depends on the file system. The best report names an endless
+/// loop, or else a law, or else says in words what was expected. Then the smallest input decides. The texts are those
+/// of `readis.failures.FailureReport`.
 public final class FailureDigest implements Function<List<String>, String> {
 
     /// A report's second line, up to the end of the law's first sentence.
     private static final Pattern LAW = Pattern.compile("\\A.*\\nLaw (.*?)(?:(?<=\\.) |\\n)");
-    private static final Pattern INPUT = Pattern.compile("(?s)\\nThe smallest failing input:\\n(.*?)\\n\\n");
+    private static final Pattern INPUT = Pattern.compile(
+            "(?s)\\nThe (?:smallest failing input|input, not shrunk):\\n(.*?)\\n\\n");
+    /// A message that begins with the test's own words, and not with AssertJ's or with the name of an exception.
+    private static final Pattern WORDS = Pattern.compile(
+            "\\nWhat went wrong:\\n {4}(?!expected: |Expect|Multiple Failures|\\w+\\.\\w).*\\b[a-z]+ [a-z]+\\b");
+    private static final String CUT = " more lines in the full report)";
+    /// A report without a cut wins even if its input has this many more lines.
+    private static final int LINES_FOR_A_CUT = 5;
     private static final int MAX_TITLES = 5;
 
     private static final Comparator<String> BEST_FIRST = Comparator
-            .comparing((String report) -> law(report).isEmpty())
+            .comparing((String report) -> !hasEndedTheRun(report))
+            .thenComparing(report -> law(report).isEmpty())
+            .thenComparing(report -> law(report).isEmpty() && !WORDS.matcher(report).find())
             .thenComparing(report -> input(report).isEmpty())
-            .thenComparingLong(report -> input(report).lines().count())
+            .thenComparingLong(report -> input(report).lines().count() + (report.contains(CUT) ? LINES_FOR_A_CUT : 0))
+            .thenComparing(report -> report.contains(CUT))
             .thenComparingInt(report -> input(report).length())
             .thenComparing(Comparator.naturalOrder());
 
@@ -31,18 +42,24 @@ public final class FailureDigest implements Function<List<String>, String> {
         if (sorted.size() == 1) {
             return best;
         }
-        String others = law(best).isPresent() ? otherLaws(sorted) : otherTitles(sorted);
+        boolean isAnyLawBroken = sorted.stream().anyMatch(report -> law(report).isPresent());
+        String others = isAnyLawBroken ? otherLaws(sorted) : otherTitles(sorted);
         return (sorted.size() - 1) + " more failed; their reports are in target/failures.\n" + others + "\n" + best;
     }
 
     private static String otherLaws(List<String> sorted) {
-        return sorted.stream().flatMap(report -> law(report).stream()).distinct().skip(1)
+        return sorted.stream().flatMap(report -> law(report).stream()).distinct()
+                .filter(law -> !law(sorted.get(0)).equals(Optional.of(law)))
                 .map(law -> "    also broken: " + law + "\n").collect(Collectors.joining());
     }
 
     private static String otherTitles(List<String> sorted) {
         return sorted.stream().skip(1).limit(MAX_TITLES).flatMap(report -> report.lines().limit(1))
                 .map(title -> "    " + title + "\n").collect(Collectors.joining());
+    }
+
+    static boolean hasEndedTheRun(String report) {
+        return report.contains("\nThis failure has ended the run");
     }
 
     /// The ID and the first sentence of the report's law.

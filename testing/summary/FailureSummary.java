@@ -69,6 +69,8 @@ public final class FailureSummary implements Runnable {
         build.options().setProperty("readis.failures", folder.getPath());
         // To divide the classes among forks, Surefire discovers the tests in this JVM.
         System.setProperty("readis.failures", folder.getPath());
+        // For `readis.failures.Watchdog`.
+        build.options().putIfAbsent("junit.platform.launcher.interceptors.enabled", "true");
         build.options().putIfAbsent("jqwik.reporting.usejunitplatform", "true");
         if (build.isQuiet()) {
             // Surefire logs each failure twice, at any length. The logger's prefix differs between Maven 3 and 4.
@@ -82,8 +84,9 @@ public final class FailureSummary implements Runnable {
         List<String> reports = reports();
         files(".note").forEach(note -> System.out.println(read(note)));
         // After a compiler error or a crashed JVM, "Failures: 0" would read as a success.
-        boolean hasFailedOutsideTests = build.hasFailed() && reports.isEmpty();
-        if (!counts.isEmpty() && !hasFailedOutsideTests) {
+        boolean isFailureUncounted = build.hasFailed() && reports.isEmpty()
+                || reports.stream().anyMatch(FailureDigest::hasEndedTheRun);
+        if (!counts.isEmpty() && !isFailureUncounted) {
             System.out.println(counts.totals());
         }
         if (!reports.isEmpty()) {

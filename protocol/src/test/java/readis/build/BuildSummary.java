@@ -35,6 +35,15 @@ public final class BuildSummary {
         }
     }
 
+    /// Creates an empty file in the folder, unless it exists. Of several JVMs that try, only one succeeds.
+    public static boolean reserve(String name) {
+        try {
+            return Files.createDirectories(Path.of(FOLDER)).resolve(name).toFile().createNewFile();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
     /// Writes a file into the folder. `text` may hold a generated string that is not valid Unicode.
     public static void write(String name, String text) {
         try {

@@ -1,6 +1,7 @@
 package readis.failures;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -43,10 +44,35 @@ class FailureDigestTest {
 
     @Test
     void aLawComesFirstAndThenTheSmallestInput() {
-        List<String> bestFirst = List.of(report(PREFIXES, "PING"), report(CHUNKS, "ECHO a long argument"),
+        assertBestFirst(report(PREFIXES, "PING"), report(CHUNKS, "ECHO a long argument"),
                 report(CHUNKS, "PING", "PING"), report(CHUNKS), withoutLaw(error("PING")), withoutLaw(error()));
-        for (int best = 0; best < bestFirst.size(); best++) {
-            List<String> reports = bestFirst.subList(best, bestFirst.size());
+    }
+
+    @Test
+    void ofTwoSimilarInputsTheReportWithoutACutComesFirst() {
+        Method test = testOf(CHUNKS);
+        Throwable error = withInput(new AssertionError("a line\n".repeat(30)), "PING");
+        String cut = new FailureReport(test.getDeclaringClass(), Optional.of(test), error, "test %s").text();
+        assertBestFirst(report(CHUNKS, "PING\n".repeat(6)), cut, report(CHUNKS, "PING\n".repeat(7)));
+    }
+
+    @Test
+    void withoutALawAMessageInWordsComesFirst() {
+        String inWords = withoutLaw(catchThrowable(() -> assertThat(5).as("bytes in the log").isGreaterThan(7)));
+        assertBestFirst(inWords, withoutLaw(withInput(catchThrowable(() -> assertThat(5).isGreaterThan(7)), "PING")));
+        assertBestFirst(inWords, withoutLaw(withInput(catchThrowable(() -> assertThat("a b").isEqualTo("b a")), "PING")));
+        assertBestFirst(inWords, withoutLaw(withInput(new IllegalStateException("no such key"), "PING")));
+    }
+
+    @Test
+    void aFailureThatEndedTheRunComesBeforeAnyLaw() {
+        String ended = withoutLaw(new EndlessLoop(new OutOfMemoryError()));
+        assertThat(digest.apply(List.of(report(CHUNKS, "PING"), ended))).contains("also broken: PRO-2").endsWith(ended);
+    }
+
+    private static void assertBestFirst(String... bestFirst) {
+        for (int best = 0; best < bestFirst.length; best++) {
+            List<String> reports = List.of(bestFirst).subList(best, bestFirst.length);
             assertThat(digest.apply(reports)).endsWith(reports.getFirst()).isEqualTo(digest.apply(reports.reversed()));
         }
     }
@@ -78,7 +104,10 @@ class FailureDigestTest {
     }
 
     private static Throwable error(String... input) {
-        AssertionError error = new AssertionError("wrong reply");
+        return withInput(new AssertionError("wrong reply"), input);
+    }
+
+    private static Throwable withInput(Throwable error, String... input) {
         if (input.length > 0) {
             error.addSuppressed(new Counterexample(testOf(CHUNKS), List.of(List.of(input))));
         }

@@ -3,7 +3,6 @@ package readis.failures;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,9 +10,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestSource;
+import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -24,7 +25,8 @@ import readis.build.BuildSummary;
 import readis.build.Profile;
 
 /// Writes two files for each failed test: a [FailureReport] for the [BuildSummary], and a log with the stack trace and
-/// jqwik's own report. JUnit finds this listener as a service. Without a summary it does nothing.
+/// jqwik's own report. It also tells the [Watchdog] which test is running. JUnit finds this listener as a service. Without
+/// a summary it does nothing.
 public final class FailureRecorder implements TestExecutionListener {
 
     /// More than one while a test runs other tests, whose failures it expects.
@@ -37,7 +39,6 @@ public final class FailureRecorder implements TestExecutionListener {
 
     /// What each running test has published: samples and statistics.
     private final Map<TestIdentifier, String> published = new ConcurrentHashMap<>();
-    private final Map<String, Integer> failuresByMethod = new ConcurrentHashMap<>();
     private TestPlan plan;
 
     @Override
@@ -46,6 +47,7 @@ public final class FailureRecorder implements TestExecutionListener {
         RUNNING_PLANS.incrementAndGet();
         if (BuildSummary.isPrinted()) {
             JQWIK.setLevel(Level.WARNING);
+            Mismatch.keepLongLists();
         }
     }
 
@@ -62,13 +64,38 @@ public final class FailureRecorder implements TestExecutionListener {
     }
 
     @Override
-    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        String entries = Objects.requireNonNullElse(published.remove(test), "");
-        if (result.getStatus() == TestExecutionResult.Status.FAILED && isRecording()) {
-            Throwable error = result.getThrowable().orElseThrow();
-            sourcesOf(test).flatMap(source -> report(source, error).stream()).findFirst()
-                    .ifPresent(report -> write(test, report, entries));
+    public void executionStarted(TestIdentifier test) {
+        if (isRecording()) {
+            watch(test);
         }
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        if (isRecording()) {
+            if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+                recordFailure(test, result.getThrowable().orElseThrow());
+            }
+            published.remove(test);
+            plan.getParent(test).ifPresent(this::watch);
+        }
+    }
+
+    private void watch(TestIdentifier test) {
+        String outermostClass = sourcesOf(test).filter(ClassSource.class::isInstance).map(ClassSource.class::cast)
+                .map(ClassSource::getClassName).reduce("", (_, outer) -> outer);
+        Set<String> tags = withParents(test).flatMap(each -> each.getTags().stream()).map(TestTag::getName)
+                .collect(Collectors.toSet());
+        Watchdog.watch(outermostClass, tags, error -> recordFailure(test, error));
+    }
+
+    private void recordFailure(TestIdentifier test, Throwable error) {
+        sourcesOf(test).flatMap(source -> report(source, error).stream()).findFirst().ifPresent(report -> {
+            write(test, report);
+            if (report.endsTheRun()) {
+                Watchdog.halt();
+            }
+        });
     }
 
     private static boolean isRecording() {
@@ -77,7 +104,11 @@ public final class FailureRecorder implements TestExecutionListener {
 
     /// A dynamic test may have no method of its own; then its factory counts.
     private Stream<TestSource> sourcesOf(TestIdentifier test) {
-        return Stream.concat(test.getSource().stream(), plan.getParent(test).stream().flatMap(this::sourcesOf));
+        return withParents(test).flatMap(each -> each.getSource().stream());
+    }
+
+    private Stream<TestIdentifier> withParents(TestIdentifier test) {
+        return Stream.concat(Stream.of(test), plan.getParent(test).stream().flatMap(this::withParents));
     }
 
     private static Optional<FailureReport> report(TestSource source, Throwable error) {
@@ -99,21 +130,24 @@ public final class FailureRecorder implements TestExecutionListener {
         return "./readis test " + BuildSummary.module() + " '%s' -Dseed=" + System.getProperty("readis.seed") + profile;
     }
 
-    private void write(TestIdentifier test, FailureReport report, String entries) {
+    private void write(TestIdentifier test, FailureReport report) {
         String name = fileName(report);
         StringWriter trace = new StringWriter();
         report.error().printStackTrace(new PrintWriter(trace));
-        BuildSummary.write(name + ".log", trace + "\n" + entries);
+        BuildSummary.write(name + ".log", trace + "\n" + published.getOrDefault(test, ""));
         boolean isCase = CASE_TYPES.contains(test.getUniqueIdObject().getLastSegment().getType());
         String endOfTitle = isCase ? ", case " + test.getDisplayName() + "\n" : "\n";
         BuildSummary.write(name + ".txt", report.text().replaceFirst("\n", Matcher.quoteReplacement(endOfTitle))
                 + "The full report:\n    target/failures/" + name + ".log\n");
     }
 
-    /// Further failures of one method are numbered.
-    private String fileName(FailureReport report) {
+    /// Further failures of one method are numbered, also those in another JVM.
+    private static String fileName(FailureReport report) {
         String name = report.type().getName() + report.method().map(test -> "." + test.getName()).orElse("");
-        int number = failuresByMethod.merge(name, 1, Integer::sum);
-        return number == 1 ? name : name + "-" + number;
+        String free = name;
+        for (int number = 2; !BuildSummary.reserve(free + ".log"); number++) {
+            free = name + "-" + number;
+        }
+        return free;
     }
 }

@@ -1,42 +1,75 @@
 package readis.failures;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.assertj.core.api.Assertions;
 
-/// Shortens AssertJ's "expected ... but was ..." to the place where two long values first differ.
-final class Mismatch {
+/// A message of AssertJ that compares two values. It can be shortened to the place where they first differ.
+record Mismatch(String opening, String first, String between, String second) {
 
-    private static final Pattern MESSAGE = Pattern.compile("(?s)(.*?)expected: (.*?)\\R but was: (.*)");
+    /// The groups of each pattern are the components. The first is for `isEqualTo`, and the second for `containsExactly`,
+    /// `startsWith`, `hasToString` and `hasMessage`.
+    private static final List<Pattern> MESSAGES = List.of(
+            Pattern.compile("(?sm)(.*?^expected: )(.*?)(\n but was: )(.*)"),
+            Pattern.compile("(?sm)(.*?^(?:Expecting|Actual)[^\n]*:\n  )(.*?)"
+                    + "(\n(?:to contain exactly [^\n]*|whereas expected element was|to start with|but was):\n  )(.*?)"
+                    + "(?:\nbut (?:some elements|could not find).*|\n)?"));
     /// The characters that are shown on each side of the difference.
     private static final int CONTEXT = 50;
-    private static final int MAX_LINES = 9;
+    private static final int MAX_ELEMENTS = 100_000;
 
-    private Mismatch() {
+    /// By default, AssertJ omits the middle of a list or an array of more than 1,000 elements, and the difference with it.
+    static void keepLongLists() {
+        Assertions.setMaxElementsForPrinting(MAX_ELEMENTS);
     }
 
-    /// Returns any other message unchanged.
-    static String focused(String message) {
-        Matcher parts = MESSAGE.matcher(message);
-        if (!parts.matches()) {
-            return message;
-        }
-        String expected = parts.group(2);
-        String actual = parts.group(3);
-        if (fits(expected) && fits(actual)) {
-            return message;
-        }
-        int difference = Arrays.mismatch(expected.toCharArray(), actual.toCharArray());
-        return parts.group(1) + "expected: " + around(difference, expected) + "\n but was: " + around(difference, actual);
+    static Optional<Mismatch> in(String message) {
+        String text = message.replace(System.lineSeparator(), "\n");
+        return MESSAGES.stream().map(pattern -> pattern.matcher(text)).filter(Matcher::matches).findFirst()
+                .map(parts -> new Mismatch(parts.group(1), parts.group(2), parts.group(3), parts.group(4)));
     }
 
-    private static boolean fits(String value) {
-        return value.lines().count() <= MAX_LINES && value.lines().allMatch(line -> line.length() <= 2 * CONTEXT);
+    /// Whether the whole values show their difference: their lines are short, and it is not in white space.
+    boolean isEasyToSee() {
+        int index = difference();
+        return Stream.of(first, second).flatMap(String::lines).allMatch(line -> line.length() <= 2 * CONTEXT)
+                && Stream.of(first, second).map(Mismatch::withoutLayout)
+                        .allMatch(value -> index >= value.length() || value.charAt(index) > ' ');
     }
 
-    private static String around(int index, String value) {
-        int from = Math.max(0, index - CONTEXT);
-        int to = Math.min(value.length(), from + 2 * CONTEXT);
-        return (from > 0 ? "..." : "") + value.substring(from, to) + (to < value.length() ? "..." : "");
+    /// Ends with the two values, each on one line.
+    String focused() {
+        return opening + excerpt(withoutLayout(first)) + between + excerpt(withoutLayout(second));
+    }
+
+    private int difference() {
+        return Math.max(0, Arrays.mismatch(withoutLayout(first).toCharArray(), withoutLayout(second).toCharArray()));
+    }
+
+    /// AssertJ indents a value of several lines. It also gives a long list, but not a short one, one line per element.
+    private static String withoutLayout(String value) {
+        String text = value.startsWith("\n  ") ? value.replace("\n  ", "\n").substring(1) : value;
+        return text.startsWith("\"") ? text : text.replace(",\n    ", ", ");
+    }
+
+    private String excerpt(String value) {
+        int index = difference();
+        String before = escaped(value.substring(0, index));
+        String after = escaped(value.substring(index));
+        return (before.length() > CONTEXT ? "..." + before.substring(before.length() - CONTEXT) : before)
+                + (after.length() > CONTEXT ? after.substring(0, CONTEXT) + "..." : after);
+    }
+
+    private static String escaped(String text) {
+        return text.chars().mapToObj(character -> switch (character) {
+            case '\r' -> "\\r";
+            case '\n' -> "\\n";
+            default -> character < ' ' ? "\\x%02x".formatted(character) : Character.toString(character);
+        }).collect(Collectors.joining());
     }
 }
