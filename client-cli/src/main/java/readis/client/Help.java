@@ -43,7 +43,8 @@ record Help(CommandDocs docs, boolean coloured) {
 
     private String notFound(String name) {
         if (docs.commands().isEmpty()) {
-            return "No help is available: it needs a connection on which COMMAND DOCS can run, outside MULTI.\n";
+            return "No help is available for '" + name + "': it needs a connection on which COMMAND DOCS can run.\n"
+                    + "The REPL does not ask inside MULTI, while subscribed, or after ASKING or a CLIENT command.\n";
         }
         return name.startsWith("@")
                 ? "No such group: '%s'. The groups are @%s.\n".formatted(name, String.join(", @", docs.groups()))

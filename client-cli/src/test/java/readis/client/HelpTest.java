@@ -46,7 +46,8 @@ class HelpTest {
 
     @Test
     void withoutTheServersDocumentationNoCommandIsCalledUnknown() {
-        assertThat(new Help(CommandDocs.NONE, false).about(List.of("get"))).startsWith("No help is available");
+        assertThat(new Help(CommandDocs.NONE, false).about(List.of("get"))).startsWith("No help is available for 'get'")
+                .contains("after ASKING or a CLIENT command");
     }
 
     @Test
