@@ -16,20 +16,22 @@ timestamp='[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]-[0-9][0-9][0-9][0-9][0-9][0-
 install() {
     choose_prefix "$@"
     case $prefix in *:*) fail "Java cannot run from a path that contains a colon. Choose a folder other than $prefix" ;; esac
-    mkdir -p "$prefix/lib/readis" "$prefix/bin" 2>/dev/null && [ -w "$prefix/lib/readis" ] && [ -w "$prefix/bin" ] ||
-        fail "you may not write to $prefix. Choose a folder of your own, such as: ./readis install ~/.local"
+    can_write_to "$prefix/lib/readis" && can_write_to "$prefix/bin" ||
+        fail "cannot write to $prefix: $cause. Choose a folder of your own, such as: ./readis install ~/.local"
+    takes_links "$prefix/bin" ||
+        fail "the file system of $prefix has no symbolic links. Choose another folder, such as: ./readis install ~/.local"
     resolve_prefix
     installed=$prefix/bin/readis
     require_free_places
     # Under sudo, build as the calling user, who could not overwrite root's build output later.
-    [ "${SUDO_USER:-root}" = root ] || sudo -H -u "$SUDO_USER" "$home/readis" --version >/dev/null
+    [ "${SUDO_USER:-root}" = root ] || sudo -H -u "$SUDO_USER" sh "$home/readis" --version >/dev/null
     prepare
     folder=$prefix/lib/readis/$(date +%Y%m%d-%H%M%S)
     mkdir "$folder" || fail 'another installation is in progress: try again'
     trap 'rm -rf "$folder"' EXIT
     trap 'exit 130' HUP INT TERM
     say "installing into $folder ..."
-    "$home/packaging/image" "$folder"
+    sh "$home/packaging/image" "$folder" "$server_jar" "$client_jar"
     (cd "$folder" && find . -depth >installed-files)
     place_links "$prefix" "$folder"
     trap - EXIT
@@ -71,6 +73,8 @@ choose_prefix() {
 # Link targets and process lists are compared with the prefix, so it must be a real path.
 resolve_prefix() { prefix=$(cd -- "$prefix" && pwd -P); }
 
+takes_links() { ln -s trial "$1/.trial.$$" 2>/dev/null && rm "$1/.trial.$$"; }
+
 # Whether $1 is a link into one of our installations.
 is_ours() {
     # shellcheck disable=SC2254 # a pattern
@@ -102,8 +106,7 @@ place_links() {
 
 # Whether a process runs from folder $1 or below it.
 is_running() {
-    processes=$(ps -A -ww -o args= 2>/dev/null || cat /proc/[0-9]*/cmdline 2>/dev/null | tr '\0' ' ')
-    case $processes in *"$1/"*runtime/bin/java*) ;; *) return 1 ;; esac
+    case $(command_lines) in *"$1/"*runtime/bin/java*) ;; *) return 1 ;; esac
 }
 
 # Removes every installation that is not in use, except $1.

@@ -42,6 +42,7 @@ run_tests() {
     fi
     find_jdk
     need_maven
+    lock
     say 'building and testing (the first time Maven also fetches libraries) ...'
     become_maven verify "-Dreadis.tested=$tested" ${modules:+-pl "$modules" -am} "$@"
 }

@@ -41,8 +41,9 @@ mkdir "$work/repl"
     rmdir "$work/repl/dump.rdb"
     printf '\r'
     answer 'status 0' ''
-} | TERM=unheard-of HOME=$work SHELL=/bin/sh readis=$clone/readis folder=$work/repl script --quiet --command \
-    '"$readis" --port 0 --unixsocket socket --dir "$folder" --logfile log; echo status $?' /dev/null >"$work/screen"
+} | TERM=unheard-of HOME=$work SHELL=/bin/sh PATH=$work/plain:$PATH readis=$clone/readis folder=$work/repl script --quiet \
+    --command '"$readis" --port 0 --unixsocket socket --dir "$folder" --logfile log; echo status $?' \
+    /dev/null >"$work/screen"
 [ -s "$work/repl/dump.rdb" ] || fail 'the second attempt to save'
 [ ! -e "$work/log-emptied" ] || fail "a second start has emptied the first one's log"
 ! grep Exception "$work/screen" || fail 'a stack trace in the REPL'
