@@ -2,7 +2,6 @@ package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -10,8 +9,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
 import readis.laws.Law;
-import readis.protocol.Reply;
-import readis.protocol.command.Command;
 import readis.server.network.SocketClient;
 
 /// Several clients increment one counter at the same time. In any serial order, each number is returned exactly once.
@@ -27,10 +24,7 @@ class SerialOrderProperties {
     @Law("SRV-4")
     void noIncrementIsLostOrSeenTwice(@ForAll @Size(3) List<@Size(min = 1, max = 4) List<Increment>> pipelines) {
         SteppedServer server = SteppedServer.started();
-        server.add(Command.named("stall").runs((_, _) -> {
-            server.time.advance(Duration.ofSeconds(6));
-            return Reply.OK;
-        }));
+        server.addStall();
         List<SocketClient> clients = pipelines.stream().map(_ -> server.dial()).toList();
         for (int i = 0; i < clients.size(); i++) {
             for (Increment increment : pipelines.get(i)) {

@@ -34,6 +34,7 @@ import readis.server.network.InMemoryNetwork;
 import readis.server.network.SocketClient;
 import readis.server.persistence.ServerPersistence;
 import readis.server.process.BackgroundWorker;
+import readis.server.process.CommandThreadQueue;
 import readis.server.process.ServerMode;
 import readis.server.shutdown.Shutdown;
 import readis.server.statistics.Statistics;
@@ -51,6 +52,8 @@ public final class SteppedServer {
 
     public static final String IP = "127.0.0.1";
     public static final Path RDB = LosingDisk.root().resolve("dump.rdb");
+    /// Runs long enough for the server to serve its sockets meanwhile; needs [#addStall].
+    public static final String SLOW_SCRIPT = "EVAL redis.call('STALL');for\ti=1,200000\tdo\tend 0";
     private static final int MAX_ROUNDS = 20_000;
 
     public final TestClock time = new TestClock();
@@ -135,6 +138,18 @@ public final class SteppedServer {
     public void add(Command command) {
         server.table().add("test", List.of(command), UnaryOperator.identity());
         server.security().commandsChanged();
+    }
+
+    /// Adds the command STALL, which takes six seconds: more than `busy-reply-threshold`.
+    public void addStall() {
+        add(Command.named("stall").runs((_, _) -> {
+            time.advance(Duration.ofSeconds(6));
+            return Reply.OK;
+        }));
+    }
+
+    CommandThreadQueue adminQueue() {
+        return server.adminQueue();
     }
 
     /// Changes a setting, even one that CONFIG SET may not change.

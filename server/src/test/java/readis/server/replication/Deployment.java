@@ -13,21 +13,21 @@ import readis.server.network.InMemoryLink;
 import readis.server.network.InMemoryNetwork;
 
 /// A master and its replicas on one in-memory network.
-final class Deployment {
+public final class Deployment {
 
     static final String MASTER = "192.0.2.1";
     static final String REPLICA = "192.0.2.2";
 
     final InMemoryNetwork network = new InMemoryNetwork(() -> { });
     final InMemoryLink toReplica = network.link(InetAddress.ofLiteral(MASTER), InetAddress.ofLiteral(REPLICA));
-    final SteppedServer master;
-    SteppedServer replica;
+    public final SteppedServer master;
+    public SteppedServer replica;
 
     private final List<SteppedServer> running = new ArrayList<>();
     private final List<String> settings;
 
     /// Starts both servers with these settings, and synchronizes them.
-    Deployment(String... settings) {
+    public Deployment(String... settings) {
         this.settings = List.of(settings);
         master = start(MASTER, new LosingDisk(), "no one");
         replica = start(REPLICA, new LosingDisk(), MASTER + " 6379");

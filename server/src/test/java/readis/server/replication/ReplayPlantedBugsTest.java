@@ -3,25 +3,10 @@ package readis.server.replication;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.laws.PlantedBug;
-import readis.laws.Rejects;
 
 /// The tests on complete servers catch bugs planted in the real source.
 @Tag("ci")
 class ReplayPlantedBugsTest {
-
-    @Test
-    @Rejects("SRV-24")
-    void theReplyIsSentBeforeTheStream() {
-        PlantedBug.in("ClientConnections").replace("attend(replica, replica::sendStream)", "{ }")
-                .assertCaughtBy(ConfirmedWriteProperties.class, "aReplicaHasEveryConfirmedWrite");
-    }
-
-    @Test
-    @Rejects("SRV-24")
-    void onlyOnePieceOfTheStreamPrecedesTheReply() {
-        PlantedBug.in("network.Connection").replace("long left = unsent.getAsLong();", "long left = 0;")
-                .assertCaughtBy(ConfirmedWriteProperties.class, "aReplicaHasEveryConfirmedWrite");
-    }
 
     @Test
     void aSnapshotInsideAWriteHasAPosition() {

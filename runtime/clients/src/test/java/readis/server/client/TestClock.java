@@ -11,9 +11,15 @@ public final class TestClock implements TimeSource {
     public static final long START = 1_700_000_000_000L;
 
     private long nanos;
+    private long nanosPerReading;
 
     public void advance(Duration time) {
         nanos += time.toNanos();
+    }
+
+    /// From now on, each reading of the monotonic clock takes this long, so that work with a time budget stays unfinished.
+    public void advanceAtEachReading(Duration time) {
+        nanosPerReading = time.toNanos();
     }
 
     @Override
@@ -23,6 +29,7 @@ public final class TestClock implements TimeSource {
 
     @Override
     public long nanoTime() {
+        nanos += nanosPerReading;
         return nanos;
     }
 
