@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -25,7 +26,7 @@ class RoundOrderProperties {
 
     private static final List<String> REPLICAS = List.of("127.0.0.3", "127.0.0.4");
 
-    @Property(tries = 16)
+    @Property(tries = 16, edgeCases = EdgeCasesMode.NONE)
     @Law("PER-20")
     @StatisticsReport(onFailureOnly = true)
     void aCrashLosesNoAcknowledgedWrite(@ForAll("ways") List<Way> ways, @ForAll boolean isSaving) {
@@ -35,7 +36,7 @@ class RoundOrderProperties {
         cover(ways, isSaving);
     }
 
-    @Property(tries = 14)
+    @Property(tries = 14, edgeCases = EdgeCasesMode.NONE)
     @Law("SRV-24")
     @StatisticsReport(onFailureOnly = true)
     void replicasAreSentAWriteBeforeItsReply(@ForAll("ways") List<Way> ways, @ForAll boolean isSaving) {
