@@ -6,8 +6,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.laws.PlantedBug;
 import readis.laws.Rejects;
+import readis.server.admin.ConsoleReplyProperties;
 
-/// Other orders of the event loop's round, each caught by a property of [RoundOrderProperties].
+/// Other orders of the event loop's round, each caught by a property of [RoundOrderProperties] or [ConsoleReplyProperties].
 @Tag("ci")
 class RoundOrderPlantedBugsTest {
 
@@ -47,6 +48,13 @@ class RoundOrderPlantedBugsTest {
         PlantedBug.in("server.Housekeeping").replace("control.unblocker().serve();", "")
                 .replace("files::flush);", "files::flush); control.unblocker().serve();")
                 .assertCaughtBy(RoundOrderProperties.class, "aCrashLosesNoAcknowledgedWrite");
+    }
+
+    @Test
+    @Rejects("PER-20")
+    void theConsoleIsAnsweredAtOnce() {
+        PlantedBug.in("readis.server.client.Clients").replace("heldReplies.add(send);", "send.run();")
+                .assertCaughtBy(ConsoleReplyProperties.class, "aCrashLosesNoWriteThatTheConsoleHasAcknowledged");
     }
 
     @Test

@@ -24,6 +24,7 @@ import readis.protocol.command.Command;
 import readis.protocol.command.Session;
 import readis.replication.Replication;
 import readis.seed.Seed;
+import readis.server.admin.AdminServices;
 import readis.server.client.Clients;
 import readis.server.client.TestClient;
 import readis.server.client.TestClock;
@@ -34,7 +35,6 @@ import readis.server.network.InMemoryNetwork;
 import readis.server.network.SocketClient;
 import readis.server.persistence.ServerPersistence;
 import readis.server.process.BackgroundWorker;
-import readis.server.process.CommandThreadQueue;
 import readis.server.process.ServerMode;
 import readis.server.shutdown.Shutdown;
 import readis.server.statistics.Statistics;
@@ -148,8 +148,8 @@ public final class SteppedServer {
         }));
     }
 
-    CommandThreadQueue adminQueue() {
-        return server.adminQueue();
+    public AdminServices adminServices() {
+        return new AdminServices(services, server.security(), server.table(), keyspace, server.adminQueue());
     }
 
     /// Changes a setting, even one that CONFIG SET may not change.

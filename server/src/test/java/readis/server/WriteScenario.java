@@ -145,7 +145,7 @@ final class WriteScenario {
                         send("SETRANGE " + big + " 200000 x", "BGSAVE", "MULTI", "APPEND " + big + " x", line, "EXEC");
                 case UNBLOCKED_BY_THE_CONSOLE -> {
                     String push = block("console");
-                    server.adminQueue().add(() -> server.connect().send(push));
+                    server.adminServices().queue().add(() -> server.connect().send(push));
                 }
                 case BEHIND_A_BLOCKED_COMMAND -> {
                     send("BLPOP nothing 0.05", line);

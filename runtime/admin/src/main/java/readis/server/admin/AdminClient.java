@@ -22,7 +22,7 @@ import readis.server.process.Log;
 /// A client that lasts for one HTTP request. It runs commands sequentially as the admin user, and other clients are served
 /// between them.
 ///
-/// [#ask] and [#close] are called on the thread of the HTTP request, everything else on the command thread.
+/// [#ask], [#submit] and [#close] are called on the thread of the HTTP request, everything else on the command thread.
 final class AdminClient implements ClientConnection, AutoCloseable {
 
     private static final Log LOG = Log.of(AdminClient.class);
@@ -68,12 +68,15 @@ final class AdminClient implements ClientConnection, AutoCloseable {
     ///
     /// @throws AdminException on timeout
     List<Reply> ask(List<Request> requests) {
-        if (requests.isEmpty()) {
-            return List.of();
-        }
+        return requests.isEmpty() ? List.of() : awaited(submit(requests));
+    }
+
+    /// Hands at least one command to the command thread. The answer completes when that thread sends its replies, so only
+    /// after the AOF has been written (law PER-20).
+    CompletableFuture<List<Reply>> submit(List<Request> requests) {
         Batch batch = new Batch(requests, new ArrayList<>(), new CompletableFuture<>());
         services.queue().add(() -> begin(batch));
-        return awaited(batch.answer());
+        return batch.answer();
     }
 
     private static <T> T awaited(CompletableFuture<T> answer) {
@@ -196,7 +199,7 @@ final class AdminClient implements ClientConnection, AutoCloseable {
         batch.replies().add(reply);
         if (batch.isOver()) {
             running = Optional.empty();
-            batch.answer().complete(List.copyOf(batch.replies()));
+            services.clients().clients().holdReply(() -> batch.answer().complete(List.copyOf(batch.replies())));
         } else {
             services.queue().add(this::goOn);
         }

@@ -1,10 +1,12 @@
 package readis.server.client;
 
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import readis.observability.ClientNames;
 import readis.protocol.Bytes;
 import readis.protocol.command.Session;
@@ -21,6 +23,7 @@ public final class Clients implements ClientNames {
     private final RecentPeak inputPeak = new RecentPeak();
     private final RecentPeak outputPeak = new RecentPeak();
     private final Map<Long, Long> replicaBuffers = new LinkedHashMap<>();
+    private final Queue<Runnable> heldReplies = new ArrayDeque<>();
     private long bufferBytes;
 
     public void add(Client client) {
@@ -31,6 +34,23 @@ public final class Clients implements ClientNames {
         if (connected.remove(client.id()) != null) {
             bufferBytes += client.weigh(0);
             replicaBuffers.remove(client.id());
+        }
+    }
+
+    /// Holds back the reply of a client without a socket, such as the admin console: `send` runs when the round's other
+    /// replies are sent.
+    public void holdReply(Runnable send) {
+        heldReplies.add(send);
+    }
+
+    public boolean hasHeldReplies() {
+        return !heldReplies.isEmpty();
+    }
+
+    /// To be called only after the AOF has been written.
+    public void sendHeldReplies() {
+        while (hasHeldReplies()) {
+            heldReplies.remove().run();
         }
     }
 
