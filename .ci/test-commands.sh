@@ -33,6 +33,9 @@ check_the_verb() (
     [ $status != 0 ] && said expiration && said testing/core ||
         refute 'an unknown module must fail, and list the names'
 
+    try "$clone/readis" test -Dseed=7 protocol/workload
+    [ $status != 0 ] && said "before Maven's options" || refute 'a name after an option must fail, and say where it belongs'
+
     try "${verb[@]}" 'WorkloadTest#mistyped'
     [ $status != 0 ] && said 'No test ran' || refute 'a name that selects no test must fail, and say so'
 
@@ -58,7 +61,17 @@ END
     try "${verb[@]}"
     [ $status != 0 ] && said 'BrokenProperties.java:\[7,' && said 'symbol: *variable limit' && ! said 'Tests run' ||
         refute 'a compiler error must fail with its place and its details, and without a count of tests'
-    rm "$broken"
+
+    sed -i 's/number < limit/new java.util.ArrayList().isEmpty()/' "$broken"
+    try "${verb[@]}"
+    [ $status != 0 ] && said 'BrokenProperties.java:\[7,.*raw type' || refute 'a compiler warning must fail, and be shown'
+
+    sed -i 's/return .*/return false;/' "$broken"
+    echo 'package readis.workload; class CrashTest { @net.jqwik.api.Example void halts() { System.exit(3); } }' \
+        >"${broken%/*}/CrashTest.java"
+    try "${verb[@]}" -Dsurefire.runOrder=alphabetical
+    [ $status != 0 ] && said '^Law PRO-1: ' && said 'Exit Code: 3' || refute 'a broken law must not hide a crashed JVM'
+    rm "$broken" "${broken%/*}/CrashTest.java"
 )
 
 # Maven runs on the default JDK, or on GitHub's JDK 17, so it has to find JDK 25 for javac, the tests and other programs.

@@ -23,7 +23,16 @@ unknown_module() {
 
 is_name() { [ "${1#-}" = "$1" ]; }
 
+# Maven would take a misplaced name for a phase. After other options than these, a name may be the option's value.
+refuse_late_names() {
+    while [ $# -ge 2 ]; do
+        case $1 in -[DP]?*) ! is_name "$2" || wrong_usage "put '$2' before Maven's options" ;; esac
+        shift
+    done
+}
+
 run_tests() {
+    refuse_late_names "$@"
     tested=. modules=
     case ${1:--} in
         -* | *Test* | *Properties* | *[#*]*) ;;

@@ -18,6 +18,8 @@ public final class FailureSummary implements Runnable {
 
     /// Set by `./readis test`. It is `.` for all modules.
     private static final String TESTED_FOLDER = "readis.tested";
+    /// When a test JVM has crashed, Surefire's message ends with a stack trace that begins with this and adds nothing.
+    private static final String CRASH_TRACE = "org.apache.maven.surefire.booter.SurefireBooterForkException";
 
     private final FailureDigest digest = new FailureDigest();
     private final MavenBuild build;
@@ -58,10 +60,14 @@ public final class FailureSummary implements Runnable {
     /// Maven would go on to print each error with about 14 lines of advice, and then exit with the same status.
     private void exitWithoutAdvice() {
         if (build.hasFailed()) {
-            build.errors().stream().filter(error -> reports().isEmpty() || !error.contains("maven-surefire-plugin"))
-                    .forEach(error -> System.out.println("[ERROR] " + error));
+            build.errors().stream().filter(error -> !isExplainedByReports(error))
+                    .forEach(error -> System.out.println("[ERROR] " + error.replaceFirst("(?s)" + CRASH_TRACE + ".*", "")));
             System.exit(1);
         }
+    }
+
+    private boolean isExplainedByReports(String error) {
+        return error.contains("maven-surefire-plugin") && !error.contains(CRASH_TRACE) && !reports().isEmpty();
     }
 
     /// These are not set in the pom, because a build without the root module, such as an exercise's, has no summary.
