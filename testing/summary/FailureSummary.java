@@ -24,6 +24,8 @@ public final class FailureSummary implements Runnable {
     private final FailureDigest digest = new FailureDigest();
     private final MavenBuild build;
     private final File folder;
+    /// False after Ctrl-C, which also runs the shutdown hook.
+    private volatile boolean hasEnded;
 
     /// The exec plugin passes Maven's session to a parameter with this name.
     public FailureSummary(Object session) {
@@ -44,6 +46,7 @@ public final class FailureSummary implements Runnable {
         NamedTests.require(build, counts);
         new Forks(build).start();
         silenceOtherReports();
+        build.beforeVerdict(() -> hasEnded = true);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> print(counts)));
     }
 
@@ -93,7 +96,7 @@ public final class FailureSummary implements Runnable {
         boolean isFailureUncounted = build.hasFailed() && reports.isEmpty()
                 || reports.stream().anyMatch(FailureDigest::hasEndedTheRun);
         if (!counts.isEmpty() && !isFailureUncounted) {
-            System.out.println(counts.totals());
+            System.out.println((hasEnded ? "" : "Interrupted. ") + counts.totals());
         }
         if (!reports.isEmpty()) {
             System.out.printf("%n%s", digest.apply(reports));
