@@ -2,10 +2,8 @@ package readis.protocol.command;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import readis.protocol.Integers;
@@ -28,9 +26,6 @@ import readis.protocol.Request;
 /// @param flagsIn what happens to the keys in this very request: some commands do less than they could
 public record KeySpec(Begin begin, Find find, List<String> flags, String notes,
         Function<Request, List<String>> flagsIn) {
-
-    /// Hundreds of rows share a dozen texts of flags, and simulations and tests create thousands of servers.
-    private static final Map<String, List<String>> SPLIT_FLAGS = new ConcurrentHashMap<>();
 
     /// Where the keys begin.
     public sealed interface Begin {
@@ -90,16 +85,12 @@ public record KeySpec(Begin begin, Find find, List<String> flags, String notes,
 
     /// Every `step`-th word from `first`; `last` as in [Find.Range].
     public static KeySpec range(int first, int last, int step, String flags) {
-        return new KeySpec(new Begin.Index(first), new Find.Range(last, step, 0), split(flags));
+        return new KeySpec(new Begin.Index(first), new Find.Range(last, step, 0), List.of(flags.split(" ")));
     }
 
     /// One key that only `search` finds: its index in a request, or -1 when it has none.
     public static KeySpec unknown(String flags, ToIntFunction<Request> search) {
-        return new KeySpec(new Begin.Unknown(search), new Find.Unknown(), split(flags));
-    }
-
-    private static List<String> split(String flags) {
-        return SPLIT_FLAGS.computeIfAbsent(flags, text -> List.of(text.split(" ")));
+        return new KeySpec(new Begin.Unknown(search), new Find.Unknown(), List.of(flags.split(" ")));
     }
 
     /// The same specification with a remark for people.
