@@ -1,9 +1,9 @@
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 
 /// Spreads a module's test classes over the cores that no other module is using, by setting Surefire's `forkCount`.
 ///
@@ -17,7 +17,8 @@ final class Forks {
     private static final long BYTES_PER_FORK = 2_000_000_000L;
 
     private final MavenBuild build;
-    private final Set<Path> busy = new HashSet<>();
+    /// How many cores each busy module uses.
+    private final Map<Path, Integer> busy = new HashMap<>();
     private final int limit = limit();
 
     Forks(MavenBuild build) {
@@ -36,10 +37,12 @@ final class Forks {
 
     private synchronized void begin(Path module, String goal) {
         Properties properties = build.properties(module);
+        int cores = 1;
         if (goal.equals(MavenBuild.TEST_GOAL) && Boolean.parseBoolean(properties.getProperty("test.parallel"))) {
-            properties.setProperty("forkCount", String.valueOf(Math.max(1, limit - busy.size())));
+            cores = Math.max(1, limit - busy.values().stream().mapToInt(Integer::intValue).sum());
+            properties.setProperty("forkCount", String.valueOf(cores));
         }
-        busy.add(module);
+        busy.put(module, cores);
     }
 
     private synchronized void end(Path module) {
