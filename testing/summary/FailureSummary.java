@@ -70,7 +70,9 @@ public final class FailureSummary implements Runnable {
     }
 
     private boolean isExplainedByReports(String error) {
-        return error.contains("maven-surefire-plugin") && !error.contains(CRASH_TRACE) && !reports().isEmpty();
+        boolean isUnreportedCrash =
+                error.contains(CRASH_TRACE) && reports().stream().noneMatch(FailureDigest::hasEndedTheRun);
+        return error.contains("maven-surefire-plugin") && !isUnreportedCrash && !reports().isEmpty();
     }
 
     /// These are not set in the pom, because a build without the root module, such as an exercise's, has no summary.
