@@ -37,7 +37,7 @@ check_the_verb() (
     [ $status != 0 ] && said "before Maven's options" || refute 'a name after an option must fail, and say where it belongs'
 
     try "${verb[@]}" 'WorkloadTest#mistyped'
-    [ $status != 0 ] && said 'No test ran' || refute 'a name that selects no test must fail, and say so'
+    [ $status != 0 ] && said 'No test ran' && ! said passed || refute 'a name that selects no test must fail, and say so'
 
     broken=$clone/protocol/workload/src/test/java/readis/workload/BrokenProperties.java
     cat >"$broken" <<'END'

@@ -41,7 +41,7 @@ public final class FailureSummary implements Runnable {
         List.of(".txt", ".log", ".note").forEach(suffix -> files(suffix).forEach(File::delete));
         TestCounts counts = new TestCounts(build.modules());
         if (build.options().containsKey(TESTED_FOLDER)) {
-            serveLauncher();
+            serveLauncher(counts);
         }
         NamedTests.require(build, counts);
         new Forks(build).start();
@@ -50,14 +50,14 @@ public final class FailureSummary implements Runnable {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> print(counts)));
     }
 
-    private void serveLauncher() {
+    private void serveLauncher(TestCounts counts) {
         Path tested = build.modules().get(0).resolve(build.options().getProperty(TESTED_FOLDER)).normalize();
         build.modules().stream().filter(module -> !module.startsWith(tested))
                 .forEach(module -> build.properties(module).setProperty("skipTests", "true"));
         if (build.isQuiet() && !build.treatsFailuresSpecially()) {
             build.beforeVerdict(this::exitWithoutAdvice);
         }
-        new Progress(build, tested, this::reports).start();
+        new Progress(build, tested, counts, this::reports).start();
     }
 
     /// Maven would go on to print each error with about 14 lines of advice, and then exit with the same status.

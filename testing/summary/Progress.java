@@ -22,6 +22,7 @@ final class Progress {
     private final MavenBuild build;
     private final Path root;
     private final Set<Path> tested;
+    private final TestCounts counts;
     private final Supplier<List<String>> reports;
     private final long start = System.nanoTime();
     /// The goal that each busy module is running.
@@ -30,8 +31,9 @@ final class Progress {
     private int finished;
     private long secondOfLastLine;
 
-    Progress(MavenBuild build, Path folder, Supplier<List<String>> reports) {
+    Progress(MavenBuild build, Path folder, TestCounts counts, Supplier<List<String>> reports) {
         this.build = build;
+        this.counts = counts;
         this.reports = reports;
         root = build.modules().get(0);
         tested = build.modules().stream().filter(module -> module.startsWith(folder))
@@ -39,8 +41,11 @@ final class Progress {
     }
 
     void start() {
+        if (tested.isEmpty()) {
+            print("this module has no tests of its own");
+        }
         build.onGoal("mojoStarted", this::begin);
-        build.onGoal("mojoSucceeded", (module, goal) -> end(module, goal, "passed"));
+        build.onGoal("mojoSucceeded", (module, goal) -> end(module, goal, successOf(module, goal)));
         build.onGoal("mojoFailed", (module, goal) -> end(module, goal, "FAILED"));
         // The exec plugin would wait for a thread that is no daemon.
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -57,6 +62,11 @@ final class Progress {
         if (runsTests(module, goal)) {
             print(activity(module));
         }
+    }
+
+    /// Surefire also succeeds in a module that has none of the named tests.
+    private String successOf(Path module, String goal) {
+        return runsTests(module, goal) && counts.includes(module) ? "passed" : "no test counted in";
     }
 
     private synchronized void end(Path module, String goal, String verdict) {

@@ -23,26 +23,31 @@ final class TestCounts {
     /// Call it before the first test.
     TestCounts(List<Path> modules) {
         this.modules = modules;
-        earlier = reports().collect(Collectors.toMap(report -> report, File::lastModified));
+        earlier = reports(modules).collect(Collectors.toMap(report -> report, File::lastModified));
     }
 
     boolean isEmpty() {
-        return elements().findAny().isEmpty();
+        return elements(modules).findAny().isEmpty();
+    }
+
+    boolean includes(Path module) {
+        return elements(List.of(module)).findAny().isPresent();
     }
 
     /// The totals of all modules, in Surefire's words.
     String totals() {
-        Map<String, Long> counts = elements().collect(Collectors.groupingBy(name -> name, Collectors.counting()));
+        Map<String, Long> counts = elements(modules)
+                .collect(Collectors.groupingBy(name -> name, Collectors.counting()));
         return String.format("Tests run: %s, Failures: %s, Errors: %s, Skipped: %s", counts.getOrDefault("testcase", 0L),
                 counts.getOrDefault("failure", 0L), counts.getOrDefault("error", 0L), counts.getOrDefault("skipped", 0L));
     }
 
-    private Stream<String> elements() {
-        return reports().filter(report -> report.lastModified() != earlier.getOrDefault(report, 0L))
+    private Stream<String> elements(List<Path> selected) {
+        return reports(selected).filter(report -> report.lastModified() != earlier.getOrDefault(report, 0L))
                 .flatMap(TestCounts::lines).map(ELEMENT::matcher).filter(Matcher::lookingAt).map(found -> found.group(1));
     }
 
-    private Stream<File> reports() {
+    private static Stream<File> reports(List<Path> modules) {
         return modules.stream().map(module -> module.resolve("target/surefire-reports").toFile()).filter(File::isDirectory)
                 .flatMap(folder -> Stream.of(folder.listFiles((parent, name) -> name.endsWith(".xml"))));
     }
