@@ -82,6 +82,7 @@ class ReleasedSolutionsTest {
         return changedSinceTheLatestRelease().filter(exercise -> !exercise.startsWith("14a"));
     }
 
+    @Tag("slow")
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("changedAndCorrect")
     void theLatestSolutionsGetFullMarks(String exercise) throws IOException {
@@ -147,6 +148,7 @@ class ReleasedSolutionsTest {
     }
 
     /// Unlike the gates, this grades with all tries, so every catch is confirmed.
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"15a", "16d"})
     void theSampleAnswersOfTheTestingChaptersGetFullMarks(String exercise) throws IOException {
@@ -160,6 +162,7 @@ class ReleasedSolutionsTest {
         assertLoses(exercise, SOLUTIONS);
     }
 
+    @Tag("slow")
     @Test
     void aVoteThatIsNeverSavedLosesPoints() throws IOException {
         assertLoses("09b", edited("cluster.changed();", ""), 2, 3);
