@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -55,7 +56,9 @@ class FailureDetectionProperties {
                 fresh.put(report.from(), node.now);
             }
             failed |= suspects && fresh.size() >= (isMaster ? 2 : 3);
-            assertThat(node.node("c").is(NodeFlag.FAIL)).isEqualTo(failed);
+            assertThat(node.node("c").is(NodeFlag.FAIL))
+                    .as("whether c is marked FAIL, with recent reports from the masters %s", new TreeSet<>(fresh.keySet()))
+                    .isEqualTo(failed);
             assertThat(node.sent(MessageType.FAIL)).hasSize(failed ? 6 : 0);
         }
         Statistics.label("failed").collect(failed).coverage(coverage -> coverage.check(true).count(count -> count > 15));
@@ -72,7 +75,10 @@ class FailureDetectionProperties {
         }
         node.cluster.bus().connected(node.link("d", true), "a");
         node.tick(isOver ? TIMEOUT : TIMEOUT - 1);
-        assertThat(node.node("d").is(isSole ? NodeFlag.FAIL : NodeFlag.PFAIL)).isEqualTo(isOver && !hasSentMessage);
+        assertThat(node.node("d").is(isSole ? NodeFlag.FAIL : NodeFlag.PFAIL))
+                .as(isSole ? "whether the only master, which is a majority by itself, marks its silent replica FAIL"
+                        : "whether a master marks its silent replica PFAIL")
+                .isEqualTo(isOver && !hasSentMessage);
     }
 
     @Property

@@ -1,6 +1,7 @@
 package readis.cluster;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -67,17 +68,20 @@ final class SimulatedCluster {
     /// The reply after following all redirections from `node`.
     Reply follow(int node, String... words) {
         int next = node;
-        for (int times = 0; times < MAX_REDIRECTIONS; times++) {
+        List<String> hops = new ArrayList<>();
+        while (hops.size() < MAX_REDIRECTIONS) {
             Reply reply = ask(next, words);
             if (!(reply instanceof Reply.Error error) || !error.text().toString().matches("(ASK|MOVED) .*")) {
                 return reply;
             }
             String text = error.text().toString();
+            hops.add("node " + next + " replied " + text);
             next = Integer.parseInt(text.substring(text.lastIndexOf(':') + 1));
             if (text.startsWith("ASK")) {
                 ask(next, "ASKING");
             }
         }
-        throw new AssertionError("redirection loop: " + String.join(" ", words));
+        throw new AssertionError("redirection loop: " + String.join(" ", words) + "\n"
+                + String.join("\n", hops.stream().distinct().toList()));
     }
 }

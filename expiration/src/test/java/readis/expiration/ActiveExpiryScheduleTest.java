@@ -66,10 +66,12 @@ class ActiveExpiryScheduleTest {
         fill(1, 1, -1);
 
         expiration.tick();
-        assertThat(keyspace.databases().get(1).size()).isOne();
+        assertThat(keyspace.databases().get(1).size())
+                .as("keys in database 1 after a cycle, which must spend its whole budget on the expired keys of database 0")
+                .isOne();
         expiration.tick();
 
-        assertThat(keyspace.databases().get(1).size()).isZero();
+        assertThat(keyspace.databases().get(1).size()).as("expired keys in database 1 after a second cycle").isZero();
     }
 
     /// Redis's budgets: 25% of a tick and 1 ms, plus 2% and 0.25 ms for each step of effort. A sample has 20 keys, plus 5.

@@ -34,10 +34,12 @@ record Mismatch(String opening, String first, String between, String second) {
                 .map(parts -> new Mismatch(parts.group(1), parts.group(2), parts.group(3), parts.group(4)));
     }
 
-    /// Whether the whole values show their difference: their lines are short, and it is not in white space.
+    /// Whether the whole values show their difference: their lines are short, they hold no RESP, and it is not in white
+    /// space.
     boolean isEasyToSee() {
         int index = difference();
         return Stream.of(first, second).flatMap(String::lines).allMatch(line -> line.length() <= 2 * CONTEXT)
+                && !(first + second).contains("\r")
                 && Stream.of(first, second).map(Mismatch::withoutLayout)
                         .allMatch(value -> index >= value.length() || value.charAt(index) > ' ');
     }

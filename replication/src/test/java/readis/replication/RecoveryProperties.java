@@ -150,7 +150,8 @@ class RecoveryProperties {
         ScriptedServer master = new ScriptedServer();
         master.replication.begin(Optional.of(new ReplicationPosition(MASTER_ID, MASTER_OFFSET, 1)), deletions);
         master.call(1, "PSYNC " + MASTER_ID + " " + (MASTER_OFFSET + 1));
-        assertThat(master.read(1)).as("what a replica gets after the restart").isEqualTo("+CONTINUE\r\n" + resp(expected));
+        assertThat(master.read(1)).as("the reply to a replica's PSYNC after the restart; empty for a full sync")
+                .isEqualTo("+CONTINUE\r\n" + resp(expected));
     }
 
     /// The second replica counts its offset from the one in +FULLRESYNC, as a real replica does.

@@ -13,6 +13,7 @@ import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
 import readis.protocol.Reply;
+import readis.protocol.Request;
 import readis.storage.Effect;
 
 /// Law TRX-5: what a transaction has changed is one group for replay, in the order in which it happened.
@@ -45,9 +46,11 @@ class TransactionReplayProperties {
                 assertThat(groups.stream().map(group -> group.stream().map(Effect::request).toList()))
                         .as("the effect groups of %s", step).hasSizeLessThanOrEqualTo(1);
             }
+            List<Request> requests = groups.stream().flatMap(List::stream).map(Effect::request).toList();
             for (Effect effect : groups.stream().flatMap(List::stream).toList()) {
                 replica.session(1).select(effect.database());
-                assertThat(replica.ask(1, effect.request().toString())).as("the replay of %s", effect.request())
+                assertThat(replica.ask(1, effect.request().toString()))
+                        .as("a replica's reply to %s, one of the effects %s", effect.request(), requests)
                         .isNotInstanceOf(Reply.Error.class);
             }
             assertThat(Contents.living(replica)).as("the replica after %s", step).isEqualTo(Contents.living(original));

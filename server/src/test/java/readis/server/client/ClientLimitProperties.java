@@ -53,7 +53,8 @@ class ClientLimitProperties {
         server.tick();
 
         boolean canTimeOut = state == State.NORMAL || state == State.IN_MULTI || state == State.MONITORING;
-        assertThat(client.isClosed()).isEqualTo(hasTimeout && idle > 1000 && canTimeOut);
+        assertThat(client.isClosed()).as("whether the client is closed after %s idle ms", idle)
+                .isEqualTo(hasTimeout && idle > 1000 && canTimeOut);
     }
 
     enum Protection { NONE, NO_EVICT, REPLICA }

@@ -21,7 +21,9 @@ class FsyncTest {
 
         background.runAll();
         server.tick();
-        assertThat(List.of("aof_pending_bio_fsync", "aof_buffer_length")).map(server::figure).containsOnly("0");
+        assertThat(server.figure("aof_buffer_length")).as("bytes still buffered after the fsync has ended").isEqualTo("0");
+        assertThat(server.figure("aof_pending_bio_fsync"))
+                .as("fsyncs begun under everysec less than a second after the last one").isEqualTo("0");
     }
 
     @Example
