@@ -76,8 +76,9 @@ class FailureDetectionProperties {
         node.cluster.bus().connected(node.link("d", true), "a");
         node.tick(isOver ? TIMEOUT : TIMEOUT - 1);
         assertThat(node.node("d").is(isSole ? NodeFlag.FAIL : NodeFlag.PFAIL))
-                .as(isSole ? "whether the only master, which is a majority by itself, marks its silent replica FAIL"
-                        : "whether a master marks its silent replica PFAIL")
+                .as("whether %s after a silence of %s the node timeout",
+                        isSole ? "the only master marks its replica FAIL" : "a master marks its replica PFAIL",
+                        isOver && !hasSentMessage ? "more than" : "at most")
                 .isEqualTo(isOver && !hasSentMessage);
     }
 

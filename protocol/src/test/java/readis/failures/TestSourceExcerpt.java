@@ -1,15 +1,19 @@
 package readis.failures;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The lines of a test that lead up to its failure. They say what a bare `expected: true` was about, and show the steps
 /// that a generated input does not.
 final class TestSourceExcerpt {
+
+    private static final int INDENT = 4;
+    /// A line that ends a statement, or opens or closes a block. A comment may follow.
+    private static final Pattern BOUNDARY = Pattern.compile("(.*[;{]| *\\})( +//.*)?");
 
     private TestSourceExcerpt() {
     }
@@ -17,41 +21,47 @@ final class TestSourceExcerpt {
     /// The calls in `type` and its nested classes that led to `error`, the innermost first.
     static List<StackTraceElement> framesIn(Class<?> type, Throwable error) {
         String host = type.getNestHost().getName();
-        return Stream.of(error.getStackTrace()).filter(frame -> frame.getLineNumber() > 0)
+        return Stream.of(error.getStackTrace()).filter(frame -> frame.getFileName() != null && frame.getLineNumber() > 0)
                 .filter(frame -> frame.getClassName().equals(host) || frame.getClassName().startsWith(host + "$")).toList();
     }
 
-    /// At most `room` lines of one method, without blank ones. They end with the statement of `frame`. Empty unless the
-    /// source is in the working directory's module.
+    /// As many whole statements of one method as fit into `room` lines, ending with that of `frame`. Empty unless the source
+    /// is in the working directory's module.
     static List<String> upTo(StackTraceElement frame, int room) {
         List<String> source = sourceOf(frame);
         if (frame.getLineNumber() > source.size()) {
             return List.of();
         }
-        int last = frame.getLineNumber() - 1;
-        while (last + 1 < source.size() && !endsStatement(source.get(last))) {
-            last++;
+        int end = frame.getLineNumber();
+        while (end < source.size() && !isBoundary(source.get(end - 1))) {
+            end++;
         }
-        List<String> backwards = source.subList(0, last + 1).reversed().stream().filter(line -> !line.isBlank())
-                .takeWhile(TestSourceExcerpt::isInsideMember).limit(room).toList();
-        return String.join("\n", backwards.reversed()).stripIndent().lines().toList();
+        List<String> body = source.subList(0, end).reversed().stream().filter(line -> !line.isBlank())
+                .takeWhile(line -> line.startsWith(bodyIndent(frame))).toList().reversed();
+        int first = Math.max(0, body.size() - room);
+        while (first > 0 && first < body.size() && !isBoundary(body.get(first - 1))) {
+            first++;
+        }
+        return String.join("\n", body.subList(first, body.size())).stripIndent().lines().toList();
     }
 
-    private static boolean endsStatement(String line) {
-        return line.endsWith(";") || line.endsWith("{");
+    private static boolean isBoundary(String line) {
+        return BOUNDARY.matcher(line).matches();
     }
 
-    /// The members of a top-level class are indented by four spaces, and their bodies by more.
-    private static boolean isInsideMember(String line) {
-        return line.startsWith(" ".repeat(5));
+    /// One level for the method, and one for each class around it.
+    private static String bodyIndent(StackTraceElement frame) {
+        int classes = frame.getClassName().split("\\$", -1).length;
+        return " ".repeat(INDENT * (1 + classes));
     }
 
+    /// The report must be written even if the source cannot be read.
     private static List<String> sourceOf(StackTraceElement frame) {
         Path file = Path.of("src/test/java", frame.getClassName().replace('.', '/')).resolveSibling(frame.getFileName());
         try {
-            return Files.exists(file) ? Files.readAllLines(file) : List.of();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+            return Files.readAllLines(file);
+        } catch (IOException _) {
+            return List.of();
         }
     }
 }

@@ -20,7 +20,8 @@ final class Resp2Reader {
     /// The one reply on the wire.
     Reply readAll() {
         Reply reply = read();
-        assertThat(position).as("the bytes that a client reads as one reply, of %s", wire.replace("\r\n", "\\r\\n"))
+        assertThat(position)
+                .as("how many bytes of %s a client reads as one reply", wire.replace("\r", "\\r").replace("\n", "\\n"))
                 .isEqualTo(wire.length());
         return reply;
     }
