@@ -65,10 +65,9 @@ class ActiveExpiryScheduleTest {
         fill(0, 6000, -1);
         fill(1, 1, -1);
 
-        expiration.tick();
-        assertThat(keyspace.databases().get(1).size())
-                .as("keys in database 1 after a cycle, which must spend its whole budget on the expired keys of database 0")
-                .isOne();
+        assertThat(deletedBy(expiration::tick))
+                .as("how many of 6,000 expired keys one cycle deletes, with time for about 2,500").isBetween(2400L, 2600L);
+        assertThat(keyspace.databases().get(1).size()).as("keys in database 1, which that cycle has no time for").isOne();
         expiration.tick();
 
         assertThat(keyspace.databases().get(1).size()).as("expired keys in database 1 after a second cycle").isZero();

@@ -2,7 +2,6 @@ package readis.persistence.aof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import net.jqwik.api.Example;
 import readis.laws.Law;
 import readis.persistence.LosingDisk;
