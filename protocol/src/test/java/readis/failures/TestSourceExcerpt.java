@@ -18,15 +18,15 @@ final class TestSourceExcerpt {
     private TestSourceExcerpt() {
     }
 
-    /// The calls in `type` and its nested classes that led to `error`, the innermost first.
+    /// The calls in `type` and its member classes that led to `error`, the innermost first.
     static List<StackTraceElement> framesIn(Class<?> type, Throwable error) {
-        String host = type.getNestHost().getName();
+        String names = Pattern.quote(type.getNestHost().getName()) + "(\\$\\p{Alpha}\\w*)*";
         return Stream.of(error.getStackTrace()).filter(frame -> frame.getFileName() != null && frame.getLineNumber() > 0)
-                .filter(frame -> frame.getClassName().equals(host) || frame.getClassName().startsWith(host + "$")).toList();
+                .filter(frame -> frame.getClassName().matches(names)).toList();
     }
 
-    /// As many whole statements of one method as fit into `room` lines, ending with that of `frame`. Empty unless the source
-    /// is in the working directory's module.
+    /// At most `room` lines of one method, which end with the call of `frame`. They are cut only at a [#BOUNDARY]. Empty
+    /// unless the source is in the working directory's module.
     static List<String> upTo(StackTraceElement frame, int room) {
         List<String> source = sourceOf(frame);
         if (frame.getLineNumber() > source.size()) {
@@ -36,13 +36,19 @@ final class TestSourceExcerpt {
         while (end < source.size() && !isBoundary(source.get(end - 1))) {
             end++;
         }
-        List<String> body = source.subList(0, end).reversed().stream().filter(line -> !line.isBlank())
-                .takeWhile(line -> line.startsWith(bodyIndent(frame))).toList().reversed();
+        List<String> body = body(source.subList(0, end), bodyIndent(frame));
         int first = Math.max(0, body.size() - room);
         while (first > 0 && first < body.size() && !isBoundary(body.get(first - 1))) {
             first++;
         }
         return String.join("\n", body.subList(first, body.size())).stripIndent().lines().toList();
+    }
+
+    /// The last method's lines, without the blank ones and the rest of a wrapped signature.
+    private static List<String> body(List<String> source, String indent) {
+        List<String> indented = source.reversed().stream().filter(line -> !line.isBlank())
+                .takeWhile(line -> line.startsWith(indent)).toList().reversed();
+        return indented.stream().dropWhile(line -> line.startsWith(indent + " ")).toList();
     }
 
     private static boolean isBoundary(String line) {
