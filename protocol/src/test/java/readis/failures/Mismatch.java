@@ -13,11 +13,11 @@ import org.assertj.core.api.Assertions;
 record Mismatch(String opening, String first, String between, String second) {
 
     /// The groups of each pattern are the components. The first is for `isEqualTo`, and the second for `containsExactly`,
-    /// `startsWith`, `hasToString` and `hasMessage`.
+    /// `startsWith`, `hasToString` and `hasMessage`. A comparison in any order has no first difference, and matches neither.
     private static final List<Pattern> MESSAGES = List.of(
             Pattern.compile("(?sm)(.*?^expected: )(.*?)(\n but was: )(.*)"),
             Pattern.compile("(?sm)(.*?^(?:Expecting|Actual)[^\n]*:\n  )(.*?)"
-                    + "(\n(?:to contain exactly [^\n]*|whereas expected element was|to start with|but was):\n  )(.*?)"
+                    + "(\n(?:to contain exactly \\([^\n]*|whereas expected element was|to start with|but was):\n  )(.*?)"
                     + "(?:\nbut (?:some elements|could not find).*|\n)?"));
     /// The characters that are shown on each side of the difference.
     private static final int CONTEXT = 50;
@@ -67,8 +67,12 @@ record Mismatch(String opening, String first, String between, String second) {
                 + (after.length() > CONTEXT ? after.substring(0, CONTEXT) + "..." : after);
     }
 
-    private static String escaped(String text) {
+    /// Many values come escaped already, so a backslash is doubled only if it could be taken for an escape of ours.
+    private String escaped(String text) {
+        boolean hasControlCharacter = Stream.of(first, second).map(Mismatch::withoutLayout).flatMapToInt(String::chars)
+                .anyMatch(character -> character < ' ');
         return text.chars().mapToObj(character -> switch (character) {
+            case '\\' -> hasControlCharacter ? "\\\\" : "\\";
             case '\r' -> "\\r";
             case '\n' -> "\\n";
             default -> character < ' ' ? "\\x%02x".formatted(character) : Character.toString(character);
