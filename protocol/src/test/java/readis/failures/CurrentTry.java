@@ -28,6 +28,11 @@ public final class CurrentTry implements AroundTryHook {
                 .exceptionally(_ -> Optional.empty()).join();
     }
 
+    /// A try that throws an `Error`, such as `StackOverflowError`, leaves its input behind.
+    static void forgetInput() {
+        input = Optional::empty;
+    }
+
     @Override
     public TryExecutionResult aroundTry(TryLifecycleContext context, TryExecutor aTry, List<Object> parameters) {
         Watchdog.noteProgress();
@@ -38,7 +43,7 @@ public final class CurrentTry implements AroundTryHook {
         input = () -> Optional.of(new Counterexample(context.targetMethod(), parameters));
         TryExecutionResult result = aTry.execute(parameters);
         // Not in a finally block: the report of an OutOfMemoryError needs the input.
-        input = Optional::empty;
+        forgetInput();
         return result;
     }
 

@@ -77,6 +77,7 @@ public final class FailureRecorder implements TestExecutionListener {
                 recordFailure(test, result.getThrowable().orElseThrow());
             }
             published.remove(test);
+            CurrentTry.forgetInput();
             plan.getParent(test).ifPresent(this::watch);
         }
     }

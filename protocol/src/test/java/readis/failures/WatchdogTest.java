@@ -44,17 +44,24 @@ class WatchdogTest {
 
         private static boolean hasOwnJvm;
 
-        /// @param arguments a method of this class, with the types of its parameters
+        /// @param arguments methods of this class, with the types of their parameters
         static void main(String[] arguments) {
             hasOwnJvm = true;
-            LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
-                    .selectors(DiscoverySelectors.selectMethod(LoopingTest.class.getName() + "#" + arguments[0])).build());
+            for (String method : arguments) {
+                LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
+                        .selectors(DiscoverySelectors.selectMethod(LoopingTest.class.getName() + "#" + method)).build());
+            }
         }
 
         @BeforeEach
         @BeforeTry
         void skipIfAnIdeHasFoundThisClass() {
             assumeTrue(hasOwnJvm);
+        }
+
+        @Test
+        void inAnExample() {
+            compute(Long.MAX_VALUE);
         }
 
         @Test
@@ -78,6 +85,11 @@ class WatchdogTest {
             while (arrays.size() < Integer.MAX_VALUE) {
                 arrays.add(new byte[size]);
             }
+        }
+
+        @Property
+        void overflowingTheStack(@ForAll int number) {
+            throw new StackOverflowError();
         }
 
         @Property
@@ -109,6 +121,12 @@ class WatchdogTest {
     }
 
     @Test
+    void aReportHasNoInputOfAnEarlierTest() throws IOException {
+        assertThat(exitStatus("overflowingTheStack(int) inAnExample")).isOne();
+        assertThat(report("inAnExample")).contains("endless loop").doesNotContain("The input");
+    }
+
+    @Test
     void aFullHeapEndsTheRun() throws IOException {
         assertThat(exitStatus("fillingTheHeap(int)", "-Dcpu.seconds=600")).isOne();
         assertThat(report("fillingTheHeap")).contains("size = 7", "look for it in WatchdogTest$LoopingTest.fillingTheHeap");
@@ -127,13 +145,14 @@ class WatchdogTest {
         assertThat(Watchdog.limit("MutationAnalysis", Set.of())).isGreaterThan(Duration.ofDays(1));
     }
 
-    private int exitStatus(String method, String... options) throws IOException {
+    private int exitStatus(String methods, String... options) throws IOException {
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
                 "-Dreadis.failures=" + root.resolve("target/failures"), "-Dbasedir=" + root, "-Djqwik.database=",
                 "-Djunit.platform.launcher.interceptors.enabled=true", "-Dcpu.seconds=" + LIMIT_SECONDS));
         command.addAll(List.of(options));
-        command.addAll(List.of(LoopingTest.class.getName(), method));
+        command.add(LoopingTest.class.getName());
+        command.addAll(List.of(methods.split(" ", -1)));
         Process jvm = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
