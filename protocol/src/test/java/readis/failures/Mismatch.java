@@ -15,10 +15,10 @@ record Mismatch(String opening, String first, String between, String second) {
     /// The groups of each pattern are the components. The first is for `isEqualTo`, and the second for `containsExactly`,
     /// `startsWith`, `hasToString` and `hasMessage`. A comparison in any order has no first difference, and matches neither.
     private static final List<Pattern> MESSAGES = List.of(
-            Pattern.compile("(?sm)(.*?^expected: )(.*?)(\n but was: )(.*?)(?:\n\tat .*)?"),
-            Pattern.compile("(?sm)(.*?^(?:Expecting|Actual)[^\n]*:\n  )(.*?)"
+            Pattern.compile("(?sm)(.*?^expected: )(.*?)(\n but was: )(.*?)(?:\n\t?at .*)?"),
+            Pattern.compile("(?sm)(.*?^(?:Expecting(?! all | any )|Actual)[^\n]*:\n  )(.*?)"
                     + "(\n(?:to contain exactly \\([^\n]*|whereas expected element was|to start with|but was):\n  )(.*?)"
-                    + "(?:\nbut (?:some elements|could not find|there were).*|\n\nThrowable that failed.*|\n)?"));
+                    + "(?:\nbut (?:some elements|could not find|there were).*|\n\n(?:Throwable that failed|\tat ).*|\n)?"));
     /// The characters that are shown on each side of the difference.
     private static final int CONTEXT = 50;
     private static final int MAX_ELEMENTS = 100_000;
