@@ -76,6 +76,16 @@ record Campaigns(Swarm swarm, Groups groups, Controls controls) {
         groups.setLeader(voters.getFirst());
     }
 
+    /// Stops when the candidate has written to its disk. Any pre-vote is over then, and its requests are on their way.
+    void untilDurable(List<Node> voters) {
+        Node candidate = voters.getFirst();
+        long before = candidate.writtenBytes;
+        awaitRequest(voters);
+        for (int left = 2 * groups.half; left > 0 && candidate.writtenBytes == before; left--) {
+            step("until 1 messages or 10ms");
+        }
+    }
+
     private void nominate(List<Node> voters) {
         timeOut(voters.subList(1, voters.size()));
         awaitRequest(voters);

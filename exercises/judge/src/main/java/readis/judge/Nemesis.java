@@ -16,7 +16,8 @@ import readis.judge.Swarm.Feature;
 /// It demands no progress until the faults have ended.
 ///
 /// This class disturbs each leader in turn, [Takeovers] replaces it, and [Overlap] tests the node that two majorities share.
-/// [Reelection] needs too long a sequence of faults to arise among those, so it has runs of its own.
+/// [Reelection] needs too long a sequence of faults to arise among those, so it has runs of its own. For the same reason,
+/// [SnapshotRaces] follow the other faults of a run.
 final class Nemesis {
 
     private static final int ELECTIONS = 10;
@@ -29,6 +30,7 @@ final class Nemesis {
     private final Takeovers takeovers;
     private final Overlap overlap;
     private final Reelection reelection;
+    private final SnapshotRaces races;
 
     private Nemesis(World world, Consumer<String> take, long seed, Set<Feature> required) {
         swarm = new Swarm(new SplittableRandom(~seed), required);
@@ -38,6 +40,7 @@ final class Nemesis {
         takeovers = new Takeovers(swarm, groups, controls, campaigns);
         overlap = new Overlap(swarm, groups, controls);
         reelection = new Reelection(swarm, groups, controls, campaigns);
+        races = new SnapshotRaces(groups, controls, campaigns);
     }
 
     static Plan plan(long seed, Feature... required) {
@@ -47,6 +50,11 @@ final class Nemesis {
     static Plan reelections(long seed) {
         Set<Feature> required = Set.of(Feature.STOPPED_CLOCKS, Feature.CLOCK_PROBES);
         return new Plan(seed, Plan.size(seed), (world, take) -> new Nemesis(world, take, seed, required).runReelections());
+    }
+
+    static Plan staleSnapshots(long seed) {
+        Set<Feature> required = Set.of(Feature.REBOOTS, Feature.SNAPSHOTS);
+        return new Plan(seed, Plan.size(seed), (world, take) -> new Nemesis(world, take, seed, required).runWithRaces());
     }
 
     private void begin() {
@@ -61,6 +69,12 @@ final class Nemesis {
         for (int i = 0; i < REELECTIONS; i++) {
             reelection.attack();
         }
+    }
+
+    private void runWithRaces() {
+        run();
+        races.afterVote();
+        races.afterLaterWrite();
     }
 
     private void run() {

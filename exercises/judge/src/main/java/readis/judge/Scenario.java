@@ -27,7 +27,7 @@ enum Scenario {
     COMPACTION(5, 3, written(ScriptWriter::compaction)),
     SNAPSHOTS(5, 9, written(ScriptWriter::snapshots)),
     TORN_SNAPSHOTS(5, 30, written(ScriptWriter::tornSnapshots)),
-    STALE_SNAPSHOTS(5, 90, seed -> Nemesis.plan(seed, Feature.REBOOTS, Feature.SNAPSHOTS)),
+    STALE_SNAPSHOTS(5, 90, Nemesis::staleSnapshots),
 
     REPEATS(1, 90, seed -> Nemesis.plan(seed, Feature.REPEATS)),
     SILENT_CLIENTS(2, 6, written(ScriptWriter::silentClients)),

@@ -96,7 +96,13 @@ class SolutionsTest {
                 new Mutant("rewrites its log in place when it recovers", 3, "raft", "folder.truncate(name, end);",
                         "folder.truncate(name, 0); folder.sync(name); folder.append(name, file.slice(0, end));"),
                 new Mutant("forgets the size of its log when it restarts", 5, "raft",
-                        "appendedBytes += Records.encode(entry).length();", ""));
+                        "appendedBytes += Records.encode(entry).length();", ""),
+                new Mutant("forgets its vote when it stores the leader's snapshot", 5, "raft",
+                        "machine.install(install.snapshot());",
+                        "machine.install(install.snapshot()); ballot.enter(ballot.term());"),
+                new Mutant("drops the entries after the leader's snapshot", 5, "raft",
+                        "log.compact(snapshot);", "log.entries.clear(); log.compact(snapshot);",
+                        "private final List<Entry> entries", "final List<Entry> entries"));
     }
 
     @Tag("ci")
