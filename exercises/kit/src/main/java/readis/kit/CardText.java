@@ -146,13 +146,13 @@ final class CardText {
             text.append(name).append("no test was found.\n");
         }
         if (!result.failures().isEmpty()) {
-            text.append(failure(name, result.failures().getFirst(), mostLines));
+            text.append(failure(name, result.task(), result.failures().getFirst(), mostLines));
         }
         return text.append(signposts(result)).toString();
     }
 
     /// One failed test: how it came about and what was wrong.
-    static String failure(String name, Outcome failure, int mostLines) {
+    String failure(String name, ExerciseTask task, Outcome failure, int mostLines) {
         StringBuilder text = new StringBuilder(name);
         if (failure.origin().isKnown()) {
             text.append(failure.origin().text(failure.message())).append("   Test ");
@@ -166,6 +166,10 @@ final class CardText {
             text.append(failure.place().isEmpty() ? "" : " (" + failure.place() + ")").append(":\n");
         }
         failure.message().lines().filter(line -> !line.isBlank()).forEach(line -> text.append(line.strip().indent(3)));
+        // An overlay may have replaced the test, and then the line numbers are not those of the public file.
+        if (!task.hidden()) {
+            TestExcerpt.of(card.exercise(), failure).forEach(line -> text.append("   | ").append(line).append('\n'));
+        }
         return text.toString();
     }
 

@@ -303,7 +303,7 @@ public final class Grade implements Callable<Integer> {
         }
         StringBuilder page = new StringBuilder(text.explanation(result, MOST_LINES));
         result.failures().stream().skip(1).forEach(failure ->
-                page.append('\n').append(CardText.failure(" Also: ", failure, MOST_LINES)));
+                page.append('\n').append(text.failure(" Also: ", result.task(), failure, MOST_LINES)));
         return page + CardText.printed(result);
     }
 

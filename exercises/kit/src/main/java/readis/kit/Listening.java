@@ -20,6 +20,7 @@ import org.junit.platform.launcher.TestIdentifier;
 final class Listening implements TestExecutionListener {
 
     private static final int MOST_DEPTH = 20;
+    private static final String SELF_EXPLANATORY = "readis\\.(kit\\.Trial|judge\\.Judge|simulation\\.Replay)";
     private static final Pattern LAW = Pattern.compile("^@readis\\.laws\\.Law\\(\"(.*)\"\\)");
     /// The simulator reports a server's exception as text.
     private static final Pattern SIMULATED_STUB =
@@ -58,14 +59,15 @@ final class Listening implements TestExecutionListener {
         if (test.isTest() || thrown.isPresent()) {
             long millis = (System.nanoTime() - begun.getOrDefault(test.getUniqueId(), System.nanoTime())) / 1_000_000;
             results.accept(thrown.map(cause -> failed(test, cause, millis))
-                    .orElseGet(() -> new Outcome(name(test), true, "", "", List.of(), 0, "", Origin.NONE, "", millis)));
+                    .orElseGet(() -> new Outcome(name(test), true, "", "", List.of(), 0, "", 0, Origin.NONE, "", millis)));
         }
     }
 
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
         if (test.isTest()) {
-            results.accept(new Outcome(name(test), false, "", "skipped: " + reason, List.of(), 0, "", Origin.NONE, "", 0));
+            results.accept(
+                    new Outcome(name(test), false, "", "skipped: " + reason, List.of(), 0, "", 0, Origin.NONE, "", 0));
         }
     }
 
@@ -76,7 +78,8 @@ final class Listening implements TestExecutionListener {
         } catch (RuntimeException | StackOverflowError unprintable) {
             String message = simple(thrown.getClass().getName()) + " was thrown, and printing it threw "
                     + simple(unprintable.getClass().getName());
-            return new Outcome(name(test), false, "", row(test) + message, List.of(), 0, "", Origin.NONE, law(test), millis);
+            return new Outcome(name(test), false, "", row(test) + message, List.of(), 0, "", 0, Origin.NONE, law(test),
+                    millis);
         }
     }
 
@@ -90,7 +93,7 @@ final class Listening implements TestExecutionListener {
         String shown = origin.isKnown() ? Abbreviation.of(OriginFinder.withoutFrames(reason + log.bug()))
                 : Abbreviation.of(reason) + log.bug();
         return new Outcome(name(test), false, stub.isEmpty() ? log.stub() : stub, row(test) + shown, example.lines(),
-                example.shrunkFrom(), place(test, thrown), origin, law(test), millis);
+                example.shrunkFrom(), place(test, thrown), line(test, thrown), origin, law(test), millis);
     }
 
     /// A line that tells the tests of one method apart, such as `Row [2] member = "b"`; empty if it has only one.
@@ -140,6 +143,18 @@ final class Listening implements TestExecutionListener {
             Stream.concat(Stream.ofNullable(next.getCause()), Arrays.stream(next.getSuppressed())).forEach(all::add);
         }
         return SIMULATED_STUB.matcher(message(thrown)).results().map(found -> found.group(1)).findFirst().orElse("");
+    }
+
+    /// 0 if the test is inherited, or if a trial, the judge or the simulator has failed it: their messages have the input.
+    private static int line(TestIdentifier test, Throwable thrown) {
+        List<StackTraceElement> frames = List.of(thrown.getStackTrace());
+        if (!(test.getSource().orElse(null) instanceof MethodSource source)
+                || frames.stream().limit(1).anyMatch(frame -> frame.getClassName().matches(SELF_EXPLANATORY))) {
+            return 0;
+        }
+        return frames.stream().filter(frame -> frame.getClassName().equals(source.getClassName()))
+                .filter(frame -> frame.getMethodName().equals(source.getMethodName()))
+                .mapToInt(StackTraceElement::getLineNumber).findFirst().orElse(0);
     }
 
     /// The line of the test class itself that was running.

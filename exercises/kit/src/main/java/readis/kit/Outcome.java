@@ -10,8 +10,9 @@ import java.util.List;
 /// @param sample the smallest input for which a property fails, line by line
 /// @param shrunkFrom how many lines the first such input had; 0 when it is not known
 /// @param place the line of the test that complains, as `SetTest.java:31`
+/// @param line the line of the test method itself, for a [TestExcerpt]; 0 if there is none to quote
 /// @param origin where the student's code threw, if it did
 /// @param law the law that a failed test is annotated with; empty if it has none
 record Outcome(String test, boolean passed, String stub, String message, List<String> sample, int shrunkFrom, String place,
-        Origin origin, String law, long millis) {
+        int line, Origin origin, String law, long millis) {
 }

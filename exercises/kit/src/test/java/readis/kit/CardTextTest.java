@@ -21,7 +21,7 @@ class CardTextTest {
 
     private String card(String id, String message, String law) {
         Exercise exercise = course.exercise(id).only(5);
-        Outcome failure = new Outcome("A.b", false, "", Abbreviation.of(message), List.of(), 0, "", Origin.NONE, law, 1);
+        Outcome failure = new Outcome("A.b", false, "", Abbreviation.of(message), List.of(), 0, "", 0, Origin.NONE, law, 1);
         List<TaskResult> tasks = List.of(new TaskResult(exercise.task(5), List.of(failure), ""));
         return new CardText(new ScoreCard(exercise, tasks, List.of()), new LawTexts(course.root())).text();
     }

@@ -33,6 +33,7 @@ class GraderTest {
                  Task 2: CounterTest.two (CounterTest.java:18):
                    expected: 2
                    but was: 3
+                   | Assertions.assertThat(Counter.two()).isEqualTo(2);
                  Read: docs/laws.md   Hints: HINTS.md#task-2
                 """);
     }
@@ -62,6 +63,30 @@ class GraderTest {
         assertThat(toy.card()).contains("Task 1: CounterTest.row (CounterTest.java:8):\n   Row [2] count = 7\n   differs\n",
                 "Task 2: " + origin + "   Test CounterTest.property fails:\n    true\n",
                 "Task 3: " + origin + "     For input string: \"two\"\n   Test CounterTest.server (CounterTest.java:14):");
+    }
+
+    @Test
+    void bytesAreEscapedAndNoObjectHashIsShown() {
+        toy.handIn("", "");
+        toy.write("src/test/java/toy/CounterTest.java", """
+                package toy;
+                import static org.assertj.core.api.Assertions.assertThat;
+                import net.jqwik.api.*;
+                import readis.kit.Task;
+                import readis.protocol.*;
+                class CounterTest {
+                    @Example @Task(1)
+                    void reply() { assertThat(Reply.bulk(Bytes.ofLatin1("\\377"))).isEqualTo(Reply.bulk("\\r\\n")); }
+                    @Example @Task(2)
+                    void alike() { assertThat(new Object()).isEqualTo(new Object()); }
+                    @Property @Task(3)
+                    boolean input(@ForAll("requests") Request request) { return false; }
+                    @Provide
+                    Arbitrary<Request> requests() { return Arbitraries.just(Request.of("GET", "\\0")); }
+                }
+                """);
+        assertThat(toy.card()).contains("expected: Bulk[value=\"\\r\\n\"]", "but was: Bulk[value=\"\\xff\"]",
+                "(some Object)", "\n    GET \"\\x00\"\n").doesNotContain("@");
     }
 
     @Test

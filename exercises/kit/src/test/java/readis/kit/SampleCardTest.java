@@ -42,7 +42,8 @@ class SampleCardTest {
     private static TaskResult result(ExerciseTask task) {
         boolean passed = task.number() != 4;
         Outcome outcome = new Outcome("DictMachineProperties.answersAsAMapDoes", passed, "",
-                "[find k1]\nexpected: Optional[0]\nbut was: Optional.empty", CONVERSATION, 38, "", Origin.NONE, "STO-1", 1);
+                "[find k1]\nexpected: Optional[0]\nbut was: Optional.empty", CONVERSATION, 38, "", 0, Origin.NONE, "STO-1",
+                1);
         return new TaskResult(task, List.of(outcome), "");
     }
 }
