@@ -21,6 +21,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Session;
+import readis.protocol.command.Spelling;
 
 /// Hashing, the slot index and slot migration, on three nodes with real keyspaces.
 class ClusterProperties {
@@ -48,7 +49,7 @@ class ClusterProperties {
         String outside = Bytes.owning(rest).toLatin1().replaceAll("[{}]", "");
         int expected = bitwiseSlot(Bytes.ofLatin1(inside.isEmpty() ? outside + "{}" : inside));
         Bytes key = Bytes.ofLatin1(outside + "{" + inside + "}");
-        assertThat(HashSlot.of(key)).as("the slot of %s", key).isEqualTo(expected);
+        assertThat(HashSlot.of(key)).as("the slot of %s", Spelling.escaped(key)).isEqualTo(expected);
     }
 
     @Property(generation = GenerationMode.EXHAUSTIVE)

@@ -113,7 +113,8 @@ class RequestDecoderTest {
     }
 
     private static void reads(String wire, Request... requests) {
-        assertThat(Wire.hear(Wire.requestDecoder(), Wire.bytes(wire)).values()).containsExactly(requests);
+        assertThat(Wire.hear(Wire.requestDecoder(), Wire.bytes(wire)).values()).as(Wire.readable(Wire.bytes(wire)))
+                .containsExactly(requests);
     }
 
     private static void refuses(String wire, String reason) {
@@ -121,7 +122,7 @@ class RequestDecoderTest {
     }
 
     private static void refuses(String wire, String reason, RequestLimits limits) {
-        assertThat(Wire.hear(Wire.requestDecoder(limits), Wire.bytes(wire)).last())
+        assertThat(Wire.hear(Wire.requestDecoder(limits), Wire.bytes(wire)).last()).as(Wire.readable(Wire.bytes(wire)))
                 .isEqualTo(new Decoded.Malformed<>(Bytes.ofLatin1("Protocol error: " + reason)));
     }
 }

@@ -36,13 +36,14 @@ class BacklogProperties {
             long needed = append.lag() < 0 ? Long.MAX_VALUE : Math.max(backlog.start(), all.size() - append.lag());
             backlog.append(ByteBuffer.wrap(bytes), needed);
             all.writeBytes(bytes);
-            assertThat(backlog.end()).isEqualTo(all.size());
-            assertThat(backlog.covers(Math.max(0, all.size() - size))).isTrue();
-            assertThat(needed == Long.MAX_VALUE || backlog.covers(needed)).isTrue();
+            assertThat(backlog.end()).as("end").isEqualTo(all.size());
+            assertThat(backlog.covers(Math.max(0, all.size() - size))).as("covers the last %s bytes", size).isTrue();
+            assertThat(needed == Long.MAX_VALUE || backlog.covers(needed)).as("covers the needed offset %s", needed)
+                    .isTrue();
             assertIsEnd(backlog, all);
         }
         backlog.trim(Long.MAX_VALUE);
-        assertThat(backlog.end() - backlog.start()).isLessThanOrEqualTo(size);
+        assertThat(backlog.end() - backlog.start()).as("the bytes held after a trim").isLessThanOrEqualTo(size);
         assertIsEnd(backlog, all);
     }
 

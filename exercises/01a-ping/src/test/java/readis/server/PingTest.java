@@ -7,6 +7,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
+import readis.kit.ValueText;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -131,7 +132,8 @@ class PingTest {
     private static void assertEchoes(WireClient client, Function<Bytes, Reply> echo, Reply bare) {
         for (String text : List.of("", " ", "7", "PING", "pong", "A\u00ff\0\r\n", "long".repeat(20_000))) {
             Bytes message = Bytes.ofLatin1(text);
-            assertThat(client.call(Request.of(List.of(Bytes.of("PING"), message)))).isEqualTo(echo.apply(message));
+            assertThat(client.call(Request.of(List.of(Bytes.of("PING"), message)))).as("PING %s", ValueText.of(message))
+                    .isEqualTo(echo.apply(message));
             assertThat(client.call("PING")).as("a bare PING after one with a message").isEqualTo(bare);
         }
     }

@@ -43,7 +43,8 @@ class BothTablesTest {
     /// `own` returns its argument itself only for a key that it does not find.
     private void assertEveryKeyIsFound() {
         for (Bytes key : keys) {
-            assertThat(dict.own(key)).as("%s, of %s keys in %s buckets", key, dict.size(), dict.buckets())
+            assertThat(dict.own(key))
+                    .withFailMessage("%s was not found, among %s keys in %s buckets", key, dict.size(), dict.buckets())
                     .isEqualTo(key).isNotSameAs(key);
         }
     }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
+import readis.kit.ValueText;
 import readis.protocol.Bytes;
 
 /// Tasks 1 and 2. These tests pass before `rehash` is written.
@@ -143,7 +144,8 @@ class BucketsTest {
                 fillWith(chain);
                 assertThat(dict.remove(removed)).as("removing %s from %s", removed, chain).contains(removed.toString());
                 assertThat(dict.remove(removed)).as("removing %s again", removed).isEmpty();
-                assertThat(chain).filteredOn(key -> !dict.contains(key)).as("the missing keys").containsExactly(removed);
+                assertThat(chain).filteredOn(key -> !dict.contains(key)).as("the missing keys of %s", chain)
+                        .containsExactly(removed);
                 assertThat(dict.size()).as("the size").isEqualTo(3);
             }
         }
@@ -159,7 +161,8 @@ class BucketsTest {
             assertThat(call(entryIn.get(), DictInternals.table(dict), key)).as("a new key, in the old table").isNull();
             assertThat(call(entryIn.get(), newTable.get(), key)).as("a new key, in the new table").isNotNull();
             Collections.rotate(Arrays.asList(newTable.get()), 1);
-            assertThat(dict.own(key)).as("a key that the test has moved to another bucket of the new table").isSameAs(key);
+            assertThat(dict.own(key))
+                    .withFailMessage("%s was found, although the test has moved it to another bucket", key).isSameAs(key);
         }
     }
 
@@ -234,7 +237,7 @@ class BucketsTest {
     @Task(1)
     void aLookupComparesEveryByte() throws ReflectiveOperationException {
         for (Bytes key : putBehindSimilarKeys()) {
-            assertThat(dict.find(key)).as("among similar keys with the same hash").contains("wanted");
+            assertThat(dict.find(key)).as("%s, among similar keys with the same hash", ValueText.of(key)).contains("wanted");
         }
     }
 
@@ -242,7 +245,8 @@ class BucketsTest {
     @Task(2)
     void aRemovalComparesEveryByte() throws ReflectiveOperationException {
         for (Bytes key : putBehindSimilarKeys()) {
-            assertThat(dict.remove(key)).as("among similar keys with the same hash").contains("wanted");
+            assertThat(dict.remove(key)).as("%s, among similar keys with the same hash", ValueText.of(key))
+                    .contains("wanted");
         }
     }
 

@@ -29,7 +29,7 @@ class ServerOnYourDictTest {
     @Test
     void everyKeyIsThereWhileTheTableGrows() {
         for (int i = 0; i < KEYS; i++) {
-            assertThat(client.call("SET key:%s %s".formatted(i, i))).isEqualTo(Reply.OK);
+            assertThat(client.call("SET key:%s %s".formatted(i, i))).as("SET key:%s", i).isEqualTo(Reply.OK);
             int seen = i / 2;
             assertThat(client.call("GET key:" + seen)).as("GET key:%d after %d SETs", seen, i + 1)
                     .isEqualTo(Reply.bulk(String.valueOf(seen)));
@@ -44,7 +44,7 @@ class ServerOnYourDictTest {
             assertThat(client.call("DEL key:" + i)).as("DEL key:%d", i).isEqualTo(Reply.integer(1));
         }
         for (int i = 0; i < 10; i++) {
-            assertThat(client.call("GET key:" + i)).isEqualTo(Reply.bulk(String.valueOf(i)));
+            assertThat(client.call("GET key:" + i)).as("GET key:%s", i).isEqualTo(Reply.bulk(String.valueOf(i)));
         }
     }
 

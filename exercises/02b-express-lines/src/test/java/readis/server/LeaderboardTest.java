@@ -74,7 +74,7 @@ class LeaderboardTest {
                 client.call("ZINCRBY board 150 " + player);
                 scores.merge(player, 150, Integer::sum);
             } else {
-                assertThat(client.call("ZREM board " + player)).isEqualTo(Reply.integer(1));
+                assertThat(client.call("ZREM board " + player)).as("ZREM board %s", player).isEqualTo(Reply.integer(1));
                 scores.remove(player);
             }
         }
@@ -85,7 +85,8 @@ class LeaderboardTest {
         List<String> order = order();
         range("ZRANGE board 0 -1", order);
         IntStream.range(0, order.size()).filter(rank -> rank % 10 == 0).forEach(rank -> assertThat(
-                client.call("ZRANK board " + order.get(rank))).isEqualTo(Reply.integer(rank)));
+                client.call("ZRANK board " + order.get(rank))).as("ZRANK board %s", order.get(rank))
+                .isEqualTo(Reply.integer(rank)));
     }
 
     private void range(String request, List<String> players) {

@@ -6,6 +6,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import readis.kit.Task;
+import readis.kit.ValueText;
 import readis.pubsub.ChannelPattern;
 
 /// Law PRO-10 on your class: it agrees with `Glob` on every pattern and text.
@@ -19,7 +20,8 @@ class SameAsGlobProperties extends GlobProperties {
         Bytes pattern = Bytes.ofLatin1(tried.pattern());
         Bytes text = Bytes.ofLatin1(tried.text());
         assertThat(ChannelPattern.of(pattern).orElseThrow().matches(text))
-                .as("does '%s' match '%s'?", tried.pattern(), tried.text()).isEqualTo(Glob.of(pattern).matches(text));
+                .as(() -> "does %s match %s?".formatted(ValueText.of(tried.pattern()), ValueText.of(tried.text())))
+                .isEqualTo(Glob.of(pattern).matches(text));
     }
 
     /// Random patterns rarely reach the edge cases of a class, so this tries all with up to four bytes after the `[`.

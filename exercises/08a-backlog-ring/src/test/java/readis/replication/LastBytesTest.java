@@ -108,8 +108,10 @@ class LastBytesTest {
             for (int length = 1200; length <= all.length(); length += 1200) {
                 text.append(all.substring(length - 1200, length), NO_READER);
                 int discarded = Math.max(0, length - 2000);
-                assertThat(text.backlog().start()).as("start").isEqualTo(first + discarded);
-                assertThat(text.backlog().end()).as("end").isEqualTo(first + length);
+                assertThat(text.backlog().start()).as("start, after %s bytes from offset %s on", length, first)
+                        .isEqualTo(first + discarded);
+                assertThat(text.backlog().end()).as("end, after %s bytes from offset %s on", length, first)
+                        .isEqualTo(first + length);
                 assertThat(text.from(first + discarded)).as("the bytes from offset %s on", first + discarded)
                         .isEqualTo(all.substring(discarded, length));
             }
@@ -153,7 +155,7 @@ class LastBytesTest {
         for (long start = 0; start < 3 * 4096; start += 4096) {
             text.append("", NO_READER);
             text.append(chunk, NO_READER);
-            assertThat(text.from(start)).isEqualTo(chunk);
+            assertThat(text.from(start)).as("the bytes from offset %s on", start).isEqualTo(chunk);
         }
     }
 

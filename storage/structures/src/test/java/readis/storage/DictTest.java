@@ -47,8 +47,8 @@ class DictTest {
     void finishesItsRehashWhenTold() {
         fill(5);
         dict.rehash(100);
-        assertThat(dict.isRehashing()).isFalse();
-        assertThat(dict.buckets()).isEqualTo(8);
+        assertThat(dict.isRehashing()).as("still rehashing, after 5 puts and rehash(100)").isFalse();
+        assertThat(dict.buckets()).as("the buckets, after 5 puts and rehash(100)").isEqualTo(8);
     }
 
     @Test
@@ -58,8 +58,9 @@ class DictTest {
             dict.remove(Bytes.of(i));
         }
         dict.rehash(1024);
-        assertThat(dict.size()).isEqualTo(10);
-        assertThat(dict.buckets()).isLessThanOrEqualTo(256);
+        assertThat(dict.size()).as("the size, after removing 990 of 1,000 keys").isEqualTo(10);
+        assertThat(dict.buckets()).as("the buckets, after removing 990 of 1,000 keys and rehash(1024)")
+                .isLessThanOrEqualTo(256);
     }
 
     @Test

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import readis.kit.Task;
+import readis.kit.ValueText;
 import readis.protocol.Request;
 
 /// Task 3: files with corrupt bytes.
@@ -62,8 +63,7 @@ class CorruptCommandsTest {
     private static void assertIsCorruptAt(int index, String text) throws IOException {
         long start = 3_000_000_000L;
         LogInput input = new LogInput(new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1)), start);
-        String shown = text.substring(Math.max(0, text.length() - 120))
-                .replace("\r", "\\r").replace("\n", "\\n").replace("\0", "\\0");
+        String shown = ValueText.of(text.substring(Math.max(0, text.length() - 120)));
         assertThat(new LogReader(input).next()).as(shown).isInstanceOfSatisfying(LogItem.Corrupt.class, corrupt ->
                 assertThat(corrupt.offset()).as("the offset in %s, from %s on", shown, start).isEqualTo(start + index));
     }

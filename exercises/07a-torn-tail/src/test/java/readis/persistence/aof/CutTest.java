@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
+import readis.kit.ValueText;
 import readis.persistence.LosingDisk;
 import readis.persistence.UnrecoverableException;
 import readis.protocol.Bytes;
@@ -46,6 +47,11 @@ class CutTest {
         Bytes prefix() {
             return log.slice(0, valid);
         }
+
+        @Override
+        public String toString() {
+            return "the file " + ValueText.of(log);
+        }
     }
 
     @Test
@@ -75,9 +81,9 @@ class CutTest {
     private static void isCut(byte[] log) {
         LosingDisk disk = LogOnDisk.of(log);
         LogHouse house = LogHouse.on(disk);
-        assertThat(house.conversation().ask("MGET a b")).as("what there is after %d bytes", log.length)
+        assertThat(house.conversation().ask("MGET a b")).as("MGET a b after loading %s", ValueText.of(log))
                 .isEqualTo(Reply.array(Reply.bulk("2"), Reply.NULL));
-        assertThat(LogOnDisk.on(disk)).as("the file that had %d bytes", log.length).isEqualTo(Bytes.owning(BEFORE));
+        assertThat(LogOnDisk.on(disk)).as("the file that was %s", ValueText.of(log)).isEqualTo(Bytes.owning(BEFORE));
     }
 
     @Test
@@ -106,8 +112,8 @@ class CutTest {
         for (Torn torn : TORN) {
             RecordedLoading loading = new RecordedLoading();
             loading.load(torn.disk(), true);
-            assertThat(String.join("\n", loading.warnings)).as("the warnings").contains("appendonly.aof.1.incr.aof")
-                    .containsPattern("at offset " + torn.valid() + "(?!\\d)");
+            assertThat(String.join("\n", loading.warnings)).as("the warnings about %s", torn)
+                    .contains("appendonly.aof.1.incr.aof").containsPattern("at offset " + torn.valid() + "(?!\\d)");
         }
     }
 
@@ -115,7 +121,7 @@ class CutTest {
     void whereNothingMayBeCutTheLogIsRefusedAndLeftAlone() {
         for (Torn torn : TORN) {
             LosingDisk disk = torn.disk();
-            assertThatThrownBy(() -> LogHouse.on(disk, "aof-load-truncated", "no"))
+            assertThatThrownBy(() -> LogHouse.on(disk, "aof-load-truncated", "no"), "loading %s", torn)
                     .isInstanceOf(UnrecoverableException.class);
             assertThat(LogOnDisk.on(disk)).isEqualTo(torn.log());
         }
@@ -125,7 +131,7 @@ class CutTest {
     void whatAnEarlierFileLacksIsNotCutOff() {
         for (Torn torn : TORN) {
             LosingDisk disk = torn.disk();
-            assertThatThrownBy(() -> new RecordedLoading().load(disk, false), "loading a torn file that is not the last")
+            assertThatThrownBy(() -> new RecordedLoading().load(disk, false), "loading %s, which is not the last", torn)
                     .isInstanceOf(UnrecoverableException.class);
             assertThat(LogOnDisk.on(disk)).isEqualTo(torn.log());
         }
@@ -136,7 +142,8 @@ class CutTest {
         for (Torn torn : TORN) {
             LosingDisk disk = torn.disk();
             new RecordedLoading().load(disk, true);
-            assertThat(LogOnDisk.on(disk.crash(unsynced -> unsynced))).isEqualTo(torn.prefix());
+            assertThat(LogOnDisk.on(disk.crash(unsynced -> unsynced))).as("%s, after a crash", torn)
+                    .isEqualTo(torn.prefix());
         }
     }
 

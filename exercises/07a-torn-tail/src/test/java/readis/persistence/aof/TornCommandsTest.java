@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
+import readis.kit.ValueText;
 import readis.protocol.Request;
 
 /// Task 2: files that end at any offset inside a command.
@@ -60,7 +61,7 @@ class TornCommandsTest extends LogReaderTest {
 
     private static void assertIsTorn(String file) throws IOException {
         LogInput input = new LogInput(new ByteArrayInputStream(file.getBytes(StandardCharsets.ISO_8859_1)), 0);
-        String end = file.substring(Math.max(0, file.length() - 40)).replace("\r", "\\r").replace("\n", "\\n");
+        String end = ValueText.of(file.substring(Math.max(0, file.length() - 40)));
         assertThat(new LogReader(input).next()).as("%s bytes that end in %s", file.length(), end)
                 .isEqualTo(new LogItem.Torn());
     }

@@ -118,8 +118,8 @@ class SkipListProperties {
             assertThat(subject.forwards()).as("after %s", step).isEqualTo(members);
             assertThat(subject.backwards()).as("after %s", step).isEqualTo(members.reversed());
             for (int rank = 0; rank < members.size(); rank++) {
-                assertThat(subject.at(rank)).isEqualTo(members.get(rank));
-                assertThat(subject.rank(members.get(rank))).isEqualTo(rank);
+                assertThat(subject.at(rank)).as("at(%s)", rank).isEqualTo(members.get(rank));
+                assertThat(subject.rank(members.get(rank))).as("the rank of %s", members.get(rank)).isEqualTo(rank);
             }
             linksLeadAsFarAsTheySay(subject.levels(), members);
         }
