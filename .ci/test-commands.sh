@@ -39,6 +39,9 @@ check_the_verb() (
     try "${verb[@]}" 'WorkloadTest#mistyped'
     [ $status != 0 ] && said 'No test ran' && ! said passed || refute 'a name that selects no test must fail, and say so'
 
+    try "${verb[@]}" GlobTest,WorkloadTest
+    [ $status != 0 ] && said 'No test ran for GlobTest\.' || refute 'each named test must run, or fail the run'
+
     broken=$clone/protocol/workload/src/test/java/readis/workload/BrokenProperties.java
     cat >"$broken" <<'END'
 package readis.workload;
@@ -57,10 +60,14 @@ END
     said "readis test protocol/workload 'BrokenProperties#fails'" || refute 'the report must say how to repeat the failure'
     ! said 'Re-run Maven\|Help 1' || refute "Maven's advice must be left out"
 
+    try "${verb[@]}" BrokenProperties -Dmaven.test.failure.ignore=true
+    said 'FAILED protocol/workload' || refute 'a module with an ignored failure must not be called passed'
+
     sed -i 's/number < 42/number < limit/' "$broken"
     try "${verb[@]}"
     [ $status != 0 ] && said 'BrokenProperties.java:\[7,' && said 'symbol: *variable limit' && ! said 'Tests run' ||
         refute 'a compiler error must fail with its place and its details, and without a count of tests'
+    [ "$(grep -c 'BrokenProperties.java:\[7,' "$work/said")" = 1 ] || refute 'a compiler error must be printed once'
 
     sed -i 's/number < limit/new java.util.ArrayList().isEmpty()/' "$broken"
     try "${verb[@]}"
@@ -72,6 +79,53 @@ END
     try "${verb[@]}" -Dsurefire.runOrder=alphabetical
     [ $status != 0 ] && said '^Law PRO-1: ' && said 'Exit Code: 3' || refute 'a broken law must not hide a crashed JVM'
     rm "$broken" "${broken%/*}/CrashTest.java"
+)
+
+# Writes a class with the constant $1 into protocol, with an old date, as a restored file has.
+set_limit() {
+    echo "package readis.protocol; public interface Scratch { int LIMIT = $1; }" >"$constant"
+    touch -t 200001010000 "$constant"
+}
+
+# The test checks its JVM's limits, and fails with the values that it sees.
+check_stale_output() (
+    cd "$clone/protocol/workload"
+    constant=../src/main/java/readis/protocol/Scratch.java
+    test=src/test/java/readis/workload/ScratchTest.java
+    resource=src/test/resources/scratch.txt
+    verb=("$clone/readis" test . ScratchTest)
+    cat >$test <<'END'
+package readis.workload;
+
+class ScratchTest {
+    @org.junit.jupiter.api.Test
+    void shows() {
+        throw new AssertionError("limit " + readis.protocol.Scratch.LIMIT
+                + ", resource " + (getClass().getResource("/scratch.txt") != null) + ", depth " + depth(100_000)
+                + ", small heap " + (Runtime.getRuntime().maxMemory() <= 2000L << 20));
+    }
+
+    private static int depth(int calls) {
+        return calls == 0 ? 0 : depth(calls - 1) + 1;
+    }
+}
+END
+    set_limit 1
+    install -D /dev/null $resource
+    try "${verb[@]}"
+    said 'limit 1, resource true, depth 100000, small heap true' || refute 'a test must get a large stack and a small heap'
+
+    set_limit 2
+    rm $resource
+    rmdir --ignore-fail-on-non-empty "${resource%/*}"
+    try "$clone/readis" test .. -DskipTests
+    try "${verb[@]}"
+    said 'limit 2, resource false' || refute "a test must see a deletion, and another module's constant with an old date"
+
+    echo 'written by an IDE' >target/test-classes/readis/workload/ScratchTest.class
+    try "${verb[@]}"
+    said 'limit 2, resource false' || refute 'a class that another program has written must not run'
+    rm $constant $test
 )
 
 # Maven runs on the default JDK, or on GitHub's JDK 17, so it has to find JDK 25 for javac, the tests and other programs.
@@ -91,3 +145,4 @@ check_plain_maven() (
 
 check_plain_maven
 check_the_verb
+check_stale_output

@@ -14,6 +14,27 @@ modules_in() {
     module_folders '' | folder=$1 awk 'index($0 "/", ENVIRON["folder"] "/") == 1' | paste -s -d , -
 }
 
+# Prints folder $1 relative to the repository's root. A bare name is first looked up there, as the pages and reports give
+# it, and then in the current folder.
+from_root() {
+    if [ -d "$1" ] && [ -z "$(modules_in "${1%/}")" ]; then folder=$(readlink -f -- "$1"); else folder=$home/${1#./}; fi
+    folder=${folder%/}
+    case $folder in
+        "$home") echo . ;;
+        "$home"/*) printf '%s\n' "${folder#"$home"/}" ;;
+        # Outside the repository.
+        *) folder=${1#./} && printf '%s\n' "${folder%/}" ;;
+    esac
+}
+
+# A folder's path may contain "Test" too.
+names_module() {
+    case $1 in
+        -*) return 1 ;;
+        *Test* | *Properties* | *[#*]*) [ -d "$1" ] ;;
+    esac
+}
+
 unknown_module() {
     say "unknown module '$1'. Name one of these, or a folder such as runtime that contains several:"
     module_folders '' | sort | paste -s -d ' ' - | fold -s -w 110 | sed 's/^/    /' >&2
@@ -34,15 +55,12 @@ refuse_late_names() {
 run_tests() {
     refuse_late_names "$@"
     tested=. modules=
-    case ${1:--} in
-        -* | *Test* | *Properties* | *[#*]*) ;;
-        *)
-            # As the shell completes a folder's name.
-            tested=${1#./} && tested=${tested%/}
-            modules=$(modules_in "$tested")
-            [ -n "$modules" ] || unknown_module "$1"
-            shift ;;
-    esac
+    if names_module "${1:--}"; then
+        tested=$(from_root "$1")
+        modules=$(modules_in "$tested")
+        [ -n "$modules" ] || [ "$tested" = . ] || unknown_module "$1"
+        shift
+    fi
     if is_name "${1:--}"; then
         ! is_name "${2:--}" || wrong_usage "unknown argument '$2'. Separate several tests by commas"
         selection=$1

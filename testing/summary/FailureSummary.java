@@ -16,6 +16,8 @@ import java.util.stream.Collectors;
 /// The exec plugin closes the class loader when [#run] returns, so every class of this folder must be loaded by then.
 public final class FailureSummary implements Runnable {
 
+    /// Set by `./readis` for each of its builds.
+    private static final String LAUNCHER = "readis.launcher";
     /// Set by `./readis test`. It is `.` for all modules.
     private static final String TESTED_FOLDER = "readis.tested";
     /// When a test JVM has crashed, Surefire's message ends with a stack trace that begins with this and adds nothing.
@@ -35,7 +37,13 @@ public final class FailureSummary implements Runnable {
 
     @Override
     public void run() {
-        if (Boolean.parseBoolean(build.options().getProperty("skipTests"))) {
+        if (build.options().containsKey(LAUNCHER)) {
+            new StaleOutput(build).start();
+            if (build.isQuiet() && !build.treatsFailuresSpecially()) {
+                build.beforeVerdict(this::exitWithoutAdvice);
+            }
+        }
+        if (build.isSet("skipTests") || build.isSet("maven.test.skip")) {
             return;
         }
         List.of(".txt", ".log", ".note").forEach(suffix -> files(suffix).forEach(File::delete));
@@ -54,16 +62,14 @@ public final class FailureSummary implements Runnable {
         Path tested = build.modules().get(0).resolve(build.options().getProperty(TESTED_FOLDER)).normalize();
         build.modules().stream().filter(module -> !module.startsWith(tested))
                 .forEach(module -> build.properties(module).setProperty("skipTests", "true"));
-        if (build.isQuiet() && !build.treatsFailuresSpecially()) {
-            build.beforeVerdict(this::exitWithoutAdvice);
-        }
         new Progress(build, tested, counts, this::reports).start();
     }
 
     /// Maven would go on to print each error with about 14 lines of advice, and then exit with the same status.
     private void exitWithoutAdvice() {
         if (build.hasFailed()) {
-            build.errors().stream().filter(error -> !isExplainedByReports(error))
+            // The compiler has logged its errors already.
+            build.errors().stream().filter(error -> !isExplainedByReports(error) && !error.contains("Compilation failure"))
                     .forEach(error -> System.out.println("[ERROR] " + error.replaceFirst("(?s)" + CRASH_TRACE + ".*", "")));
             System.exit(1);
         }

@@ -13,13 +13,17 @@ final class Forks {
 
     /// More would be idle, because one class then takes most of a module's time.
     private static final int MAX_FORKS = 6;
-    /// This leaves most of the memory to other programs.
-    private static final long BYTES_PER_FORK = 2_000_000_000L;
+    /// Each JVM's heap limit, unless the JVM's own default, a quarter of the memory, is lower.
+    private static final long MAX_HEAP_MB = 2000;
 
     private final MavenBuild build;
     /// How many cores each busy module uses.
     private final Map<Path, Integer> busy = new HashMap<>();
-    private final int limit = limit();
+    private final long memoryMb = memoryMb();
+    private final long heapMb = Math.min(MAX_HEAP_MB, memoryMb / 4);
+    /// The heaps of one module's JVMs leave half of the memory to other programs.
+    private final int limit =
+            (int) Math.min(memoryMb / 2 / heapMb, Math.min(MAX_FORKS, Runtime.getRuntime().availableProcessors()));
 
     Forks(MavenBuild build) {
         this.build = build;
@@ -27,6 +31,10 @@ final class Forks {
 
     /// A `-DforkCount` of the user's overrides the module's property.
     void start() {
+        // Only one JVM can have the debugger's port.
+        if (build.options().containsKey("maven.surefire.debug")) {
+            return;
+        }
         // With several forks, Surefire loads the test classes in Maven's own JVM.
         if (Runtime.version().feature() >= Integer.parseInt(root().getProperty("maven.compiler.release"))) {
             build.onGoal("mojoStarted", this::begin);
@@ -41,6 +49,7 @@ final class Forks {
         if (goal.equals(MavenBuild.TEST_GOAL) && Boolean.parseBoolean(properties.getProperty("test.parallel"))) {
             cores = Math.max(1, limit - busy.values().stream().mapToInt(Integer::intValue).sum());
             properties.setProperty("forkCount", String.valueOf(cores));
+            properties.setProperty("test.heap", "-Xmx" + heapMb + "m");
         }
         busy.put(module, cores);
     }
@@ -55,8 +64,7 @@ final class Forks {
 
     /// `getTotalMemorySize` replaces the deprecated method only from Java 14 on.
     @SuppressWarnings("deprecation")
-    private static int limit() {
-        long memory = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalPhysicalMemorySize();
-        return (int) Math.min(memory / BYTES_PER_FORK, Math.min(MAX_FORKS, Runtime.getRuntime().availableProcessors()));
+    private static long memoryMb() {
+        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalPhysicalMemorySize() >> 20;
     }
 }

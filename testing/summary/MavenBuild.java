@@ -3,6 +3,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.function.BiConsumer;
@@ -30,6 +31,10 @@ final class MavenBuild {
         return (Properties) call(session, "getUserProperties");
     }
 
+    boolean isSet(String option) {
+        return Boolean.parseBoolean(options().getProperty(option));
+    }
+
     boolean isQuiet() {
         return call(request(), "getLoggingLevel").equals(ERRORS_ONLY);
     }
@@ -47,8 +52,54 @@ final class MavenBuild {
 
     /// The properties of a module's pom. One that is set applies to the module's later goals.
     Properties properties(Path module) {
-        return (Properties) call(projects().filter(project -> folder(project).equals(module)).findFirst().orElseThrow(),
-                "getProperties");
+        return (Properties) call(project(module), "getProperties");
+    }
+
+    /// The module's pom and those of its parents.
+    List<Path> poms(Path module) {
+        List<Path> poms = new ArrayList<>();
+        for (Object project = project(module); project != null; project = call(project, "getParent")) {
+            poms.add(folder(project).resolve("pom.xml"));
+        }
+        return poms;
+    }
+
+    /// The modules that `module` depends on, directly or not, in any scope.
+    List<Path> upstream(Path module) {
+        return elements(call(call(session, "getProjectDependencyGraph"), "getUpstreamProjects", project(module), true))
+                .map(MavenBuild::folder).collect(Collectors.toList());
+    }
+
+    /// The files and folders from which the main classes and resources are built.
+    List<Path> sources(Path module) {
+        return sources(module, "getCompileSourceRoots", "getResources");
+    }
+
+    List<Path> testSources(Path module) {
+        return sources(module, "getTestCompileSourceRoots", "getTestResources");
+    }
+
+    private List<Path> sources(Path module, String roots, String resources) {
+        Stream<Path> java = elements(call(project(module), roots)).map(root -> module.resolve((String) root));
+        Stream<Path> others = elements(call(project(module), resources)).flatMap(resource -> included(module, resource));
+        return Stream.concat(java, others).collect(Collectors.toList());
+    }
+
+    /// A pattern such as `stages/*.md` stands for its whole folder.
+    private static Stream<Path> included(Path module, Object resource) {
+        Path folder = module.resolve((String) call(resource, "getDirectory"));
+        List<?> patterns = (List<?>) call(resource, "getIncludes");
+        return patterns.isEmpty() ? Stream.of(folder)
+                : patterns.stream().map(pattern -> folder.resolve(((String) pattern).replaceFirst("[^/]*[*?].*", "")));
+    }
+
+    Path target(Path module) {
+        return Path.of((String) call(call(project(module), "getBuild"), "getDirectory"));
+    }
+
+    /// @param suffix empty, or `-tests`
+    Path jar(Path module, String suffix) {
+        return target(module).resolve(call(call(project(module), "getBuild"), "getFinalName") + suffix + ".jar");
     }
 
     boolean hasFailed() {
@@ -56,8 +107,19 @@ final class MavenBuild {
     }
 
     List<String> errors() {
-        return ((List<?>) call(call(session, "getResult"), "getExceptions")).stream()
-                .map(error -> ((Throwable) error).getMessage()).collect(Collectors.toList());
+        return elements(call(call(session, "getResult"), "getExceptions")).map(error -> withCauses((Throwable) error))
+                .collect(Collectors.toList());
+    }
+
+    /// Only a cause may say what went wrong, such as "Unknown host".
+    private static String withCauses(Throwable error) {
+        StringBuilder text = new StringBuilder(String.valueOf(error.getMessage()));
+        for (Throwable cause = error.getCause(); cause != null; cause = cause.getCause()) {
+            if (cause.getMessage() != null && text.indexOf(cause.getMessage()) < 0) {
+                text.append(": ").append(cause.getMessage());
+            }
+        }
+        return text.toString();
     }
 
     void fail(String reason) {
@@ -74,8 +136,17 @@ final class MavenBuild {
     ///
     /// @param event `mojoStarted`, `mojoSucceeded` or `mojoFailed`
     void onGoal(String event, BiConsumer<Path, String> action) {
+        onMojo(event, "getGoal", action);
+    }
+
+    /// Like [#onGoal], but passes the execution's ID, such as `default-compile`.
+    void onExecution(String event, BiConsumer<Path, String> action) {
+        onMojo(event, "getExecutionId", action);
+    }
+
+    private void onMojo(String event, String getter, BiConsumer<Path, String> action) {
         on(event, details -> action.accept(folder(call(details, "getProject")),
-                (String) call(call(details, "getMojoExecution"), "getGoal")));
+                (String) call(call(details, "getMojoExecution"), getter)));
     }
 
     /// @param name a method of Maven's `ExecutionListener`
@@ -93,7 +164,15 @@ final class MavenBuild {
     }
 
     private Stream<?> projects() {
-        return ((List<?>) call(session, "getProjects")).stream();
+        return elements(call(session, "getProjects"));
+    }
+
+    private Object project(Path module) {
+        return projects().filter(project -> folder(project).equals(module)).findFirst().orElseThrow();
+    }
+
+    private static Stream<?> elements(Object list) {
+        return ((List<?>) list).stream();
     }
 
     private static Path folder(Object project) {

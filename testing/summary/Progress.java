@@ -1,3 +1,5 @@
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -11,6 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Prints what `./readis test` is doing: when a module's tests begin and end, each law as soon as it is found broken, and
 /// otherwise a line every ten seconds.
@@ -18,6 +21,7 @@ final class Progress {
 
     private static final long MAX_SILENT_SECONDS = 10;
     private static final long POLL_MILLIS = 200;
+    private static final String COMMAND = "    ./readis test ";
 
     private final MavenBuild build;
     private final Path root;
@@ -45,8 +49,8 @@ final class Progress {
             print("this module has no tests of its own");
         }
         build.onGoal("mojoStarted", this::begin);
-        build.onGoal("mojoSucceeded", (module, goal) -> end(module, goal, successOf(module, goal)));
-        build.onGoal("mojoFailed", (module, goal) -> end(module, goal, "FAILED"));
+        build.onGoal("mojoSucceeded", (module, goal) -> end(module, goal, true));
+        build.onGoal("mojoFailed", (module, goal) -> end(module, goal, false));
         // The exec plugin would wait for a thread that is no daemon.
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread thread = new Thread(task, "progress");
@@ -55,6 +59,33 @@ final class Progress {
         });
         Future<?> polling = timer.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
         build.beforeVerdict(() -> polling.cancel(false));
+        if (!build.options().containsKey("test")) {
+            build.beforeVerdict(this::printOtherTests);
+        }
+    }
+
+    /// Some of a module's laws need a whole server. Its README then has a second command below the module's own.
+    private void printOtherTests() {
+        if (build.hasFailed() || tested.contains(root.resolve("server"))) {
+            return;
+        }
+        List<String> commands = tested.stream().sorted().flatMap(this::otherCommands).distinct()
+                .collect(Collectors.toList());
+        if (!commands.isEmpty()) {
+            System.out.println("Further tests of this code need a whole server. To run them:");
+            commands.forEach(System.out::println);
+        }
+    }
+
+    private Stream<String> otherCommands(Path module) {
+        Path readme = module.resolve("README.md");
+        String own = COMMAND + root.relativize(module);
+        try {
+            List<String> lines = Files.exists(readme) ? Files.readAllLines(readme) : List.of();
+            return lines.stream().dropWhile(line -> !line.equals(own)).skip(1).takeWhile(line -> line.startsWith(COMMAND));
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 
     private synchronized void begin(Path module, String goal) {
@@ -64,17 +95,23 @@ final class Progress {
         }
     }
 
-    /// Surefire also succeeds in a module that has none of the named tests.
-    private String successOf(Path module, String goal) {
-        return runsTests(module, goal) && counts.includes(module) ? "passed" : "no test counted in";
+    /// Surefire also succeeds if no test ran, or if it was told to ignore failures. It also fails if it cannot start.
+    private String verdict(Path module, boolean hasSucceeded) {
+        if (counts.hasFailure(module)) {
+            return "FAILED";
+        }
+        if (!hasSucceeded) {
+            return reports.get().isEmpty() ? "could not test" : "FAILED";
+        }
+        return counts.executed(List.of(module)).isEmpty() ? "no test counted in" : "passed";
     }
 
-    private synchronized void end(Path module, String goal, String verdict) {
+    private synchronized void end(Path module, String goal, boolean hasSucceeded) {
         goals.remove(module);
         if (runsTests(module, goal)) {
             finished++;
             String share = tested.size() == 1 ? "" : " (" + finished + " of " + tested.size() + " modules)";
-            print(verdict + " " + root.relativize(module) + share);
+            print(verdict(module, hasSucceeded) + " " + root.relativize(module) + share);
         }
     }
 

@@ -4,6 +4,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 final class TestCounts {
 
     private static final Pattern ELEMENT = Pattern.compile(" +<(testcase|failure|error|skipped)\\b");
+    /// The name of a parameterized test goes on with its types and its number.
+    private static final Pattern TEST = Pattern.compile(" +<testcase name=\"([^\"(\\[]*)[^\"]*\" classname=\"([^\"]*)");
 
     private final List<Path> modules;
     /// When each report of an earlier build was written.
@@ -30,8 +33,22 @@ final class TestCounts {
         return elements(modules).findAny().isEmpty();
     }
 
-    boolean includes(Path module) {
-        return elements(List.of(module)).findAny().isPresent();
+    boolean hasFailure(Path module) {
+        return elements(List.of(module)).anyMatch(name -> name.equals("failure") || name.equals("error"));
+    }
+
+    /// The tests that ran and were not skipped, each as `package.Class#method`.
+    List<String> executed(List<Path> selected) {
+        List<String> tests = new ArrayList<>();
+        for (String line : newLines(selected).collect(Collectors.toList())) {
+            Matcher test = TEST.matcher(line);
+            if (test.lookingAt()) {
+                tests.add(test.group(2) + "#" + test.group(1));
+            } else if (line.startsWith("    <skipped") && !tests.isEmpty()) {
+                tests.remove(tests.size() - 1);
+            }
+        }
+        return tests;
     }
 
     /// The totals of all modules, in Surefire's words.
@@ -43,8 +60,12 @@ final class TestCounts {
     }
 
     private Stream<String> elements(List<Path> selected) {
+        return newLines(selected).map(ELEMENT::matcher).filter(Matcher::lookingAt).map(found -> found.group(1));
+    }
+
+    private Stream<String> newLines(List<Path> selected) {
         return reports(selected).filter(report -> report.lastModified() != earlier.getOrDefault(report, 0L))
-                .flatMap(TestCounts::lines).map(ELEMENT::matcher).filter(Matcher::lookingAt).map(found -> found.group(1));
+                .flatMap(TestCounts::lines);
     }
 
     private static Stream<File> reports(List<Path> modules) {

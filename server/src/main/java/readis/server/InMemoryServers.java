@@ -15,6 +15,8 @@ import readis.server.process.TimeSource;
 
 /// Complete servers that share the caller's thread, a virtual clock and a network in memory. The seed decides their IDs,
 /// the order in which they run and when their background work completes.
+///
+/// A script with deeply nested tables needs the stack of a real server's command thread, so run the caller with `-Xss16m`.
 public final class InMemoryServers implements TimeSource {
 
     private static final Instant START = Instant.parse("2025-01-01T00:00:00Z");

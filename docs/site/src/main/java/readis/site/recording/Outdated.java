@@ -1,25 +1,28 @@
 package readis.site.recording;
 
-import java.io.File;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The sources for which this program's class path has no current class. Compiling only these takes a fraction of the time
 /// of all that an example uses.
 ///
 /// @param folders those with a class that is not on the class path, such as a module's tests
-/// @param edited the files whose class is on it, but older
+/// @param edited the files whose class is on it, but was compiled from another text
 /// @param affected these, and the files that name one of them: they may have inlined its constants
 public record Outdated(List<Path> folders, List<Path> edited, List<Path> affected) {
 
     /// Examines source folders, whose paths are absolute.
     public static Outdated in(List<Path> sourceFolders) throws IOException {
+        return in(sourceFolders, BuiltSources.ofThisProgram());
+    }
+
+    static Outdated in(List<Path> sourceFolders, Predicate<Path> isUnchanged) throws IOException {
         List<Path> unbuiltFolders = new ArrayList<>();
         List<Path> built = new ArrayList<>();
         for (Path folder : sourceFolders) {
@@ -32,9 +35,7 @@ public record Outdated(List<Path> folders, List<Path> edited, List<Path> affecte
                 }
             }
         }
-        URI program = URI.create(Outdated.class.getProtectionDomain().getCodeSource().getLocation().toString());
-        long buildTime = new File(program).lastModified();
-        List<Path> edited = built.stream().filter(file -> file.toFile().lastModified() > buildTime).toList();
+        List<Path> edited = built.stream().filter(isUnchanged.negate()).toList();
         return new Outdated(unbuiltFolders, edited, affectedBy(edited, built));
     }
 

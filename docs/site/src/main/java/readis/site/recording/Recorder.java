@@ -95,7 +95,7 @@ public final class Recorder implements AutoCloseable {
     private Process start(Example example, String port) throws IOException {
         ProcessBuilder jvm = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-agentlib:jdwp=transport=dt_socket,address=127.0.0.1:" + port, "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC", "-Xmx512m", "-XX:MaxJavaStackTraceDepth=0", "-Dreadis.seed=1",
+                "-XX:+UseSerialGC", "-Xmx512m", "-Xss16m", "-XX:MaxJavaStackTraceDepth=0", "-Dreadis.seed=1",
                 "-cp", classes + File.pathSeparator + System.getProperty("java.class.path"),
                 ExampleMain.class.getName(), example.className(), outcome(example).toString());
         // Options meant for other programs could conflict with these.

@@ -15,7 +15,7 @@ final class EditedFiles {
     private EditedFiles() {
     }
 
-    /// Those that differ from the last commit; without Git, the sources that are newer than this program's build.
+    /// Those that differ from the last commit; without Git, the sources that have changed since this program's build.
     static List<Path> in(SourceTree tree) throws IOException {
         Path root = tree.root();
         Optional<List<Path>> uncommitted = Files.exists(root.resolve(".git")) ? uncommitted(root) : Optional.empty();

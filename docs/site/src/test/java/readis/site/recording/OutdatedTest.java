@@ -18,8 +18,11 @@ class OutdatedTest {
         oldSource(main, "Bytes", "class Bytes { }");
         oldSource(main, "package-info", "");
         oldSource(tests, "NotOnTheClassPath", "class NotOnTheClassPath { }");
-        Path edited = Files.writeString(user.resolveSibling("Line.java"), "class Line { }");
-        Outdated outdated = Outdated.in(List.of(main, tests));
+        Path edited = oldSource(main, "Line", "class Line {;}");
+        BuiltSources built = new BuiltSources(List.of("3713078196 15 protocol/Bytes.java",
+                "4175685628 42 protocol/Payload.java", "3197234047 14 protocol/Line.java"));
+        Outdated outdated = Outdated.in(List.of(main, tests), built::contains);
+        assertThat(outdated.edited()).containsExactly(edited);
         assertThat(outdated.folders()).containsExactly(tests);
         assertThat(outdated.affected()).containsExactlyInAnyOrder(edited, user);
     }
