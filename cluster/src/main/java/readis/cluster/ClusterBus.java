@@ -40,7 +40,7 @@ public final class ClusterBus {
         migration = new ReplicaMigration(cluster, roles);
         SlotClaims claims = new SlotClaims(cluster, sender, roles);
         GossipHandler gossip = new GossipHandler(cluster, members, detector);
-        HeartbeatHandler heartbeats = new HeartbeatHandler(cluster, members, sender, detector, gossip, claims);
+        HeartbeatHandler heartbeats = new HeartbeatHandler(cluster, members, sender, detector, gossip, claims, roles);
         VoteGranting votes = failover.votes();
         receiver = new MessageReceiver(cluster, links, sender, heartbeats, detector, claims, manual, election, votes);
     }
@@ -111,6 +111,7 @@ public final class ClusterBus {
     void tick() {
         cron.run();
         roles.connectToMaster();
+        roles.markOtherShards();
         manual.checkTimeout();
         manual.successor().ifPresent(sender::ping);
         advanceFailover();
@@ -119,6 +120,7 @@ public final class ClusterBus {
 
     /// Also runs in every round of the event loop, because clients are waiting for the outcome.
     void advanceFailover() {
+        roles.checkSync();
         manual.advance();
         election.advance();
     }

@@ -73,6 +73,11 @@ public interface ClusterHost {
     /// Whether the server is loading its dataset.
     boolean isLoading();
 
+    /// Whether the server has synced with the master at that address, and its replication link is up.
+    default boolean isSyncedWith(String host, int port) {
+        return true;
+    }
+
     /// Milliseconds since anything arrived from the master.
     long masterSilence();
 

@@ -35,6 +35,7 @@ final class ClusterMap {
     /// Slots that their recorded owner has stopped claiming. Not durable.
     private final BitSet unclaimed = new BitSet();
     private Optional<ClusterNode> myself = Optional.empty();
+    private boolean isAwaitingSync;
     private boolean isUnsaved;
 
     private void changed() {
@@ -79,6 +80,16 @@ final class ClusterMap {
     void setMyself(ClusterNode node) {
         node.set(NodeFlag.MYSELF, true);
         myself = Optional.of(node);
+    }
+
+    /// Whether this node is a replica that has not synced since it changed shards.
+    boolean isAwaitingSync() {
+        return isAwaitingSync;
+    }
+
+    void setAwaitingSync(boolean value) {
+        isAwaitingSync = value;
+        changed();
     }
 
     /// All nodes, in the order in which they were added.

@@ -29,6 +29,8 @@ final class ClusterNode {
     long votedAt;
     /// Since when it has had no working replica.
     long orphanedSince;
+    /// Whether it has been a master at the same time as this node's master, and no replica since.
+    boolean isInOtherShard;
     /// The masters that cannot reach it, with the time of their latest report.
     final Map<ClusterNode, Long> failureReports = new LinkedHashMap<>();
 
@@ -171,6 +173,7 @@ final class ClusterNode {
         set(NodeFlag.MASTER, false);
         set(NodeFlag.MIGRATE_TO, false);
         set(NodeFlag.REPLICA, true);
+        isInOtherShard = false;
     }
 
     void follow(ClusterNode newMaster) {

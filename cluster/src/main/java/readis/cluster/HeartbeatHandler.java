@@ -7,7 +7,7 @@ import readis.cluster.ClusterMessage.Header;
 
 /// Handles PING, PONG and MEET, which all carry the sender's address, role and slots, and gossip about other nodes.
 record HeartbeatHandler(ClusterContext cluster, Membership members, MessageSender sender, FailureDetector detector,
-        GossipHandler gossip, SlotClaims claims) {
+        GossipHandler gossip, SlotClaims claims, ClusterRoles roles) {
 
     /// Answers a PING or MEET from any node. Only MEET makes an unknown sender a member, so clusters never merge by chance.
     void answer(ClusterLink link, MessageType type, Header header) {
@@ -78,7 +78,7 @@ record HeartbeatHandler(ClusterContext cluster, Membership members, MessageSende
         peer.set(NodeFlag.EXTENSIONS, hasShardId);
         peer.setShardId(hasShardId ? extensions.shardId() : peer.masterOrSelf().shardId());
         if (cluster.myself().isReplicaOf(peer)) {
-            cluster.myself().setShardId(peer.shardId());
+            roles.adoptShardId(peer);
         }
         extensions.forgotten().forEach(members::forget);
     }

@@ -80,7 +80,8 @@ final class ManualFailover {
     }
 
     void advance() {
-        if (state instanceof CatchingUp(long masterOffset) && masterOffset == cluster.host().offset()) {
+        if (state instanceof CatchingUp(long masterOffset) && masterOffset == cluster.host().offset()
+                && !cluster.map().isAwaitingSync()) {
             state = new Ready();
             cluster.notices().notice("All master replication stream processed, manual failover can start.");
         }

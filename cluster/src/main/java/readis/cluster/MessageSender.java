@@ -86,7 +86,9 @@ record MessageSender(ClusterContext cluster, ClusterLinks links, ForgottenNodes 
         ClusterNode owner = myself.masterOrSelf();
         boolean isPaused = myself.isMaster() && isManualFailover.getAsBoolean();
         boolean isForced = type == MessageType.AUTH_REQUEST && isManualFailover.getAsBoolean();
-        return new Header(myself.id(), cluster.map().epochs().current(), owner.configEpoch(), cluster.host().offset(),
+        // Another shard's offset must not delay the elections of this shard's replicas.
+        long offset = cluster.map().isAwaitingSync() ? 0 : cluster.host().offset();
+        return new Header(myself.id(), cluster.map().epochs().current(), owner.configEpoch(), offset,
                 owner.slots(), myself.master().map(ClusterNode::id).orElse(""), cluster.settings().announced().ip().value(),
                 myself.ports(), myself.flags(), cluster.health().isUp(), isPaused, isForced);
     }

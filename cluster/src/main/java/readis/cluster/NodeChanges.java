@@ -184,6 +184,7 @@ final class NodeChanges {
         if (myself.isMaster() && (myself.slotCount() != 0 || cluster.database().size() != 0)) {
             throw SlotChanges.error("To set a master the node must be empty and without assigned slots.");
         }
+        bus.roles().markOtherShards();
         bus.roles().follow(node);
         return Reply.OK;
     }

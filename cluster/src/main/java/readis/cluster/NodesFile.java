@@ -12,6 +12,7 @@ import readis.protocol.RandomId;
 ///     vars currentEpoch 3 lastVoteEpoch 0
 ///
 /// After the host name, the file adds fields that CLUSTER NODES omits: `,tls-port=0,nodename=...,shard-id=...`.
+/// While a replica [awaits a sync][ClusterMap#isAwaitingSync], the last line ends with `awaitingSync 1`, which Redis skips.
 final class NodesFile {
 
     private NodesFile() {
@@ -23,7 +24,8 @@ final class NodesFile {
                 .map(node -> line(map, node, isConnected.test(node), node.ports().port(),
                         node.hostName() + auxiliaryFields(node)) + "\n")
                 .collect(Collectors.joining())
-                + "vars currentEpoch %s lastVoteEpoch %s\n".formatted(map.epochs().current(), map.epochs().lastVote());
+                + "vars currentEpoch %s lastVoteEpoch %s".formatted(map.epochs().current(), map.epochs().lastVote())
+                + (map.isAwaitingSync() ? " awaitingSync 1\n" : "\n");
     }
 
     private static String auxiliaryFields(ClusterNode node) {

@@ -80,6 +80,7 @@ final class NodesReader {
             switch (words.get(i)) {
                 case "currentEpoch" -> map.epochs().observe(value);
                 case "lastVoteEpoch" -> map.epochs().recordVote(value);
+                case "awaitingSync" -> map.setAwaitingSync(value != 0);
                 default -> { }
             }
         }

@@ -183,4 +183,11 @@ class ClusterPlantedBugsTest {
         PlantedBug.in(ReplicaMigration.class).replace("|| !canSpareOne(master)", "")
                 .assertCaughtBy(ClaimProperties.class, "oneSpareReplicaMigratesToAnOrphan");
     }
+
+    @Test
+    @Rejects("CLU-21")
+    void aRestartForgetsThatTheReplicaHasMoved() {
+        PlantedBug.in(NodesReader.class).replace("map.setAwaitingSync(value != 0);", "{ }")
+                .assertCaughtBy(ShardChangeProperties.class, "aMovedNodeIsACandidateOnlyAfterASync");
+    }
 }

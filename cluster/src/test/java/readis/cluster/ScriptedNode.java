@@ -59,6 +59,8 @@ final class ScriptedNode implements ServerWithoutClients, ClusterNetwork {
     Runnable onFlush = () -> { };
     final List<Request> moduleData = new ArrayList<>();
     MigrationPool migrationPool = NoMigrationPool.INSTANCE;
+    /// Whether the server's replication link to that peer is up.
+    Predicate<String> isLinkedTo;
     String file = "";
     long now = 1_700_000_000_000L;
     long offset = 100;
@@ -74,6 +76,11 @@ final class ScriptedNode implements ServerWithoutClients, ClusterNetwork {
 
     /// Starts from this `nodes.conf`, with a link and an unanswered PING to every peer.
     ScriptedNode(String nodes) {
+        this(nodes, _ -> true);
+    }
+
+    ScriptedNode(String nodes, Predicate<String> isLinkedTo) {
+        this.isLinkedTo = isLinkedTo;
         cluster = new Cluster(this, this, keyspace, this::instant, new SplittableRandom(1), new Recorder(log));
         map = cluster.context().map();
         set("node-timeout", TIMEOUT).set("require-full-coverage", false);
@@ -242,6 +249,11 @@ final class ScriptedNode implements ServerWithoutClients, ClusterNetwork {
     @Override
     public long offset() {
         return offset;
+    }
+
+    @Override
+    public boolean isSyncedWith(String host, int port) {
+        return isLinkedTo.test(host);
     }
 
     @Override

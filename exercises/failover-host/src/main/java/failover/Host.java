@@ -40,7 +40,7 @@ public interface Host {
     boolean isFailoverRequested();
 
     /// Whether this replica has been without a link to its master for longer than `cluster-replica-validity-factor` allows,
-    /// or ever since it started.
+    /// or ever since it started or changed shards.
     boolean isDataTooOld();
 
     /// The highest epoch that this node has seen. Every message carries it, and it survives a restart.

@@ -31,6 +31,11 @@ public final class ReplicaCondition {
         return node.isMaster() || role.mayContinue() && role.state() != LinkState.SYNC ? node.history().offset() : 0;
     }
 
+    /// Whether the link to this master is up, which it is only after a partial or full resync.
+    public boolean isSyncedWith(MasterAddress master) {
+        return node.hasMasterLink() && node.replicaRole().master().filter(master::isSame).isPresent();
+    }
+
     /// The time since the master last sent anything, or since the link went down, in ms.
     public long masterSilence() {
         ReplicaRole role = node.replicaRole();

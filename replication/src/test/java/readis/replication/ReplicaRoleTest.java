@@ -119,6 +119,9 @@ class ReplicaRoleTest {
                 "master_sync_read_bytes", "master_sync_left_bytes", "master_sync_perc", "master_sync_last_io_seconds_ago")
                 .map(replica::info).collect(Collectors.joining(" "))).isEqualTo(info);
         assertThat(replica.replication.condition().offset()).isEqualTo(electionOffset);
+        assertThat(replica.replication.condition().isSyncedWith(new MasterAddress("master", 6379)))
+                .isEqualTo(state.equals("Streaming"));
+        assertThat(replica.replication.condition().isSyncedWith(new MasterAddress("other", 6379))).isFalse();
         assertThat(replica.registrations).as("one per link that came up").isEqualTo(state.equals("Streaming") ? 2 : 1);
     }
 

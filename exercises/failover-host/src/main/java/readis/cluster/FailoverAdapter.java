@@ -216,7 +216,8 @@ final class FailoverAdapter implements Host {
     @Override
     public boolean isDataTooOld() {
         long factor = cluster.settings().validityFactor().value();
-        return factor != 0 && cluster.host().masterSilence() > cluster.host().masterPingPeriod() + timeout() * (factor + 1);
+        long limit = cluster.host().masterPingPeriod() + timeout() * (factor + 1);
+        return cluster.map().isAwaitingSync() || (factor != 0 && cluster.host().masterSilence() > limit);
     }
 
     @Override

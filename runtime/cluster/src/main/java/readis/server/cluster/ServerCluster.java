@@ -255,6 +255,11 @@ public final class ServerCluster implements Cluster.Surroundings {
     }
 
     @Override
+    public boolean isSyncedWith(String host, int port) {
+        return replication.condition().isSyncedWith(new MasterAddress(host, port));
+    }
+
+    @Override
     public long masterSilence() {
         return replication.condition().masterSilence();
     }

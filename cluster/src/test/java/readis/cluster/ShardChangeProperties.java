@@ -1,0 +1,132 @@
+package readis.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.function.Consumer;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
+import net.jqwik.api.Property;
+import readis.cluster.ClusterMessage.Claim;
+import readis.cluster.ClusterMessage.Extensions;
+import readis.cluster.ClusterMessage.Failure;
+import readis.laws.Law;
+
+/// A node comes to follow `b`, which then fails. Its server reports the offset 100 and a fresh link to `a` throughout.
+class ShardChangeProperties {
+
+    /// `b` has lost its only replica, so it may receive a spare. `x` is a master without slots.
+    private static final Topology SHARDS = Topology.of("a master - 1 0", "b master - 2 2", "c master - 3 4-16383",
+            "d slave a 0", "e slave a 0", "f slave,fail b 0", "x master - 0");
+
+    enum Move {
+        REPLICATE("d", node -> node.call("CLUSTER REPLICATE @b")),
+        REPLICATE_AS_A_MASTER("x", node -> node.call("CLUSTER REPLICATE @b")),
+        REPLICA_MIGRATION("d", node -> node.set("node-timeout", 60_000).tick(5001)),
+        SETSLOT_OF_THE_LAST_SLOT("a", node -> node.call("CLUSTER SETSLOT 0 NODE @b")),
+        CLAIM_TO_ITS_LAST_SLOT("a", node -> node.from("b").claiming(4, 0, 2).send(MessageType.PING)),
+        CLAIM_TO_ITS_MASTERS_LAST_SLOT("d", node -> node.from("b").claiming(4, 0, 2).send(MessageType.PING)),
+        UPDATE("d", node -> node.from("c")
+                .send(MessageType.UPDATE, new Claim(Topology.id("b"), 4, PeerMessage.slots(0, 2)))),
+        ITS_MASTER_MOVES("d", Move::masterFollowsB),
+        ITS_MASTER_MOVES_WHILE_B_IS_SUSPECTED("d", node -> {
+            node.node("b").set(NodeFlag.PFAIL, true);
+            masterFollowsB(node);
+            node.from("b").send(MessageType.PONG);
+            masterFollowsB(node);
+        });
+
+        private final String name;
+        private final Consumer<ScriptedNode> steps;
+
+        Move(String name, Consumer<ScriptedNode> steps) {
+            this.name = name;
+            this.steps = steps;
+        }
+
+        private static void masterFollowsB(ScriptedNode node) {
+            node.from("a").asReplicaOf("b").claiming(2, 2).send(MessageType.PING);
+        }
+    }
+
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("CLU-21")
+    void aMovedNodeIsACandidateOnlyAfterASync(@ForAll Move move, @ForAll boolean hasEqualShardIds, @ForAll boolean syncs,
+            @ForAll boolean restarts, @ForAll boolean hasNoAgeLimit) {
+        ScriptedNode node = new ScriptedNode(SHARDS.file(move.name), "a"::equals);
+        if (hasEqualShardIds) {
+            node.from("b").extensions(new Extensions("", "", List.of(), node.map.myself().shardId())).send(MessageType.PING);
+        }
+        move.steps.accept(node);
+        assertThat(node.calls).as("what %s has asked of its server", move.name).contains("follow b");
+        if (syncs) {
+            node.isLinkedTo = "b"::equals;
+            node.advance(1);
+        }
+        node = restarts ? new ScriptedNode(node.file, _ -> false) : node;
+        node.isLinkedTo = _ -> false;
+        node.set("replica-validity-factor", hasNoAgeLimit ? 0 : 10);
+        assertCandidacy(node, "b", syncs);
+    }
+
+    /// `d` learns only from its master's heartbeats that the master has moved, and was then promoted.
+    @Property
+    @Law("CLU-21")
+    void aReplicaMovesWithItsMaster(@ForAll boolean seesTheChain) {
+        ScriptedNode node = new ScriptedNode(SHARDS.with("b master,fail - 2 2").file("d"), "a"::equals);
+        if (seesTheChain) {
+            Move.masterFollowsB(node);
+        }
+        node.isLinkedTo = _ -> false;
+        node.from("a").asMaster().claiming(4, 2).extensions(new Extensions("", "", List.of(), node.node("b").shardId()))
+                .send(MessageType.PING);
+        assertCandidacy(node, "a", false);
+    }
+
+    /// `e` replaces `a`, and `g` may then replace `e`. The node has no time to resync with either.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("CLU-21")
+    void aFailoverKeepsTheShardsNodesEligible(@ForAll boolean isOldMaster, @ForAll boolean seesDemotionFirst,
+            @ForAll boolean seesFirstClaim, @ForAll boolean failsOverTwice) {
+        ScriptedNode node = new ScriptedNode(SHARDS.with("g slave a 0").file(isOldMaster ? "a" : "d"), _ -> false);
+        if (seesDemotionFirst && !isOldMaster) {
+            node.from("a").asReplicaOf("e").claiming(4, 0).send(MessageType.PING);
+            node.tick(0);
+        }
+        if (seesFirstClaim || !failsOverTwice) {
+            node.from("e").asMaster().claiming(4, 0).send(MessageType.PING);
+            node.tick(0);
+        }
+        if (failsOverTwice) {
+            node.from("g").asMaster().claiming(5, 0).send(MessageType.PING);
+            node.tick(0);
+            node.from("e").asReplicaOf("g").claiming(5, 0).send(MessageType.PING);
+        }
+        assertCandidacy(node, failsOverTwice ? "g" : "e", true);
+    }
+
+    /// The master's offset happens to equal the one from the old shard.
+    @Property
+    @Law("CLU-21")
+    void onlyAForcedFailoverPromotesAMovedReplica(@ForAll boolean isForced) {
+        ScriptedNode node = new ScriptedNode(SHARDS.file("d"), "a"::equals);
+        node.call("CLUSTER REPLICATE @b");
+        node.call(isForced ? "CLUSTER FAILOVER FORCE" : "CLUSTER FAILOVER");
+        node.from("b").paused(true).offset(node.offset).send(MessageType.PING);
+        node.advance(1);
+        node.from("b").send(MessageType.AUTH_ACK);
+        node.from("c").send(MessageType.AUTH_ACK);
+        node.advance(1);
+        assertThat(node.map.isMine(2)).as("has replaced b").isEqualTo(isForced);
+        assertThat(node.file).endsWith(isForced ? "lastVoteEpoch 0\n" : "lastVoteEpoch 0 awaitingSync 1\n");
+    }
+
+    private static void assertCandidacy(ScriptedNode node, String master, boolean isEligible) {
+        node.from("c").send(MessageType.PING);
+        assertThat(node.sent(MessageType.PONG).getLast().message().header().offset()).as("the offset that it reports")
+                .isEqualTo(isEligible ? node.offset : 0);
+        node.from("c").send(MessageType.FAIL, new Failure(Topology.id(master)));
+        node.advance(1000);
+        assertThat(!node.sent(MessageType.AUTH_REQUEST).isEmpty()).as("asks to replace %s", master).isEqualTo(isEligible);
+    }
+}
