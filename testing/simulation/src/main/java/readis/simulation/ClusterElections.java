@@ -28,6 +28,7 @@ final class ClusterElections {
     private final Map<String, Node> byId = new HashMap<>();
     private final Map<List<String>, Reports> reports = new HashMap<>();
     private final Map<String, Long> candidacies = new HashMap<>();
+    private final Map<String, Long> automaticEpochs = new HashMap<>();
     private final Map<String, Long> claims = new HashMap<>();
     private final Map<String, Set<Long>> epochsWon = new HashMap<>();
 
@@ -57,6 +58,9 @@ final class ClusterElections {
     private void requested(Node candidate, BusMessage message) {
         if (message.currentEpoch() > candidacies.getOrDefault(candidate.name, 0L) && !message.isForced()) {
             candidate.monitor.dataAge.requestedVotes();
+        }
+        if (!message.isForced()) {
+            automaticEpochs.put(candidate.name, message.currentEpoch());
         }
         candidacies.merge(candidate.name, message.currentEpoch(), Math::max);
     }
@@ -101,6 +105,9 @@ final class ClusterElections {
         long epoch = claimedEpoch(node);
         boolean areVotesUnused = epochsWon.computeIfAbsent(node.name, _ -> new HashSet<>()).add(epoch);
         int votes = areVotesUnused ? world.elections.votes(new Election("", epoch), node.name) : 0;
+        if (claims.containsKey(node.name) && automaticEpochs.getOrDefault(node.name, 0L) == epoch) {
+            node.monitor.dataAge.elected();
+        }
         candidacies.remove(node.name);
         claims.remove(node.name);
         // A winner becomes a voter, and may then give a replica of another shard its majority in the same epoch.

@@ -3,7 +3,7 @@ package readis.simulation;
 import java.util.OptionalLong;
 
 /// Checks that a cluster replica with old data does not stand for election (law SIM-11). Otherwise a failover could lose
-/// everything, by promoting a replica that has just restarted empty.
+/// everything, by promoting a replica that has just restarted empty, or has just come from another shard.
 final class DataAge {
 
     /// A vote request can wait this many node timeouts for its link to connect.
@@ -16,6 +16,10 @@ final class DataAge {
     /// count, because a vote request may already have been in its buffer.
     private OptionalLong age = OptionalLong.empty();
     private long lastRound;
+
+    /// The shard whose data the node has last had, even if a restart has lost it since.
+    private String dataShard = "";
+    private boolean hasJustSynced;
 
     DataAge(World world, Node node) {
         this.world = world;
@@ -30,16 +34,24 @@ final class DataAge {
             age = OptionalLong.of(age.getAsLong() + Math.min(now - lastRound, Isolation.LONGEST_SLEEP_MS));
         }
         lastRound = now;
+        if (hasJustSynced) {
+            dataShard = world.lineage.shard(node.monitor.position().id());
+        } else if (node.isMaster()) {
+            dataShard = node.monitor.shard();
+        }
+        hasJustSynced = false;
     }
 
     /// A link can come up and break within one round.
     void logged(String line) {
         if (line.startsWith("Successful partial resynchronization") || line.endsWith("sync: Finished with success")) {
             age = OptionalLong.of(0);
+            hasJustSynced = true;
         }
     }
 
     void stopping() {
+        roundEnded();
         age = OptionalLong.empty();
     }
 
@@ -51,6 +63,14 @@ final class DataAge {
         if (factor > 0 && (age.isEmpty() || age.getAsLong() > bound)) {
             world.violate("selection: %s asked for votes although it has had no link to its master %s".formatted(node.name,
                     age.isEmpty() ? "since it started" : "for " + age.getAsLong() + " ms"));
+        }
+    }
+
+    /// The node has won an election that no operator had forced.
+    void elected() {
+        if (!dataShard.equals(node.monitor.shard())) {
+            world.violate("selection: %s was promoted in the shard of %s without having synced with it"
+                    .formatted(node.name, node.monitor.shard()));
         }
     }
 

@@ -243,6 +243,13 @@ class BrokenPromisesTest {
     }
 
     @Test
+    @Rejects("SIM-11")
+    void aReplicaWinsWithAnotherShardsData() {
+        assertCaught("aReplicaMovesToAMasterThatHasJustCrashed", "d was promoted in the shard of b without having synced",
+                PlantedBug.in("ClusterMap").replace("return isAwaitingSync;", "return false;"));
+    }
+
+    @Test
     @Rejects("SIM-12")
     void everyResyncIsFull() {
         assertCaught("aLinkBreaksBriefly", "although its backlog holds",

@@ -126,6 +126,12 @@ class PromisesTest {
     }
 
     @Test
+    @Law("SIM-11")
+    void aReplicaMovesToAMasterThatHasJustCrashed() {
+        passing("cluster a b c | d; crash b; d> CLUSTER REPLICATE b; expect OK; wait 4s");
+    }
+
+    @Test
     @Law("SIM-12")
     void aLinkBreaksBriefly() {
         passing("replication a b; a> SET k 1; a> CLIENT KILL TYPE replica");

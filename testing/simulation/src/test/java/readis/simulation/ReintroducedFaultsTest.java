@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.laws.PlantedBug;
 
-/// Ten faults that Readis once had, put back one at a time. Random runs must find each; the test prints in which run.
+/// Faults that Readis once had, put back one at a time. Random runs must find each; the test prints in which run.
 @Tag("long")
 class ReintroducedFaultsTest {
 
@@ -78,6 +78,12 @@ class ReintroducedFaultsTest {
                 boolean wasSaved = !cluster.map().isUnsaved();
                 cluster.assign(won, claimant);
                 if (wasSaved) { cluster.map().markSaved(); }"""));
+    }
+
+    @Test
+    void aMovedReplicaWinsWithItsOldData() {
+        assertFound(Scenario.CLUSTER, "selection",
+                PlantedBug.in("ClusterMap").replace("return isAwaitingSync;", "return false;"));
     }
 
     /// Java resolves the empty address to loopback. The simulated network has none, so this uses the sentinel's address.
