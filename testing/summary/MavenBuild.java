@@ -4,7 +4,9 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -21,9 +23,12 @@ final class MavenBuild {
     private static final int ERRORS_ONLY = 3;
 
     private final Object session;
+    /// Maven's `MavenProject` for each module's folder.
+    private final Map<Path, Object> projects = new LinkedHashMap<>();
 
     MavenBuild(Object session) {
         this.session = session;
+        elements(call(session, "getProjects")).forEach(project -> projects.put(folder(project), project));
     }
 
     /// The `-D` options. One that is added applies to the rest of the build, and is a system property of its tests.
@@ -47,7 +52,7 @@ final class MavenBuild {
 
     /// The folders of the selected modules, beginning with the root.
     List<Path> modules() {
-        return projects().map(MavenBuild::folder).collect(Collectors.toList());
+        return List.copyOf(projects.keySet());
     }
 
     /// The properties of a module's pom. One that is set applies to the module's later goals.
@@ -163,12 +168,8 @@ final class MavenBuild {
                 Proxy.newProxyInstance(listener.getClassLoader(), new Class<?>[] {listener}, handler));
     }
 
-    private Stream<?> projects() {
-        return elements(call(session, "getProjects"));
-    }
-
     private Object project(Path module) {
-        return projects().filter(project -> folder(project).equals(module)).findFirst().orElseThrow();
+        return projects.get(module);
     }
 
     private static Stream<?> elements(Object list) {

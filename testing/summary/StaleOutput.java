@@ -67,7 +67,7 @@ final class StaleOutput {
     private void check(Path module, Path output, List<Path> sources, String dependencies) {
         List<Path> inputs = new ArrayList<>(sources);
         inputs.addAll(build.poms(module));
-        List<String> changeTimes = changeTimes(inputs);
+        List<Object> changeTimes = changeTimes(inputs);
         String key = Runtime.version() + "\n" + dependencies + checksum(inputs);
         Path record = build.target(module).resolve("checksums").resolve(output.getFileName() + ".txt");
         if (!new String(content(record), StandardCharsets.UTF_8).equals(key + checksum(List.of(output)))) {
@@ -99,10 +99,10 @@ final class StaleOutput {
     }
 
     /// Unlike the modification time, the status change time (ctime) is not restored with a file.
-    private static List<String> changeTimes(List<Path> paths) {
+    private static List<Object> changeTimes(List<Path> paths) {
         return paths.stream().flatMap(StaleOutput::tree).map(file -> {
             try {
-                return Files.getAttribute(file, "unix:ctime").toString();
+                return Files.getAttribute(file, "unix:ctime");
             } catch (IOException missing) {
                 return "";
             }
