@@ -60,8 +60,9 @@ END
     said "readis test protocol/workload 'BrokenProperties#fails'" || refute 'the report must say how to repeat the failure'
     ! said 'Re-run Maven\|Help 1' || refute "Maven's advice must be left out"
 
-    try "${verb[@]}" BrokenProperties -Dmaven.test.failure.ignore=true
+    try "${verb[@]}" readis.workload.BrokenProperties -Dmaven.test.failure.ignore=true
     said 'FAILED protocol/workload' || refute 'a module with an ignored failure must not be called passed'
+    [ $status = 0 ] || refute 'a property that is named with its package must count as run'
 
     sed -i 's/number < 42/number < limit/' "$broken"
     try "${verb[@]}"

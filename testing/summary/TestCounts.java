@@ -16,8 +16,10 @@ import java.util.stream.Stream;
 final class TestCounts {
 
     private static final Pattern ELEMENT = Pattern.compile(" +<(testcase|failure|error|skipped)\\b");
+    /// A test's own `classname` will not do, because jqwik omits the package.
+    private static final Pattern CLASS = Pattern.compile("<testsuite .*? name=\"([^\"]*)");
     /// The name of a parameterized test goes on with its types and its number.
-    private static final Pattern TEST = Pattern.compile(" +<testcase name=\"([^\"(\\[]*)[^\"]*\" classname=\"([^\"]*)");
+    private static final Pattern METHOD = Pattern.compile(" +<testcase name=\"([^\"(\\[]*)");
 
     private final List<Path> modules;
     /// When each report of an earlier build was written.
@@ -40,10 +42,14 @@ final class TestCounts {
     /// The tests that ran and were not skipped, each as `package.Class#method`.
     List<String> executed(List<Path> selected) {
         List<String> tests = new ArrayList<>();
+        String testClass = "";
         for (String line : newLines(selected).collect(Collectors.toList())) {
-            Matcher test = TEST.matcher(line);
-            if (test.lookingAt()) {
-                tests.add(test.group(2) + "#" + test.group(1));
+            Matcher suite = CLASS.matcher(line);
+            Matcher method = METHOD.matcher(line);
+            if (suite.lookingAt()) {
+                testClass = suite.group(1);
+            } else if (method.lookingAt()) {
+                tests.add(testClass + "#" + method.group(1));
             } else if (line.startsWith("    <skipped") && !tests.isEmpty()) {
                 tests.remove(tests.size() - 1);
             }
