@@ -47,7 +47,7 @@ public final class FailureRecorder implements TestExecutionListener {
         RUNNING_PLANS.incrementAndGet();
         if (BuildSummary.isPrinted()) {
             JQWIK.setLevel(Level.WARNING);
-            Mismatch.keepLongLists();
+            Mismatch.configureAssertJ();
         }
     }
 

@@ -44,6 +44,17 @@ final class TestSourceExcerpt {
         return String.join("\n", body.subList(first, body.size())).stripIndent().lines().toList();
     }
 
+    /// The line of `frame`, and the further indented ones that continue it. Empty if the source cannot be found.
+    static String statementAt(StackTraceElement frame) {
+        List<String> rest = sourceOf(frame).stream().skip(Math.max(0, frame.getLineNumber() - 1)).toList();
+        if (rest.isEmpty()) {
+            return "";
+        }
+        String deeper = rest.getFirst().replaceFirst("\\S.*", " ");
+        Stream<String> continuation = rest.stream().skip(1).takeWhile(line -> line.startsWith(deeper));
+        return String.join("\n", Stream.concat(Stream.of(rest.getFirst()), continuation).toList()).stripIndent();
+    }
+
     /// The last method's lines, without the blank ones and the rest of a wrapped signature.
     private static List<String> body(List<String> source, String indent) {
         List<String> indented = source.reversed().stream().filter(line -> !line.isBlank())

@@ -14,6 +14,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import org.opentest4j.AssertionFailedError;
 import readis.laws.Law;
 
 /// Valid and invalid input at the decoders' limits, which the short random input of [NoiseProperties] and
@@ -53,7 +54,8 @@ class EdgeInputProperties {
             for (Chunking chunking : chunkingsOf(wire)) {
                 Wire.Heard<?> chunked = decodeInChunks(decoder.create(), wire, chunking);
                 if (!chunked.equals(whole)) {
-                    fail("%s in chunks of %s bytes%nexpected: %s%n but was: %s", decoder, chunking.sizes(),
+                    throw new AssertionFailedError("%s in chunks of %s bytes\nexpected: %s\n but was: %s"
+                            .formatted(decoder, chunking.sizes(), describe(whole), describe(chunked)),
                             describe(whole), describe(chunked));
                 }
             }

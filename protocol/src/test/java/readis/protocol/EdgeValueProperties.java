@@ -1,6 +1,6 @@
 package readis.protocol;
 
-import static org.assertj.core.api.Assertions.fail;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -136,10 +136,7 @@ class EdgeValueProperties {
         out.first(out.length() / 2).forEach(wire::put);
         out.skip(wire.position());
         List<T> decoded = Wire.hear(decoder, wire.put(out.takeAll()).array()).values();
-        if (!decoded.equals(expected)) {
-            fail("%s%nexpected: %s%n but was: %s", what, Wire.readable(Wire.bytes(expected.toString())),
-                    Wire.readable(Wire.bytes(decoded.toString())));
-        }
+        assertThat(decoded).as(what).isEqualTo(expected);
     }
 
     private static Bytes text(int length) {

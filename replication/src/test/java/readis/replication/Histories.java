@@ -3,6 +3,7 @@ package readis.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.opentest4j.AssertionFailedError;
 
 /// Assertions on the writes that [SimulatedServer]s have applied.
 final class Histories {
@@ -46,7 +47,7 @@ final class Histories {
     }
 
     private static AssertionError mismatch(SimulatedServer server, String what, List<String> expected) {
-        return new AssertionError("%s must have %s (\"1 w2\" is write 2, in database 1)\nexpected: %s\n but was: %s"
-                .formatted(server.name(), what, expected, server.writes()));
+        return new AssertionFailedError("%s must have %s (\"1 w2\" is write 2, in database 1)\nexpected: %s\n but was: %s"
+                .formatted(server.name(), what, expected, server.writes()), expected, server.writes());
     }
 }
