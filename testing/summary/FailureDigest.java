@@ -5,13 +5,14 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Chooses the report that best explains a bug, and lists the other broken laws above it.
+/// Chooses the report that best explains a bug, and lists the other broken laws and a few other tests above it.
 ///
 /// One bug often fails many tests, in an order that depends on the file system. The best report names an endless
 /// loop, or else a law, or else says in words what was expected. Then the smallest input decides. The texts are those
 /// of `readis.failures.FailureReport`.
 public final class FailureDigest implements Function<List<String>, String> {
 
+    private static final Pattern TEST = Pattern.compile("\\AFAILED: ([^,\\n]*)");
     /// A report's second line, up to the end of the law's first sentence.
     private static final Pattern LAW = Pattern.compile("\\A.*\\nLaw (.*?)(?:(?<=\\.) |\\n)");
     private static final Pattern INPUT = Pattern.compile(
@@ -22,7 +23,7 @@ public final class FailureDigest implements Function<List<String>, String> {
     private static final String CUT = " more lines in the full report)";
     /// A report without a cut wins even if its input has this many more lines.
     private static final int LINES_FOR_A_CUT = 5;
-    private static final int MAX_TITLES = 5;
+    private static final int MAX_TESTS = 5;
 
     private static final Comparator<String> BEST_FIRST = Comparator
             .comparing((String report) -> !hasEndedTheRun(report))
@@ -42,8 +43,7 @@ public final class FailureDigest implements Function<List<String>, String> {
         if (sorted.size() == 1) {
             return best;
         }
-        boolean isAnyLawBroken = sorted.stream().anyMatch(report -> law(report).isPresent());
-        String others = isAnyLawBroken ? otherLaws(sorted) : otherTitles(sorted);
+        String others = otherLaws(sorted) + otherTestsWithoutALaw(sorted);
         return (sorted.size() - 1) + " more failed; their reports are in target/failures.\n" + others + "\n" + best;
     }
 
@@ -53,9 +53,10 @@ public final class FailureDigest implements Function<List<String>, String> {
                 .map(law -> "    also broken: " + law + "\n").collect(Collectors.joining());
     }
 
-    private static String otherTitles(List<String> sorted) {
-        return sorted.stream().skip(1).limit(MAX_TITLES).flatMap(report -> report.lines().limit(1))
-                .map(title -> "    " + title + "\n").collect(Collectors.joining());
+    /// A test with many cases is named once.
+    private static String otherTestsWithoutALaw(List<String> sorted) {
+        return sorted.stream().skip(1).filter(report -> law(report).isEmpty()).flatMap(report -> find(TEST, report).stream())
+                .distinct().limit(MAX_TESTS).map(test -> "    also failed: " + test + "\n").collect(Collectors.joining());
     }
 
     static boolean hasEndedTheRun(String report) {

@@ -89,9 +89,9 @@ class FailureDigestTest {
     }
 
     @Test
-    void withoutALawTheOtherTestsAreNamed() {
-        assertThat(digest.apply(List.of(withoutLaw(error()), withoutLaw(error("PING")))))
-                .contains("\n    FAILED: FailureDigestTest\n");
+    void aTestWithoutALawIsNamedOnceEvenIfALawIsBroken() {
+        assertThat(digest.apply(List.of(withoutLaw(error()), withoutLaw(error("PING")), report(CHUNKS))))
+                .containsOnlyOnce("    also failed: FailureDigestTest\n");
     }
 
     private static String report(String law, String... input) {
