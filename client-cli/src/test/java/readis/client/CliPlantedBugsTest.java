@@ -100,4 +100,11 @@ class CliPlantedBugsTest {
         PlantedBug.in(SessionGuard.class).replace("lostWatches.addAll(watched);", "")
                 .assertCaughtBy(SessionGuardTest.class, "aTransactionIsNotSentWithoutItsWatch");
     }
+
+    @Test
+    @Rejects("CLI-9")
+    void onlyATransactionReconnects() {
+        PlantedBug.in(Dialogue.class).replace("if (isInTransaction()) { end(lost);", "if (!isInTransaction()) { end(lost);")
+                .assertCaughtBy(ReconnectProperties.class, "aClosedConnectionIsReopenedOutsideATransaction");
+    }
 }
