@@ -47,6 +47,7 @@ class MassDeathProperties {
     @Property(tries = 3)
     @Tag("ci")
     @Tag("slow")
+    @Law("EXP-9")
     void theSameHoldsForAMillionKeys(@ForAll("disasters") Disaster disaster) {
         keepsItsBudget(disaster, MILLION);
     }

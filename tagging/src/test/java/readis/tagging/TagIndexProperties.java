@@ -11,6 +11,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import readis.laws.Law;
 import readis.protocol.Bytes;
 import readis.storage.SipHash;
 
@@ -29,6 +30,7 @@ class TagIndexProperties {
     }
 
     @Property(tries = 300)
+    @Law("TAG-1")
     void bothDirectionsAgreeWithTheModel(@ForAll("steps") List<Step> steps) {
         TagIndex index = new TagIndex(new SipHash(1, 2));
         Set<Pair> model = new HashSet<>();

@@ -90,6 +90,7 @@ class OutputLimitProperties {
     }
 
     @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("SRV-9")
     void eachTypeOfClientHasItsOwnLimit(@ForAll("types") String limited, @ForAll("types") String type) {
         SteppedServer server = SteppedServer.started();
         server.set("client-output-buffer-limit", limited + " 1 0 0");
@@ -110,6 +111,7 @@ class OutputLimitProperties {
     }
 
     @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("SRV-9")
     void aReplicaMayLagByTheLargerOfItsLimitAndTheBacklog(@ForAll @IntRange(min = 1, max = 3) int backlog,
             @ForAll @IntRange(min = 1, max = 4) int lag) {
         SteppedServer server = SteppedServer.started();

@@ -6,6 +6,7 @@ import static readis.build.Await.await;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.WireClient;
@@ -20,11 +21,12 @@ class FailoverTest {
     private Path two;
 
     private static void awaitRole(ReplicaServer server, String role) {
-        await(() -> server.info("role").equals(role)
-                && server.info("master_failover_state").equals("no-failover"));
+        server.awaitInfo("master_failover_state", "no-failover");
+        server.awaitInfo("role", role);
     }
 
     @Test
+    @Law("REP-8")
     void masterAndReplicaChangeTheirRoles() {
         try (ReplicaServer master = new ReplicaServer(one); ReplicaServer replica = new ReplicaServer(two)) {
             replica.follow(master.port());
@@ -32,7 +34,7 @@ class FailoverTest {
             assertThat(master.call("FAILOVER")).isEqualTo(Reply.OK);
             awaitRole(replica, "master");
             awaitRole(master, "slave");
-            await(() -> master.info("master_link_status").equals("up"));
+            master.awaitInfo("master_link_status", "up");
             assertThat(replica.call("GET greeting")).isEqualTo(Reply.bulk("hello"));
             assertThat(replica.info("sync_partial_ok")).isEqualTo("1");
             replica.call("SET greeting again");
@@ -43,6 +45,7 @@ class FailoverTest {
 
     /// Both keep their roles, and the paused write is applied.
     @Test
+    @Law("REP-8")
     void writesWaitUntilAFailoverIsGivenUp() {
         try (ReplicaServer master = new ReplicaServer(one); ReplicaServer replica = new ReplicaServer(two);
                 WireClient writer = WireClient.to(master.port())) {
@@ -52,8 +55,11 @@ class FailoverTest {
             assertThat(master.call("FAILOVER TIMEOUT 60000")).isEqualTo(Reply.OK);
             assertThat(master.info("master_failover_state")).isEqualTo("waiting-for-sync");
             writer.send(Request.of("SET", "greeting", "again"));
-            await(() -> master.info("blocked_clients").equals("1"));
-            assertThat(master.call("GET greeting")).isEqualTo(Reply.bulk("hello"));
+            await(() -> "the master holds or applies the write",
+                    () -> master.info("blocked_clients").equals("1")
+                            || master.call("GET greeting").equals(Reply.bulk("again")));
+            assertThat(master.call("GET greeting")).as("the value while FAILOVER must hold the write SET greeting again")
+                    .isEqualTo(Reply.bulk("hello"));
             assertThat(master.call("REPLICAOF NO ONE"))
                     .isEqualTo(Reply.error("ERR REPLICAOF not allowed while failing over."));
             assertThat(master.call("FAILOVER")).isEqualTo(Reply.error("ERR FAILOVER already in progress."));

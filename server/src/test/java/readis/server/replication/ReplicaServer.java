@@ -42,15 +42,20 @@ public final class ReplicaServer implements AutoCloseable {
         return page.lines().filter(line -> line.startsWith(name + ":")).findFirst().orElse(":").split(":", 2)[1];
     }
 
+    void awaitInfo(String name, String value) {
+        await(() -> "INFO shows %s:%s, but it shows %s".formatted(name, value, info(name)), () -> info(name).equals(value));
+    }
+
     /// Becomes a replica of the server at `port`, and waits until it is in sync.
     public void follow(int port) {
         call("REPLICAOF 127.0.0.1 " + port);
-        await(() -> info("master_link_status").equals("up"));
+        awaitInfo("master_link_status", "up");
     }
 
     /// Waits until both have the same data.
     static void awaitEqual(WireClient one, WireClient other) {
-        await(() -> one.call("DEBUG DIGEST").equals(other.call("DEBUG DIGEST")));
+        await(() -> "both servers have the same data",
+                () -> one.call("DEBUG DIGEST").equals(other.call("DEBUG DIGEST")));
     }
 
     public void awaitEqual(ReplicaServer other) {

@@ -113,6 +113,7 @@ class DatabaseMachineProperties {
 
     /// This is how a snapshot gets by without `fork`: it saves each key when the guard is first called for it.
     @Property(tries = TRIES)
+    @Law("STO-19")
     void theGuardSeesEveryKeyBeforeItChanges(@ForAll("scripts") List<String> script) {
         TestDatabase real = database(false);
         run(script, real, line -> {

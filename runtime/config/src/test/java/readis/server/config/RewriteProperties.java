@@ -79,6 +79,7 @@ class RewriteProperties {
     @Property
     @Tag("ci")
     @Tag("slow")
+    @Law("SRV-13")
     void theSameHoldsForManyMoreFiles(@ForAll("stories") Story story) {
         whatIsWrittenIsReadBack(story);
     }

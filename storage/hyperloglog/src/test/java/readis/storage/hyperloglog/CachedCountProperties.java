@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.storage.TestDatabase;
 
@@ -14,6 +15,7 @@ import readis.storage.TestDatabase;
 class CachedCountProperties {
 
     @Property(tries = 20)
+    @Law("STO-65")
     void aCachedCountEqualsTheComputedOne(@ForAll @IntRange(min = 1, max = 2000) int elements) {
         TestDatabase database = new TestDatabase()
                 .given(IntStream.range(0, elements).mapToObj(i -> " e" + i).collect(Collectors.joining("", "PFADD h", "")));
