@@ -63,6 +63,7 @@ class SlowLogProperties {
     }
 
     @Example
+    @Law("OBS-1")
     void anEntryHasAtMost32ArgumentsOf128Bytes() {
         String longest = "k".repeat(128);
         assertThat(logged("get " + longest)).contains("[get " + longest + "]");

@@ -37,6 +37,8 @@ class FailoverTest {
             master.awaitInfo("master_link_status", "up");
             assertThat(replica.call("GET greeting")).isEqualTo(Reply.bulk("hello"));
             assertThat(replica.info("sync_partial_ok")).isEqualTo("1");
+            // A replica accepts PUBLISH, but would hold it if its write pause had not ended.
+            assertThat(master.call("PUBLISH news hello")).isEqualTo(Reply.integer(0));
             replica.call("SET greeting again");
             master.awaitEqual(replica);
             assertThat(master.call("SET greeting no").toString()).contains("READONLY");

@@ -126,7 +126,8 @@ class DatabaseMachineProperties {
             for (int i = 0; i < watched.size(); i++) {
                 for (String key : KEYS) {
                     Optional<String> current = Optional.ofNullable(data(watched.get(i)).get(key));
-                    assertThat(saved.getOrDefault(List.of(watched.get(i), key), current)).as("%s in %s", in(i, key), line)
+                    assertThat(saved.getOrDefault(List.of(watched.get(i), key), current))
+                            .as("what a running snapshot would save of %s, after %s", in(i, key), line)
                             .isEqualTo(Optional.ofNullable(before.get(i).get(key)));
                 }
             }
