@@ -1,5 +1,6 @@
 package readis.kit;
 
+import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +67,7 @@ public final class ValueText extends StandardRepresentation implements LauncherS
     /// Not a `String`, which jqwik would quote again.
     @Override
     public Object report(Object value) {
-        return new StringBuilder(toStringOf(value));
+        return CharBuffer.wrap(toStringOf(value));
     }
 
     /// Above jqwik's own formats.
