@@ -27,6 +27,16 @@ class OutdatedTest {
         assertThat(outdated.affected()).containsExactlyInAnyOrder(edited, user);
     }
 
+    @Test
+    void aConstantIsFollowedThroughOtherConstants(@TempDir Path main) throws IOException {
+        Path edited = oldSource(main, "Line", "class Line { }");
+        Path between = oldSource(main, "Payload", "class Payload { static final int MOST = Line.LONGEST; }");
+        Path last = oldSource(main, "Bytes", "class Bytes { int size = Payload.MOST; }");
+        oldSource(main, "Reply", "class Reply { Bytes text; }");
+        assertThat(Outdated.in(List.of(main), file -> !file.equals(edited)).affected())
+                .containsExactlyInAnyOrder(edited, between, last);
+    }
+
     private static Path oldSource(Path folder, String name, String text) throws IOException {
         Path file = Files.createDirectories(folder.resolve("readis/protocol")).resolve(name + ".java");
         return Files.setLastModifiedTime(Files.writeString(file, text), FileTime.fromMillis(0));
