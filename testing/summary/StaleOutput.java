@@ -38,22 +38,15 @@ final class StaleOutput {
     private void begin(Path module, String execution) {
         Path classes = build.target(module).resolve("classes");
         Path testClasses = build.target(module).resolve("test-classes");
-        switch (execution) {
-            case "default-resources":
-                check(module, classes, build.sources(module), upstreamJars(module, ""));
-                break;
-            case "default-testResources":
-                check(module, testClasses, build.testSources(module),
-                        checksum(List.of(classes)) + upstreamJars(module, "") + upstreamJars(module, "-tests"));
-                break;
-            case "default-jar":
-                check(module, build.jar(module, ""), List.of(classes), "");
-                break;
-            case "share-the-tests":
-                check(module, build.jar(module, "-tests"), List.of(testClasses), "");
-                break;
-            default:
-                break;
+        if (execution.equals("default-resources")) {
+            check(module, classes, build.sources(module), upstreamJars(module, ""));
+        } else if (execution.equals("default-testResources")) {
+            check(module, testClasses, build.testSources(module),
+                    checksum(List.of(classes)) + upstreamJars(module, "") + upstreamJars(module, "-tests"));
+        } else if (execution.equals("default-jar")) {
+            check(module, build.jar(module, ""), List.of(classes), "");
+        } else if (execution.equals("share-the-tests")) {
+            check(module, build.jar(module, "-tests"), List.of(testClasses), "");
         }
     }
 
