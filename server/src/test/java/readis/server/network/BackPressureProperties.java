@@ -31,7 +31,7 @@ class BackPressureProperties {
 
         assertThat(client.ask(repeated(40, "APPEND k " + "x".repeat(10_000)))).isEmpty();
 
-        assertThat(server.statistics.bytesRead).isBetween(64L * KB, 129L * KB);
+        assertThat(server.statistics.bytesRead).as("bytes read from a waiting client").isBetween(64L * KB, 129L * KB);
         assertThat(client.client().connection().awaited()).isEmpty();
         assertThat(server.clients.bufferBytes()).isGreaterThanOrEqualTo(64L * KB);
         server.settleAfter(1000);
@@ -57,7 +57,8 @@ class BackPressureProperties {
 
             assertThat(other.takeReplies()).containsExactly("served");
             assertThat(server.statistics.commandsProcessed - before).isEqualTo(repliesPerTurn + 1);
-            assertThat(server.connections.hasWork()).isTrue();
+            assertThat(server.connections.hasWork())
+                    .as("whether the requests that a client's turn left unanswered are kept for its next turn").isTrue();
             assertThat(greedy.client().connection().awaited()).isEqualTo("w");
         }
         server.settle();
