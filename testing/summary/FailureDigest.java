@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 
 /// Chooses the report that best explains a bug, and lists the other broken laws and a few other tests above it.
 ///
-/// One bug often fails many tests, in an order that depends on the file system. The best report names an endless
-/// loop, or else a law, or else says in words what was expected. Then the smallest input decides. The texts are those
-/// of `readis.failures.FailureReport`.
+/// One bug often fails many tests, in an order that depends on the file system. The best report names an endless loop,
+/// or else a law. Then an assertion comes before another exception, and without a law, a message in words before a bare
+/// one. Then the smallest input decides. The texts are those of `readis.failures.FailureReport`.
 public final class FailureDigest implements Function<List<String>, String> {
 
     private static final Pattern TEST = Pattern.compile("\\AFAILED: ([^,\\n]*)");
@@ -20,6 +20,7 @@ public final class FailureDigest implements Function<List<String>, String> {
     /// A message that begins with the test's own words, and not with AssertJ's or with the name of an exception.
     private static final Pattern WORDS = Pattern.compile(
             "\\nWhat went wrong:\\n {4}(?!expected: |Expect|Multiple Failures|\\w+\\.\\w).*\\b[a-z]+ [a-z]+\\b");
+    private static final Pattern EXCEPTION = Pattern.compile("\\nWhat went wrong:\\n {4}([a-z]\\w*\\.)+[A-Z][\\w$]*[:\\n]");
     private static final String CUT = " more lines in the full report)";
     /// A report without a cut wins even if its input has this many more lines.
     private static final int LINES_FOR_A_CUT = 5;
@@ -28,6 +29,7 @@ public final class FailureDigest implements Function<List<String>, String> {
     private static final Comparator<String> BEST_FIRST = Comparator
             .comparing((String report) -> !hasEndedTheRun(report))
             .thenComparing(report -> law(report).isEmpty())
+            .thenComparing(report -> EXCEPTION.matcher(report).find())
             .thenComparing(report -> law(report).isEmpty() && !WORDS.matcher(report).find())
             .thenComparing(report -> input(report).isEmpty())
             .thenComparingLong(report -> input(report).lines().count() + (report.contains(CUT) ? LINES_FOR_A_CUT : 0))

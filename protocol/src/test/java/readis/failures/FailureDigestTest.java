@@ -49,10 +49,14 @@ class FailureDigestTest {
     }
 
     @Test
+    void anAssertionComesBeforeAnotherException() {
+        Throwable exception = withInput(new IllegalStateException("no such key"), "PING");
+        assertBestFirst(report(CHUNKS), report(PREFIXES, exception), withoutLaw(error("PING")));
+    }
+
+    @Test
     void ofTwoSimilarInputsTheReportWithoutACutComesFirst() {
-        Method test = testOf(CHUNKS);
-        Throwable error = withInput(new AssertionError("a line\n".repeat(30)), "PING");
-        String cut = new FailureReport(test.getDeclaringClass(), Optional.of(test), error, "test %s").text();
+        String cut = report(CHUNKS, withInput(new AssertionError("a line\n".repeat(30)), "PING"));
         assertBestFirst(report(CHUNKS, "PING\n".repeat(6)), cut, report(CHUNKS, "PING\n".repeat(7)));
     }
 
@@ -95,8 +99,12 @@ class FailureDigestTest {
     }
 
     private static String report(String law, String... input) {
+        return report(law, error(input));
+    }
+
+    private static String report(String law, Throwable error) {
         Method test = testOf(law);
-        return new FailureReport(test.getDeclaringClass(), Optional.of(test), error(input), "test %s").text();
+        return new FailureReport(test.getDeclaringClass(), Optional.of(test), error, "test %s").text();
     }
 
     private static String withoutLaw(Throwable error) {
