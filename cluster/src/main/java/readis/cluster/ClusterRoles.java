@@ -8,19 +8,16 @@ record ClusterRoles(ClusterContext cluster, MessageSender sender, ManualFailover
 
     /// Becomes a replica of `master`. This node owns no slots by then (Redis: `clusterSetMaster`).
     void follow(ClusterNode master) {
-        if (master.isInOtherShard) {
-            cluster.map().setAwaitingSync(true);
-        }
         cluster.map().openSlots().forEach(cluster.map()::close);
         cluster.myself().follow(master);
-        adoptShardId(master);
+        joinShardOf(master);
         connectToMaster();
         manual.reset();
     }
 
     /// A replica is in its master's shard, so it also changes shards when its master does.
-    void adoptShardId(ClusterNode master) {
-        if (!cluster.myself().shardId().equals(master.shardId())) {
+    void joinShardOf(ClusterNode master) {
+        if (master.masterOrSelf().isInOtherShard || !cluster.myself().shardId().equals(master.shardId())) {
             cluster.myself().setShardId(master.shardId());
             cluster.map().setAwaitingSync(true);
         }
@@ -32,6 +29,17 @@ record ClusterRoles(ClusterContext cluster, MessageSender sender, ManualFailover
         if (own.isMaster()) {
             cluster.map().nodes().forEach(node -> node.isInOtherShard = node.isMaster() && node != own);
         }
+    }
+
+    /// A replica that restarts soon after its first sync may load files from its old shard. They have no key of this one.
+    void checkLoadedData() {
+        if (cluster.database().size() > 0 && cluster.myself().master().filter(this::hasNoKeyOf).isPresent()) {
+            cluster.map().setAwaitingSync(true);
+        }
+    }
+
+    private boolean hasNoKeyOf(ClusterNode master) {
+        return master.slots().stream().allMatch(slot -> cluster.index().keys(slot).isEmpty());
     }
 
     /// Ends the wait for the new shard's data once this node has it, or has been made a master.

@@ -78,7 +78,7 @@ record HeartbeatHandler(ClusterContext cluster, Membership members, MessageSende
         peer.set(NodeFlag.EXTENSIONS, hasShardId);
         peer.setShardId(hasShardId ? extensions.shardId() : peer.masterOrSelf().shardId());
         if (cluster.myself().isReplicaOf(peer)) {
-            roles.adoptShardId(peer);
+            roles.joinShardOf(peer);
         }
         extensions.forgotten().forEach(members::forget);
     }

@@ -69,18 +69,33 @@ class ShardChangeProperties {
         assertCandidacy(node, "b", syncs);
     }
 
-    /// `d` learns only from its master's heartbeats that the master has moved, and was then promoted.
+    /// `a` moves to the failed `b`, which `d` does not follow. Then `a` or `f` replaces `b`.
     @Property
     @Law("CLU-21")
-    void aReplicaMovesWithItsMaster(@ForAll boolean seesTheChain) {
-        ScriptedNode node = new ScriptedNode(SHARDS.with("b master,fail - 2 2").file("d"), "a"::equals);
-        if (seesTheChain) {
-            Move.masterFollowsB(node);
+    void aReplicaMovesWithItsMaster(@ForAll boolean hasEqualShardIds, @ForAll boolean doesItsMasterWin) {
+        ScriptedNode node = new ScriptedNode(SHARDS.with("b master,fail - 2 2", "f slave b 0").file("d"), "a"::equals);
+        if (hasEqualShardIds) {
+            List.of("b", "f").forEach(name -> node.node(name).setShardId(node.map.myself().shardId()));
         }
+        Move.masterFollowsB(node);
         node.isLinkedTo = _ -> false;
-        node.from("a").asMaster().claiming(4, 2).extensions(new Extensions("", "", List.of(), node.node("b").shardId()))
-                .send(MessageType.PING);
-        assertCandidacy(node, "a", false);
+        String winner = doesItsMasterWin ? "a" : "f";
+        node.from(winner).asMaster().claiming(4, 2).send(MessageType.PING);
+        if (!doesItsMasterWin) {
+            node.from("a").asReplicaOf("f").claiming(4, 2).send(MessageType.PING);
+        }
+        assertCandidacy(node, winner, false);
+    }
+
+    /// `d` has synced with `a`, and restarts. Its files may be older than that sync. `#0` is in the slot of `a`.
+    @Property
+    @Law("CLU-21")
+    void theFilesOfAnotherShardDoNotCount(@ForAll boolean hasOwnKey, @ForAll boolean hasOtherKey) {
+        ScriptedNode node = new ScriptedNode(SHARDS.file("d"), _ -> false).set("replica-validity-factor", 0);
+        node.call(hasOwnKey ? "SET #0 v" : "DBSIZE");
+        node.call(hasOtherKey ? "SET #2 v" : "DBSIZE");
+        node.cluster.dataLoaded();
+        assertCandidacy(node, "a", hasOwnKey || !hasOtherKey);
     }
 
     /// `e` replaces `a`, and `g` may then replace `e`. The node has no time to resync with either.
