@@ -73,7 +73,8 @@ public interface ClusterHost {
     /// Whether the server is loading its dataset.
     boolean isLoading();
 
-    /// Whether the server has synced with the master at that address, and its replication link is up.
+    /// Whether the server has synced with the master at that address, and its replication link is up. The default suits a
+    /// host that has no data to copy.
     default boolean isSyncedWith(String host, int port) {
         return true;
     }

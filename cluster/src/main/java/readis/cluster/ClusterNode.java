@@ -29,7 +29,7 @@ final class ClusterNode {
     long votedAt;
     /// Since when it has had no working replica.
     long orphanedSince;
-    /// Whether it has been a master at the same time as this node's master, and no replica since.
+    /// Whether it has owned slots beside this node's master, and been no replica since.
     boolean isInOtherShard;
     /// The masters that cannot reach it, with the time of their latest report.
     final Map<ClusterNode, Long> failureReports = new LinkedHashMap<>();

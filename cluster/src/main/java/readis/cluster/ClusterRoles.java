@@ -27,11 +27,11 @@ record ClusterRoles(ClusterContext cluster, MessageSender sender, ManualFailover
     void markOtherShards() {
         ClusterNode own = cluster.myself().masterOrSelf();
         if (own.isMaster()) {
-            cluster.map().nodes().forEach(node -> node.isInOtherShard = node.isMaster() && node != own);
+            cluster.map().nodes().forEach(node -> node.isInOtherShard = node.isVoter() && node != own);
         }
     }
 
-    /// A replica that restarts soon after its first sync may load files from its old shard. They have no key of this one.
+    /// A replica that has not saved since its first sync restarts from its old shard's files. Their keys usually show that.
     void checkLoadedData() {
         if (cluster.database().size() > 0 && cluster.myself().master().filter(this::hasNoKeyOf).isPresent()) {
             cluster.map().setAwaitingSync(true);

@@ -11,8 +11,8 @@ final class ElectionLog {
         NONE(""),
         DATA_AGE("Disconnected from master for longer than allowed. Please check the 'cluster-replica-validity-factor' "
                 + "configuration option."),
-        NOT_SYNCED("Not synced since joining this shard. Restart its master, or give up its data with CLUSTER FAILOVER "
-                + "FORCE."),
+        NOT_SYNCED("The replication link has not been up since joining this shard. Restart the master, or risk losing its "
+                + "data with CLUSTER FAILOVER FORCE."),
         WAITING_DELAY("Waiting the delay before I can start a new failover."),
         EXPIRED("Failover attempt expired."),
         WAITING_VOTES("Waiting for votes, but majority still not reached.");

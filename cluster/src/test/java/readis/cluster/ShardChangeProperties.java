@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.function.Consumer;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
@@ -118,6 +119,17 @@ class ShardChangeProperties {
             node.from("e").asReplicaOf("g").claiming(5, 0).send(MessageType.PING);
         }
         assertCandidacy(node, failsOverTwice ? "g" : "e", true);
+    }
+
+    /// `d` gets no heartbeat from `a` while that is a replica.
+    @Example
+    @Law("CLU-21")
+    void aQuickFailbackKeepsTheSiblingEligible() {
+        ScriptedNode node = new ScriptedNode(SHARDS.file("d"), _ -> false);
+        node.from("e").asMaster().claiming(4, 0).send(MessageType.PING);
+        node.tick(0);
+        node.from("a").claiming(5, 0).send(MessageType.PING);
+        assertCandidacy(node, "a", true);
     }
 
     /// The master's offset happens to equal the one from the old shard.

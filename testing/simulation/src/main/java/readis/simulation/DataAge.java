@@ -17,7 +17,7 @@ final class DataAge {
     private OptionalLong age = OptionalLong.empty();
     private long lastRound;
 
-    /// The shard whose data the node has last had, even if a restart has lost it since.
+    /// The shard with which the node last synced, or whose master it last was. A restart does not change it.
     private String dataShard = "";
     private boolean hasJustSynced;
 

@@ -88,7 +88,8 @@ final class ScriptGenerator {
         if (scenario != Scenario.CLUSTER || seed % 3 != 0 || settings.contains("min-replicas-to-write 1")) {
             return "";
         }
-        return "master> PING; {{STOP}/pause} it; {REPLICA}> CLUSTER REPLICATE it; {//{CRASH}}; wait 4s; heal";
+        return "{pause replica/pause replica/}; master> PING; {{STOP}/pause} it; {REPLICA}> CLUSTER REPLICATE it;"
+                + "{//{CRASH}}; wait 4s; heal";
     }
 
     /// A last restart reads the files that the faults have left.
