@@ -64,7 +64,7 @@ class SubscriptionProperties {
         Session first = server.session(1);
         assertThat(server.messages().describe(first)).isEqualTo("sub=%s psub=%s ssub=%s",
                 KINDS.stream().map(kind -> names(model, "1 " + kind).size()).toArray());
-        assertThat(server.messages().memory(first)).isEqualTo(KINDS.stream()
+        assertThat(server.messages().memory(first)).as("memory of client 1's subscriptions").isEqualTo(KINDS.stream()
                 .flatMap(kind -> names(model, "1 " + kind).stream()).mapToLong(name -> 64 + name.length()).sum());
         assertThat(SubscribedChannels.of(first).names()).map(Bytes::toString).hasSameElementsAs(names(model, "1 S?"));
         assertThat(SubscribedChannels.of(first).patterns()).map(Bytes::toString).hasSameElementsAs(names(model, "1 P"));
