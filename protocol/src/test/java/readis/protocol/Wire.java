@@ -3,7 +3,9 @@ package readis.protocol;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// The wire, for tests: values become bytes, and bytes in pieces become values.
 public final class Wire {
@@ -55,7 +57,12 @@ public final class Wire {
 
     /// The bytes as one can read them, control characters escaped.
     public static String readable(byte[] wire) {
-        return new String(wire, StandardCharsets.ISO_8859_1).replace("\r", "\\r").replace("\n", "\\n");
+        return new String(wire, StandardCharsets.ISO_8859_1).chars().mapToObj(code -> switch (code) {
+            case '\r' -> "\\r";
+            case '\n' -> "\\n";
+            default -> code >= ' ' && code <= '~' ? Character.toString(code)
+                    : "\\x" + HexFormat.of().toHexDigits((byte) code);
+        }).collect(Collectors.joining());
     }
 
     /// Feeds `pieces` one by one, as a connection does, until they or the decoder's patience end.

@@ -37,7 +37,8 @@ class BacklogProperties {
             backlog.append(ByteBuffer.wrap(bytes), needed);
             all.writeBytes(bytes);
             assertThat(backlog.end()).as("end").isEqualTo(all.size());
-            assertThat(backlog.covers(Math.max(0, all.size() - size))).as("covers the last %s bytes", size).isTrue();
+            long oldest = Math.max(0, all.size() - size);
+            assertThat(backlog.covers(oldest)).as("covers offset %s, after %s bytes", oldest, all.size()).isTrue();
             assertThat(needed == Long.MAX_VALUE || backlog.covers(needed)).as("covers the needed offset %s", needed)
                     .isTrue();
             assertIsEnd(backlog, all);

@@ -2,9 +2,11 @@ package readis.kit;
 
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.SampleReportingFormat;
 import org.assertj.core.api.Assertions;
@@ -15,13 +17,15 @@ import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
 /// Prints the values in an exercise's failures, with bytes escaped and without identity hash codes. JUnit and jqwik find
-/// it as a service, so Maven and an IDE show the same as the card.
+/// it as a service, so it also applies under Maven.
 ///
 /// `Bytes` and `Request` are loaded with the submission, so they are recognized by name.
 public final class ValueText extends StandardRepresentation implements LauncherSessionListener, SampleReportingFormat {
 
     private static final String BYTES = "readis.protocol.Bytes";
     private static final String REQUEST = "readis.protocol.Request";
+    /// The text of each byte. A value may have megabytes, and printing it counts toward a task's time limit.
+    private static final List<String> ESCAPED = IntStream.range(0, 256).mapToObj(ValueText::escaped).toList();
 
     /// For an assertion's description, in which `%s` would print the bytes unescaped.
     public static String of(Object value) {
@@ -90,12 +94,21 @@ public final class ValueText extends StandardRepresentation implements LauncherS
     }
 
     private static String escaped(String text) {
-        return text.chars().mapToObj(code -> switch (code) {
+        StringBuilder shown = new StringBuilder();
+        for (int index = 0; index < text.length(); index++) {
+            char code = text.charAt(index);
+            shown.append(code < ESCAPED.size() ? ESCAPED.get(code) : "\\u" + HexFormat.of().toHexDigits(code));
+        }
+        return shown.toString();
+    }
+
+    private static String escaped(int code) {
+        return switch (code) {
             case '\r' -> "\\r";
             case '\n' -> "\\n";
             case '\t' -> "\\t";
-            default -> isPrintable(code) ? Character.toString(code) : (code <= 0xff ? "\\x%02x" : "\\u%04x").formatted(code);
-        }).collect(Collectors.joining());
+            default -> isPrintable(code) ? Character.toString(code) : "\\x%02x".formatted(code);
+        };
     }
 
     /// As typed in redis-cli, with quotes only where a word needs them.
@@ -116,7 +129,8 @@ public final class ValueText extends StandardRepresentation implements LauncherS
     }
 
     private static boolean hasIdentityText(Object value) {
-        return !value.getClass().isArray() && value.toString().startsWith(value.getClass().getName() + "@");
+        return !value.getClass().isArray() && String.valueOf(value.toString())
+                .startsWith(value.getClass().getName() + "@");
     }
 
     private static boolean is(String className, Object value) {

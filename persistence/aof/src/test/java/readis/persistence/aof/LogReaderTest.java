@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
+import readis.protocol.command.Spelling;
 
 /// What a reader makes of a file.
 class LogReaderTest {
@@ -29,7 +30,9 @@ class LogReaderTest {
     void theBeginningOfACommandIsTorn() throws IOException {
         String command = "*2\r\n$4\r\nINCR\r\n$1\r\na\r\n";
         for (int length = 1; length < command.length(); length++) {
-            assertThat(reader(command.substring(0, length)).next()).as("of %d bytes", length).isEqualTo(new LogItem.Torn());
+            String prefix = command.substring(0, length);
+            assertThat(reader(prefix).next()).as("read from %s", Spelling.escaped(Bytes.of(prefix)))
+                    .isEqualTo(new LogItem.Torn());
         }
         assertThat(reader("#TS:17").next()).isEqualTo(new LogItem.Torn());
         assertThat(reader("*1\r\n$2000000000\r\nabc").next()).isEqualTo(new LogItem.Torn());
