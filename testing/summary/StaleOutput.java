@@ -44,6 +44,7 @@ final class StaleOutput {
             check(module, testClasses, build.testSources(module),
                     checksum(List.of(classes)) + upstreamJars(module, "") + upstreamJars(module, "-tests"));
         } else if (execution.equals("default-jar")) {
+            noteForeignWrite(module, classes);
             check(module, build.jar(module, ""), List.of(classes), "");
         } else if (execution.equals("share-the-tests")) {
             check(module, build.jar(module, "-tests"), List.of(testClasses), "");
@@ -62,15 +63,35 @@ final class StaleOutput {
         inputs.addAll(build.poms(module));
         List<Object> changeTimes = changeTimes(inputs);
         String key = Runtime.version() + "\n" + dependencies + checksum(inputs);
-        Path record = build.target(module).resolve("checksums").resolve(output.getFileName() + ".txt");
-        if (!new String(content(record), StandardCharsets.UTF_8).equals(key + checksum(List.of(output)))) {
+        Path record = recordOf(module, output);
+        boolean isCurrent = text(record).equals(key + checksum(List.of(output)));
+        if (!isCurrent) {
             delete(output);
         }
         recorders.put(module, () -> {
-            // After an edit during the step, it is unknown which version the compiler has read.
-            boolean isUndisturbed = changeTimes(inputs).equals(changeTimes);
-            write(record, isUndisturbed ? key + checksum(List.of(output)) : "");
+            if (!changeTimes(inputs).equals(changeTimes)) {
+                // After an edit during the step, it is unknown which version the compiler has read.
+                write(record, "");
+            } else if (!isCurrent) {
+                // Current output keeps its record: if it differs now, another program has written to it.
+                write(record, key + checksum(List.of(output)));
+            }
         });
+    }
+
+    /// If the classes are no longer the compiler's, the launcher must not reuse a program that has their jar.
+    private void noteForeignWrite(Path module, Path classes) {
+        if (!text(recordOf(module, classes)).endsWith("\n" + checksum(List.of(classes)))) {
+            write(build.target(build.modules().get(0)).resolve("disturbed"), classes + "\n");
+        }
+    }
+
+    private Path recordOf(Path module, Path output) {
+        return build.target(module).resolve("checksums").resolve(output.getFileName() + ".txt");
+    }
+
+    private static String text(Path file) {
+        return new String(content(file), StandardCharsets.UTF_8);
     }
 
     private String upstreamJars(Path module, String suffix) {
