@@ -88,8 +88,8 @@ final class ScriptGenerator {
         if (scenario != Scenario.CLUSTER || seed % 3 != 0 || settings.contains("min-replicas-to-write 1")) {
             return "";
         }
-        return "{pause replica/pause replica/}; master> PING; {{STOP}/pause} it; {REPLICA}> CLUSTER REPLICATE it;"
-                + "{//{CRASH}}; wait 4s; heal";
+        // Once the first master is down, `replica` names a replica of the next one.
+        return "{pause replica/}; master> PING; {STOP} it; replica> CLUSTER REPLICATE it; {//{CRASH}}; wait 4s; heal";
     }
 
     /// A last restart reads the files that the faults have left.
