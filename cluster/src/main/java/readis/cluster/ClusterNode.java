@@ -29,8 +29,10 @@ final class ClusterNode {
     long votedAt;
     /// Since when it has had no working replica.
     long orphanedSince;
-    /// Whether it has owned slots beside this node's master, and been no replica since.
+    /// Whether it has been a master beside this node's master, and no replica since.
     boolean isInOtherShard;
+    /// Whether this node has followed it, and not seen it as a replica since. Without slots, it has only been replaced.
+    boolean isFormerMaster;
     /// The masters that cannot reach it, with the time of their latest report.
     final Map<ClusterNode, Long> failureReports = new LinkedHashMap<>();
 
@@ -174,6 +176,7 @@ final class ClusterNode {
         set(NodeFlag.MIGRATE_TO, false);
         set(NodeFlag.REPLICA, true);
         isInOtherShard = false;
+        isFormerMaster = false;
     }
 
     void follow(ClusterNode newMaster) {

@@ -9,6 +9,7 @@ record ClusterRoles(ClusterContext cluster, MessageSender sender, ManualFailover
     /// Becomes a replica of `master`. This node owns no slots by then (Redis: `clusterSetMaster`).
     void follow(ClusterNode master) {
         cluster.map().openSlots().forEach(cluster.map()::close);
+        cluster.myself().master().ifPresent(former -> former.isFormerMaster = former.isMaster());
         cluster.myself().follow(master);
         joinShardOf(master);
         connectToMaster();
@@ -27,7 +28,8 @@ record ClusterRoles(ClusterContext cluster, MessageSender sender, ManualFailover
     void markOtherShards() {
         ClusterNode own = cluster.myself().masterOrSelf();
         if (own.isMaster()) {
-            cluster.map().nodes().forEach(node -> node.isInOtherShard = node.isVoter() && node != own);
+            cluster.map().nodes().forEach(node -> node.isInOtherShard = node != own
+                    && (node.isFormerMaster ? node.isVoter() : node.isMaster()));
         }
     }
 

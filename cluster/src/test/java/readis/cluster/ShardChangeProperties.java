@@ -70,6 +70,16 @@ class ShardChangeProperties {
         assertCandidacy(node, "b", syncs);
     }
 
+    /// After CLUSTER RESET SOFT, `x` still has the shard ID of `d`. Its first slot is the last one of `a`.
+    @Example
+    @Law("CLU-21")
+    void aMasterWithoutSlotsIsInAnotherShard() {
+        ScriptedNode node = new ScriptedNode(SHARDS.file("d"), "a"::equals);
+        node.node("x").setShardId(node.map.myself().shardId());
+        node.from("x").claiming(4, 0).send(MessageType.PING);
+        assertCandidacy(node, "x", false);
+    }
+
     /// `a` moves to the failed `b`, which `d` does not follow. Then `a` or `f` replaces `b`.
     @Property
     @Law("CLU-21")
