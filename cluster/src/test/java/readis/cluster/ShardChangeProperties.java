@@ -3,7 +3,6 @@ package readis.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.function.Consumer;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
@@ -21,28 +20,33 @@ class ShardChangeProperties {
             "d slave a 0", "e slave a 0", "f slave,fail b 0", "x master - 0");
 
     enum Move {
-        REPLICATE("d", node -> node.call("CLUSTER REPLICATE @b")),
-        REPLICATE_AS_A_MASTER("x", node -> node.call("CLUSTER REPLICATE @b")),
-        REPLICA_MIGRATION("d", node -> node.set("node-timeout", 60_000).tick(5001)),
-        SETSLOT_OF_THE_LAST_SLOT("a", node -> node.call("CLUSTER SETSLOT 0 NODE @b")),
-        CLAIM_TO_ITS_LAST_SLOT("a", node -> node.from("b").claiming(4, 0, 2).send(MessageType.PING)),
-        CLAIM_TO_ITS_MASTERS_LAST_SLOT("d", node -> node.from("b").claiming(4, 0, 2).send(MessageType.PING)),
-        UPDATE("d", node -> node.from("c")
-                .send(MessageType.UPDATE, new Claim(Topology.id("b"), 4, PeerMessage.slots(0, 2)))),
-        ITS_MASTER_MOVES("d", Move::masterFollowsB),
-        ITS_MASTER_MOVES_WHILE_B_IS_SUSPECTED("d", node -> {
-            node.node("b").set(NodeFlag.PFAIL, true);
-            masterFollowsB(node);
-            node.from("b").send(MessageType.PONG);
-            masterFollowsB(node);
-        });
+        REPLICATE("d"), REPLICATE_AS_A_MASTER("x"), REPLICA_MIGRATION("d"), SETSLOT_OF_THE_LAST_SLOT("a"),
+        CLAIM_TO_ITS_LAST_SLOT("a"), CLAIM_TO_ITS_MASTERS_LAST_SLOT("d"), UPDATE("d"), ITS_MASTER_MOVES("d"),
+        ITS_MASTER_MOVES_WHILE_B_IS_SUSPECTED("d");
 
         private final String name;
-        private final Consumer<ScriptedNode> steps;
 
-        Move(String name, Consumer<ScriptedNode> steps) {
+        Move(String name) {
             this.name = name;
-            this.steps = steps;
+        }
+
+        void apply(ScriptedNode node) {
+            switch (this) {
+                case REPLICATE, REPLICATE_AS_A_MASTER -> node.call("CLUSTER REPLICATE @b");
+                case REPLICA_MIGRATION -> node.set("node-timeout", 60_000).tick(5001);
+                case SETSLOT_OF_THE_LAST_SLOT -> node.call("CLUSTER SETSLOT 0 NODE @b");
+                case CLAIM_TO_ITS_LAST_SLOT, CLAIM_TO_ITS_MASTERS_LAST_SLOT ->
+                        node.from("b").claiming(4, 0, 2).send(MessageType.PING);
+                case UPDATE ->
+                        node.from("c").send(MessageType.UPDATE, new Claim(Topology.id("b"), 4, PeerMessage.slots(0, 2)));
+                case ITS_MASTER_MOVES -> masterFollowsB(node);
+                case ITS_MASTER_MOVES_WHILE_B_IS_SUSPECTED -> {
+                    node.node("b").set(NodeFlag.PFAIL, true);
+                    masterFollowsB(node);
+                    node.from("b").send(MessageType.PONG);
+                    masterFollowsB(node);
+                }
+            }
         }
 
         private static void masterFollowsB(ScriptedNode node) {
@@ -58,7 +62,7 @@ class ShardChangeProperties {
         if (hasEqualShardIds) {
             node.from("b").extensions(new Extensions("", "", List.of(), node.map.myself().shardId())).send(MessageType.PING);
         }
-        move.steps.accept(node);
+        move.apply(node);
         assertThat(node.calls).as("what %s has asked of its server", move.name).contains("follow b");
         if (syncs) {
             node.isLinkedTo = "b"::equals;
