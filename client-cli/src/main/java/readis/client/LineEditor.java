@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jline.reader.Candidate;
@@ -16,7 +17,6 @@ import org.jline.reader.Highlighter;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReader.Option;
 import org.jline.reader.LineReader.SuggestionType;
-import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
 import org.jline.reader.UserInterruptException;
@@ -33,7 +33,7 @@ final class LineEditor {
 
     private static final String LAST_WARNING = "(Press Ctrl-C again to exit and stop the server)";
 
-    private final LineReader reader;
+    private final KeyReader reader;
     private final boolean asksBeforeLeaving;
     private int promptLength;
 
@@ -41,19 +41,26 @@ final class LineEditor {
     /// @param historyFile where lines are remembered from one day to the next; none: only while it runs
     /// @param isShared whether redis-cli uses that file too
     /// @param asksBeforeLeaving whether one Ctrl-C is too little to leave
-    LineEditor(Terminal terminal, Supplier<Hints> hints, Optional<Path> historyFile, boolean isShared,
-            boolean asksBeforeLeaving) {
+    LineEditor(Terminal terminal, Supplier<Hints> hints, BooleanSupplier showsHints, Optional<Path> historyFile,
+            boolean isShared, boolean asksBeforeLeaving) {
         this.asksBeforeLeaving = asksBeforeLeaving;
-        LineReaderBuilder builder = LineReaderBuilder.builder().terminal(terminal).appName("readis")
-                .history(new CarefulHistory(historyFile.filter(_ -> isShared).map(SharedHistory::new)))
-                .parser(LineEditor::words).highlighter(new Advisor(hints, () -> promptLength))
-                .completer((_, line, candidates) -> offer(hints.get(), line, candidates))
-                .option(Option.DISABLE_EVENT_EXPANSION, true).option(Option.CASE_INSENSITIVE, true)
+        reader = new KeyReader(terminal);
+        reader.setHistory(new CarefulHistory(historyFile.filter(_ -> isShared).map(SharedHistory::new)));
+        reader.setParser(LineEditor::words);
+        reader.setHighlighter(new Advisor(hints, () -> showsHints.getAsBoolean() ? reader.columns() - promptLength : 0));
+        reader.setCompleter((_, line, candidates) -> offer(hints.get(), line, candidates));
+        reader.option(Option.DISABLE_EVENT_EXPANSION, true).option(Option.CASE_INSENSITIVE, true)
                 .option(Option.HISTORY_TIMESTAMPED, false).option(Option.HISTORY_REDUCE_BLANKS, false)
-                .option(Option.AUTO_FRESH_LINE, false).option(Option.INSERT_BRACKET, false);
-        historyFile.filter(_ -> !isShared).ifPresent(file -> builder.variable(LineReader.HISTORY_FILE, file));
-        reader = builder.build();
+                // Asking whether to show a long list would take the next key as the answer.
+                .variable(LineReader.TOO_MANY_CANDIDATES, "show")
+                // As in redis-cli, Ctrl-W deletes all of `user:1`.
+                .variable(LineReader.WORDCHARS, KeyReader.DEFAULT_WORDCHARS + ":,@+|'\"`\\");
+        historyFile.filter(_ -> !isShared).ifPresent(file -> reader.variable(LineReader.HISTORY_FILE, file));
         reader.setAutosuggestion(SuggestionType.TAIL_TIP);
+    }
+
+    KeyReader reader() {
+        return reader;
     }
 
     /// The next line, or empty when the person leaves: by Ctrl-D, or by Ctrl-C on an empty line. What was pasted is one line
@@ -136,11 +143,13 @@ final class LineEditor {
 
     /// Puts the hint behind the line. A highlighter is the one guest whom JLine calls each time it draws the line, just
     /// before it draws the hint.
-    private record Advisor(Supplier<Hints> hints, IntSupplier promptLength) implements Highlighter {
+    ///
+    /// @param columns the width for the line and its hint; 0 hides the hint
+    private record Advisor(Supplier<Hints> hints, IntSupplier columns) implements Highlighter {
         @Override
         public AttributedString highlight(LineReader reader, String line) {
             AttributedString shown = new AttributedString(line);
-            int room = reader.getTerminal().getColumns() - promptLength.getAsInt() - shown.columnLength() - 1;
+            int room = columns.getAsInt() - shown.columnLength() - 1;
             String hint = hints.get().hint(line.substring(line.lastIndexOf('\n') + 1));
             reader.setTailTip(HintWidth.fit(hint, room));
             return shown;

@@ -98,7 +98,7 @@ public final class Main {
         Repetition repetition = arguments.repetition();
         Optional<String> script = arguments.value("--eval");
         boolean hasCommand = script.isPresent() || !arguments.command().isEmpty();
-        boolean isRepl = !hasCommand && StandardStream.INPUT.isTerminal() && StandardStream.OUTPUT.isTerminal();
+        boolean isRepl = !hasCommand && StandardStream.INPUT.isTerminal();
         if (isRepl) {
             return runRepl(arguments, connector);
         }

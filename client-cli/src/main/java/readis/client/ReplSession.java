@@ -80,6 +80,10 @@ final class ReplSession implements Closeable {
         return new Hints(documentation.known());
     }
 
+    boolean showsHints() {
+        return shell.showsHints();
+    }
+
     /// Returns the result of `reading`, and gives `printer` the messages that arrive meanwhile.
     <T> T printingMessages(Consumer<String> printer, Supplier<T> reading) {
         return connection().map(open -> new MessageWatcher(open, news::format, printer).during(reading)).orElseGet(reading);

@@ -14,7 +14,7 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 
 /// Carries out one typed line after the other: a request for the server, or a word for the shell itself (HELP, CLEAR,
-/// CONNECT, EXIT). It is the same for a person at a terminal, a pipe and `readis cli COMMAND`.
+/// CONNECT, EXIT, `:set`). It is the same for a person at a terminal, a pipe and `readis cli COMMAND`.
 final class Shell {
 
     private static final double SLOW_SECONDS = 0.5;
@@ -27,6 +27,7 @@ final class Shell {
     private final LongSupplier nanoTime;
     private final Predicate<Request> startsStream;
     private boolean hasLostStream;
+    private boolean showsHints = true;
     /// Unlike the dialogue's flag, it outlasts the request, so a Ctrl-C between two repetitions is not missed.
     private volatile boolean isInterrupted;
 
@@ -50,6 +51,10 @@ final class Shell {
     /// Whether the connection ended during a SUBSCRIBE or MONITOR, so that messages were missed.
     boolean hasLostStream() {
         return hasLostStream;
+    }
+
+    boolean showsHints() {
+        return showsHints;
     }
 
     /// Cancels the current request and its remaining repetitions. May be called from any thread.
@@ -106,9 +111,18 @@ final class Shell {
             case "clear" -> screen.show(CLEAR_SCREEN);
             case "help", "?" -> help(words);
             case "connect" -> connect(words);
+            case String name when name.startsWith(":") -> setPreference(Request.of(words));
             default -> request(Request.of(words), repetition);
         }
         return true;
+    }
+
+    private void setPreference(Request line) {
+        switch (word(line, 0) + " " + word(line, 1)) {
+            case ":set hints" -> showsHints = true;
+            case ":set nohints" -> showsHints = false;
+            default -> screen.show("unknown preference '%s': expected :set hints or :set nohints\n".formatted(line));
+        }
     }
 
     private void help(List<Bytes> words) {

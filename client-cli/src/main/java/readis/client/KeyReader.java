@@ -1,0 +1,100 @@
+package readis.client;
+
+import java.util.Map;
+import java.util.concurrent.locks.Lock;
+import java.util.regex.Pattern;
+import org.jline.keymap.KeyMap;
+import org.jline.reader.Binding;
+import org.jline.reader.Reference;
+import org.jline.reader.impl.LineReaderImpl;
+import org.jline.terminal.Size;
+import org.jline.terminal.Terminal;
+
+/// JLine's line reader, changed to read whole keys (law CLI-10).
+///
+/// A terminal sends a key such as Home as an escape sequence, which depends on the terminal and its mode. JLine knows one
+/// sequence per key, and inserts any other into the line as text. This class reads a sequence to its end, however slowly
+/// it arrives, and ignores it if it has no binding.
+final class KeyReader extends LineReaderImpl {
+
+    /// Ctrl-X, or an escape sequence without its final character. The Linux console's function keys begin with `ESC [ [`.
+    private static final Pattern UNFINISHED = Pattern.compile("\\cX|\\e\\e?(O\\d*|\\[\\[|\\[[0-?]*)?");
+    private static final Pattern SEQUENCE = Pattern.compile("\\e+[O\\[].*[!-~]");
+    /// In application mode, a key of the numeric keypad sends `ESC O` and its character plus 64.
+    private static final Pattern KEYPAD = Pattern.compile("\\eO[Mj-y]");
+    /// What xterm, PuTTY, tmux, rxvt and the Linux console send. Closing brackets would end a search by Ctrl-R.
+    private static final Map<String, String> KEYS = Map.of(
+            UP_LINE_OR_SEARCH, "\033[A \033OA", DOWN_LINE_OR_SEARCH, "\033[B \033OB",
+            FORWARD_CHAR, "\033[C \033OC", BACKWARD_CHAR, "\033[D \033OD",
+            BEGINNING_OF_LINE, "\033[H \033OH \033[1~ \033[7~", END_OF_LINE, "\033[F \033OF \033[4~ \033[8~",
+            DELETE_CHAR, "\033[3~", BACKWARD_DELETE_CHAR, "\177", BEEP, "\033[2~", SELF_INSERT, ") ] }");
+
+    private String lastKey = "";
+
+    KeyReader(Terminal terminal) {
+        super(terminal, "readis", null);
+        KeyMap<Binding> keys = getKeyMaps().get(EMACS);
+        KEYS.forEach((action, sequences) -> keys.bind(new Reference(action), sequences.split(" ")));
+    }
+
+    /// Returns the binding of the next key that has one, or null if the input or the output has been closed.
+    ///
+    /// @param local the bindings of a search or a menu, which take precedence; or null
+    @Override
+    protected <T> T doReadBinding(KeyMap<T> keys, KeyMap<T> local) {
+        String key = "";
+        while (!terminal.writer().checkError()) {
+            int next = readCharacter();
+            if (next < 0) {
+                break;
+            }
+            key += Character.toString(next);
+            boolean isUnfinished = UNFINISHED.matcher(key).matches();
+            if (KEYPAD.matcher(key).matches()) {
+                key = Character.toString(next - 64);
+            } else if (!isUnfinished && !SEQUENCE.matcher(key).matches() && keys.getBound(key) == null) {
+                // A stray Esc must not take the next key with it.
+                key = Character.toString(next);
+            }
+            T binding = local == null ? null : local.getBound(key);
+            if (binding == null && !isUnfinished) {
+                binding = key.charAt(0) < KeyMap.KEYMAP_LENGTH ? keys.getBound(key) : keys.getUnicode();
+            }
+            if (binding != null) {
+                lastKey = key;
+                return binding;
+            }
+            key = isUnfinished ? key : "";
+        }
+        return null;
+    }
+
+    @Override
+    public String getLastBinding() {
+        return lastKey;
+    }
+
+    /// A serial line or a container's terminal may report no size, and JLine would then hide the prompt.
+    @Override
+    protected void redisplay(boolean flush) {
+        if (size.getColumns() == 0 && !isDumb()) {
+            size = Size.of(80, 24);
+            display.resize(size);
+        }
+        super.redisplay(flush);
+    }
+
+    /// Whether lines are edited by the terminal driver, without escape sequences.
+    boolean isDumb() {
+        return terminal.getType().startsWith(Terminal.TYPE_DUMB);
+    }
+
+    int columns() {
+        return size.getColumns();
+    }
+
+    /// Held while the editor draws, or switches the terminal's modes.
+    Lock lock() {
+        return lock;
+    }
+}
