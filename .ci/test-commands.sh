@@ -39,8 +39,9 @@ check_the_verb() (
     try "${verb[@]}" 'WorkloadTest#mistyped'
     [ $status != 0 ] && said 'No test ran' && ! said passed || refute 'a name that selects no test must fail, and say so'
 
-    try "${verb[@]}" GlobTest,WorkloadTest
-    [ $status != 0 ] && said 'No test ran for GlobTest\.' || refute 'each named test must run, or fail the run'
+    try "${verb[@]}" 'GlobTest,readis.protocol.GlobTest,WorkloadTest,readis.workload.**.*Test,readis/workload/*'
+    [ $status != 0 ] && said 'No test ran for GlobTest or readis.protocol.GlobTest\. ' ||
+        refute 'each named class must run, or fail the run; a pattern is left to Surefire'
 
     broken=$clone/protocol/workload/src/test/java/readis/workload/BrokenProperties.java
     cat >"$broken" <<'END'
@@ -48,7 +49,7 @@ package readis.workload;
 
 class BrokenProperties {
     @net.jqwik.api.Property
-    @readis.laws.Law("PRO-1")
+    @readis.laws.Law("PRO-1") @net.jqwik.api.Label("Numbers are small")
     boolean fails(@net.jqwik.api.ForAll int number) {
         return number < 42;
     }
@@ -60,9 +61,9 @@ END
     said "readis test protocol/workload 'BrokenProperties#fails'" || refute 'the report must say how to repeat the failure'
     ! said 'Re-run Maven\|Help 1' || refute "Maven's advice must be left out"
 
-    try "${verb[@]}" readis.workload.BrokenProperties -Dmaven.test.failure.ignore=true
+    try "${verb[@]}" 'readis.workload.BrokenProperties#fails' -Dmaven.test.failure.ignore=true
     said 'FAILED protocol/workload' || refute 'a module with an ignored failure must not be called passed'
-    [ $status = 0 ] || refute 'a property that is named with its package must count as run'
+    [ $status = 0 ] || refute 'a property that is named with its package, and has a label, must count as run'
 
     sed -i 's/number < 42/number < limit/' "$broken"
     try "${verb[@]}"
@@ -129,6 +130,24 @@ END
     rm $constant $test
 )
 
+# The loop that a student repeats. Its first build skips the tests and finds none compiled, as in a fresh clone.
+check_edit_loop() (
+    edited=client-cli/src/main/java/readis/client/Scratch.java
+    rm -r protocol/target/test-classes
+    for round in 1 2; do
+        echo "package readis.client; interface Scratch { int ROUND = $round; }" >$edited
+        touch "$work/round"
+        for verb in --version 'simulate --help' 'test protocol/workload'; do
+            # shellcheck disable=SC2086 # a verb and its argument
+            try ./readis $verb
+            [ $status = 0 ] || refute "./readis $verb has failed"
+        done
+    done
+    compiled=$(find . -name '*.class' -newer "$work/round" -printf '%P\n' | sed 's|/target/.*||' | sort -u | xargs)
+    [ "$compiled" = client-cli ] || refute "only client-cli was edited, but these modules were compiled: $compiled"
+    rm $edited
+)
+
 # Maven runs on the default JDK, or on GitHub's JDK 17, so it has to find JDK 25 for javac, the tests and other programs.
 check_plain_maven() (
     export JAVA_HOME=${JAVA_HOME_17_X64:-${JAVA_HOME:-}}
@@ -147,3 +166,4 @@ check_plain_maven() (
 check_plain_maven
 check_the_verb
 check_stale_output
+check_edit_loop

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,13 +35,14 @@ final class StaleOutput {
         build.onExecution("mojoSucceeded", this::end);
     }
 
-    /// The resources are copied into the folder of the classes, so they begin the step that the compiler ends.
+    /// The resources are copied into the folder of the classes, so they begin the step that the compiler ends. A build
+    /// that does not compile the tests leaves their classes and their record alone.
     private void begin(Path module, String execution) {
         Path classes = build.target(module).resolve("classes");
         Path testClasses = build.target(module).resolve("test-classes");
         if (execution.equals("default-resources")) {
             check(module, classes, build.sources(module), upstreamJars(module, ""));
-        } else if (execution.equals("default-testResources")) {
+        } else if (execution.equals("default-testResources") && !build.isSet("maven.test.skip")) {
             check(module, testClasses, build.testSources(module),
                     checksum(List.of(classes)) + upstreamJars(module, "") + upstreamJars(module, "-tests"));
         } else if (execution.equals("default-jar")) {
@@ -53,7 +55,7 @@ final class StaleOutput {
 
     private void end(Path module, String execution) {
         if (List.of("default-compile", "default-testCompile", "default-jar", "share-the-tests").contains(execution)) {
-            recorders.remove(module).run();
+            Optional.ofNullable(recorders.remove(module)).ifPresent(Runnable::run);
         }
     }
 

@@ -18,8 +18,6 @@ final class TestCounts {
     private static final Pattern ELEMENT = Pattern.compile(" +<(testcase|failure|error|skipped)\\b");
     /// A test's own `classname` will not do, because jqwik omits the package.
     private static final Pattern CLASS = Pattern.compile("<testsuite .*? name=\"([^\"]*)");
-    /// The name of a parameterized test goes on with its types and its number.
-    private static final Pattern METHOD = Pattern.compile(" +<testcase name=\"([^\"(\\[]*)");
 
     private final List<Path> modules;
     /// When each report of an earlier build was written.
@@ -39,17 +37,16 @@ final class TestCounts {
         return elements(List.of(module)).anyMatch(name -> name.equals("failure") || name.equals("error"));
     }
 
-    /// The tests that ran and were not skipped, each as `package.Class#method`.
+    /// The class, with its package, of each test that ran and was not skipped.
     List<String> executed(List<Path> selected) {
         List<String> tests = new ArrayList<>();
         String testClass = "";
         for (String line : newLines(selected).collect(Collectors.toList())) {
             Matcher suite = CLASS.matcher(line);
-            Matcher method = METHOD.matcher(line);
             if (suite.lookingAt()) {
                 testClass = suite.group(1);
-            } else if (method.lookingAt()) {
-                tests.add(testClass + "#" + method.group(1));
+            } else if (line.startsWith("  <testcase ")) {
+                tests.add(testClass);
             } else if (line.startsWith("    <skipped") && !tests.isEmpty()) {
                 tests.remove(tests.size() - 1);
             }
