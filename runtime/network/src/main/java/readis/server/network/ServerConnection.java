@@ -90,8 +90,15 @@ public final class ServerConnection {
     }
 
     private void write() throws IOException {
-        if (!output.isEmpty()) {
-            listener.written(Math.clamp(output.writeTo(socket), 0, Integer.MAX_VALUE));
+        try {
+            if (!output.isEmpty()) {
+                listener.written(Math.clamp(output.writeTo(socket), 0, Integer.MAX_VALUE));
+            }
+        } catch (IOException broken) {
+            if (!isPaused) {
+                throw broken;
+            }
+            output.clear();
         }
     }
 
@@ -129,6 +136,9 @@ public final class ServerConnection {
     }
 
     /// Stops reading until [#readOn], which makes TCP slow the sender down.
+    ///
+    /// If the connection breaks meanwhile, that is reported only once it reads again. So a replica whose master dies
+    /// while it loads the snapshot completes its sync before it loses the link, as in Redis.
     public void pause() {
         isPaused = true;
         socket.watch(interest());

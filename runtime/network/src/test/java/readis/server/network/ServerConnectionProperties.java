@@ -115,6 +115,27 @@ class ServerConnectionProperties {
         assertThat(server.host.openSockets()).isEmpty();
     }
 
+    @Property
+    @Law("SRV-42")
+    void aPausedLinkReportsItsLossAfterItsInput(@ForAll @IntRange(max = 3) int writes) throws IOException {
+        ServerConnection link = peers.connect(LoopbackHost.IP, PORT, near);
+        server.settle();
+        ServerConnection peer = peers.adopt(accepted.getFirst(), far);
+        link.pause();
+        peer.send(Wire.bytes("last words"));
+        server.settle();
+        peer.disconnect();
+        for (int i = 0; i < writes; i++) {
+            link.send(Request.of("PING"));
+            server.settle();
+        }
+        assertThat(near.lifecycle).as("the events while paused").containsExactly("connected from 127.0.0.1");
+        link.readOn();
+        server.settle();
+        assertThat(near.received).hasToString("last words");
+        assertThat(near.lifecycle).containsExactly("connected from 127.0.0.1", "lost: connection lost");
+    }
+
     /// Appends bytes that differ from all earlier ones to `stream`, and returns them.
     private static byte[] nextBytes(StringBuilder stream) {
         String text = "at " + stream.length() + ";";
