@@ -31,8 +31,10 @@ final class ClusterNode {
     long orphanedSince;
     /// Whether it has been a master beside this node's master, and no replica since.
     boolean isInOtherShard;
-    /// Whether this node has followed it, and not seen it as a replica since. Without slots, it has only been replaced.
+    /// Whether this node has stopped following it, after a failover or a move, and has seen it only as a master since.
     boolean isFormerMaster;
+    /// Whether its latest heartbeat had no shard ID, like those of Redis 7.0. False until one has arrived.
+    boolean sendsNoShardId;
     /// The masters that cannot reach it, with the time of their latest report.
     final Map<ClusterNode, Long> failureReports = new LinkedHashMap<>();
 
@@ -150,6 +152,12 @@ final class ClusterNode {
     /// Only masters that own slots vote in elections.
     boolean isVoter() {
         return isMaster() && slotCount > 0;
+    }
+
+    /// Whether it is the master of a shard, even an empty one. A former master without slots does not count: it may have
+    /// lost them in a failover, and then it is still in this node's shard.
+    boolean leadsAShard() {
+        return isFormerMaster ? isVoter() : isMaster();
     }
 
     /// Its master, if it is a replica and that master is known.

@@ -3,37 +3,49 @@ package readis.cluster;
 /// Changes this node's role, both in the map and in the server's replication.
 ///
 /// A node that changes shards still has its old data, offset and link age. Unlike in Redis 7.2, it therefore
-/// [awaits a sync][ClusterMap#isAwaitingSync] before it may replace its new master.
+/// [awaits a sync][ClusterMap#isAwaitingSync] before it may replace its new master. A failover also gives it a new master,
+/// but its data stays valid. No message tells the two cases apart, so any of three signs counts as a change of shards:
+///
+/// 1. **The new master [was seen leading another shard][#markOtherShards].** Shard IDs cannot show every such move,
+///    because a node keeps its ID through CLUSTER RESET SOFT.
+/// 2. **The master's [shard ID differs][#hasOtherShardId].** The first sign is absent if this node missed the heartbeats in
+///    between, for example while its own master moved to another shard and was promoted there.
+/// 3. **After a restart, [none of the loaded keys][#checkLoadedData] is in the master's slots.** The wait ends with the
+///    sync, but the files hold the old shard's data until the next save.
 record ClusterRoles(ClusterContext cluster, MessageSender sender, ManualFailover manual) {
 
     /// Becomes a replica of `master`. This node owns no slots by then (Redis: `clusterSetMaster`).
     void follow(ClusterNode master) {
         cluster.map().openSlots().forEach(cluster.map()::close);
         cluster.myself().master().ifPresent(former -> former.isFormerMaster = former.isMaster());
-        cluster.myself().follow(master);
         joinShardOf(master);
+        cluster.myself().follow(master);
         connectToMaster();
         manual.reset();
     }
 
     /// A replica is in its master's shard, so it also changes shards when its master does.
     void joinShardOf(ClusterNode master) {
-        if (master.masterOrSelf().isInOtherShard || !cluster.myself().shardId().equals(master.shardId())) {
-            cluster.myself().setShardId(master.shardId());
+        if (master.masterOrSelf().isInOtherShard || hasOtherShardId(master)) {
             cluster.map().setAwaitingSync(true);
         }
+        cluster.myself().setShardId(master.shardId());
     }
 
-    /// Marks the masters of the other shards. Their shard ID may equal this node's, because CLUSTER RESET SOFT keeps it.
+    /// Under a master that sends no shard ID, each replica has invented one, so a difference means nothing.
+    private boolean hasOtherShardId(ClusterNode master) {
+        return !cluster.myself().masterOrSelf().sendsNoShardId && !cluster.myself().shardId().equals(master.shardId());
+    }
+
+    /// Marks the masters of the other shards.
     void markOtherShards() {
         ClusterNode own = cluster.myself().masterOrSelf();
         if (own.isMaster()) {
-            cluster.map().nodes().forEach(node -> node.isInOtherShard = node != own
-                    && (node.isFormerMaster ? node.isVoter() : node.isMaster()));
+            cluster.map().nodes().forEach(node -> node.isInOtherShard = node != own && node.leadsAShard());
         }
     }
 
-    /// A replica that has not saved since its first sync restarts from its old shard's files. Their keys usually show that.
+    /// Makes a replica wait again if it has restarted with the keys of another shard.
     void checkLoadedData() {
         if (cluster.database().size() > 0 && cluster.myself().master().filter(this::hasNoKeyOf).isPresent()) {
             cluster.map().setAwaitingSync(true);

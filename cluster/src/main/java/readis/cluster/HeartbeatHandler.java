@@ -76,6 +76,7 @@ record HeartbeatHandler(ClusterContext cluster, Membership members, MessageSende
         peer.setNames(extensions.hostName(), extensions.nickname());
         boolean hasShardId = NodesFile.isId(extensions.shardId());
         peer.set(NodeFlag.EXTENSIONS, hasShardId);
+        peer.sendsNoShardId = !hasShardId;
         peer.setShardId(hasShardId ? extensions.shardId() : peer.masterOrSelf().shardId());
         if (cluster.myself().isReplicaOf(peer)) {
             roles.joinShardOf(peer);

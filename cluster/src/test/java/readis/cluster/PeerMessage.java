@@ -99,6 +99,11 @@ final class PeerMessage {
         return this;
     }
 
+    /// Without it, a heartbeat has no shard ID, like those of Redis 7.0.
+    PeerMessage inShard(String shardId) {
+        return extensions(new Extensions("", "", List.of(), shardId));
+    }
+
     PeerMessage gossip(GossipEntry entry) {
         entries.add(entry);
         return this;

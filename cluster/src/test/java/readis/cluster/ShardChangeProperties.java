@@ -8,7 +8,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import readis.cluster.ClusterMessage.Claim;
-import readis.cluster.ClusterMessage.Extensions;
 import readis.cluster.ClusterMessage.Failure;
 import readis.laws.Law;
 
@@ -60,7 +59,7 @@ class ShardChangeProperties {
             @ForAll boolean restarts, @ForAll boolean hasNoAgeLimit) {
         ScriptedNode node = new ScriptedNode(SHARDS.file(move.name), "a"::equals);
         if (hasEqualShardIds) {
-            node.from("b").extensions(new Extensions("", "", List.of(), node.map.myself().shardId())).send(MessageType.PING);
+            node.from("b").inShard(node.map.myself().shardId()).send(MessageType.PING);
         }
         move.apply(node);
         assertThat(node.calls).as("what %s has asked of its server", move.name).contains("follow b");
@@ -102,6 +101,18 @@ class ShardChangeProperties {
         assertCandidacy(node, winner, false);
     }
 
+    /// `d` never sees the winner beside `a` as a master. Either `a` itself has moved and replaced `b`, or `f` has replaced
+    /// `b` and then received the last slot of `a`.
+    @Property
+    @Law("CLU-21")
+    void theShardIdShowsAMoveWhoseHeartbeatsWereMissed(@ForAll boolean doesItsMasterWin) {
+        ScriptedNode node = new ScriptedNode(SHARDS.file("d"), _ -> false);
+        node.from("a").inShard(node.map.myself().shardId()).send(MessageType.PING);
+        String winner = doesItsMasterWin ? "a" : "f";
+        node.from(winner).asMaster().claiming(4, 0, 2).inShard(node.node("b").shardId()).send(MessageType.PING);
+        assertCandidacy(node, winner, false);
+    }
+
     /// `d` has synced with `a`, and restarts. Its files may be older than that sync. `#0` is in the slot of `a`.
     @Property
     @Law("CLU-21")
@@ -133,6 +144,22 @@ class ShardChangeProperties {
             node.from("e").asReplicaOf("g").claiming(5, 0).send(MessageType.PING);
         }
         assertCandidacy(node, failsOverTwice ? "g" : "e", true);
+    }
+
+    /// `a` sends no shard ID, so `d` and `e` have invented different ones.
+    @Property
+    @Law("CLU-21")
+    void aFailoverFromRedis70KeepsTheSiblingEligible(@ForAll boolean seesDemotionFirst) {
+        ScriptedNode node = new ScriptedNode(SHARDS.file("d"), _ -> false);
+        String invented = "e".repeat(MessageFormat.NAME);
+        node.from("a").send(MessageType.PING);
+        node.from("e").inShard(invented).send(MessageType.PING);
+        if (seesDemotionFirst) {
+            node.from("a").asReplicaOf("e").claiming(4, 0).send(MessageType.PING);
+        }
+        node.from("e").asMaster().claiming(4, 0).inShard(invented).send(MessageType.PING);
+        assertThat(node.map.myself().shardId()).as("its shard ID").isEqualTo(invented);
+        assertCandidacy(node, "e", true);
     }
 
     /// `d` gets no heartbeat from `a` while that is a replica.
