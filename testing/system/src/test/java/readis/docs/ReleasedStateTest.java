@@ -11,10 +11,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import readis.persistence.FileReplacement;
+import readis.persistence.LosingDisk;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
+import readis.server.InMemoryServer;
+import readis.server.InMemoryServers;
 import readis.server.TestServer;
 import readis.server.WireClient;
 import readis.server.nodes.FreePorts;
+import readis.server.process.ServerMode;
 
 /// The tags, namespaces, users and cluster state that a release stored still load completely.
 class ReleasedStateTest {
@@ -69,6 +75,20 @@ class ReleasedStateTest {
             assertThat(client.call("CLUSTER NODES").toString()).contains(" 1 connected 0-16383");
             assertThat(client.call("GET k")).isEqualTo(Reply.bulk("v"));
         }
+    }
+
+    /// In memory, because the file names a master at a fixed port.
+    @Test
+    void aReplicaThatAwaitsItsFirstSyncKeepsItsIdAndGoesOnWaiting() throws IOException {
+        Path file = LosingDisk.root().resolve("nodes.conf");
+        LosingDisk disk = new LosingDisk();
+        FileReplacement.write(disk, file, Bytes.of(Repository.read(ReleasedFiles.path("awaiting-sync/nodes.conf"))));
+        InMemoryServers world = new InMemoryServers(1);
+        InMemoryServer replica = world.start(ServerMode.STANDALONE, "192.0.2.1", disk, List.of("cluster-enabled yes"));
+        world.runFor(Duration.ofSeconds(1));
+        assertThat(replica.text("CLUSTER MYID")).isEqualTo("0fa5d55e0a5c740f98605d3a2cba31cbd3c8947d");
+        assertThat(replica.call("CLUSTER BUMPEPOCH")).isEqualTo(Reply.simple("BUMPED 2"));
+        assertThat(disk.contents().get(file).toLatin1()).endsWith("vars currentEpoch 2 lastVoteEpoch 0 awaitingSync 1\n");
     }
 
     private static List<String> texts(Reply array) {
