@@ -280,11 +280,7 @@ final class MasterRole {
     }
 
     private void feed(AttachedReplica replica, long now) {
-        Optional<StreamFeature> obstacle = features.obstacle(replica, replica.sent);
-        if (replica.needsStream() && obstacle.isPresent()) {
-            notices.warning("Replica %s needs a full sync: the stream holds %s.".formatted(replica.name(), obstacle.get()));
-            drop(replica, now);
-        } else if (replica.state == State.ONLINE && replica.isDrained && replica.wantsOnlySnapshot) {
+        if (mustDrop(replica)) {
             drop(replica, now);
         } else if (replica.takesStream() && replica.sent < history.offset()) {
             ByteBuffer piece = history.read(replica.sent, LARGEST_PIECE);
@@ -292,6 +288,16 @@ final class MasterRole {
             replica.isDrained = false;
             actions.accept(new Send(replica.client(), piece));
         }
+    }
+
+    /// Whether the replica cannot apply the rest of the stream, which is logged, or wanted only a snapshot and has got it.
+    private boolean mustDrop(AttachedReplica replica) {
+        Optional<StreamFeature> obstacle = features.obstacle(replica, replica.sent);
+        if (replica.needsStream() && obstacle.isPresent()) {
+            notices.warning("Replica %s needs a full sync: the stream holds %s.".formatted(replica.name(), obstacle.get()));
+            return true;
+        }
+        return replica.state == State.ONLINE && replica.isDrained && replica.wantsOnlySnapshot;
     }
 
     /// The whole RDB file has been sent.
