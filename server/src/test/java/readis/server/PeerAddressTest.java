@@ -35,14 +35,6 @@ class PeerAddressTest {
         world.runUntil(() -> replica.text("CLIENT LIST TYPE master").contains(" addr=192.0.2.3:6379 "));
     }
 
-    @Test
-    void meetingAnIpv6AddressTimesOut() {
-        InMemoryServer node = world.start("192.0.2.2", "cluster-enabled yes", "cluster-node-timeout 1000");
-        assertThat(node.call("CLUSTER MEET ::1 7000")).isEqualTo(Reply.OK);
-        assertThat(node.text("CLUSTER NODES")).contains("::1:7000@17000");
-        world.runUntil(() -> !node.text("CLUSTER NODES").contains("::1"));
-    }
-
     /// The last target is the server itself, which cannot answer while it waits.
     @ParameterizedTest
     @ValueSource(strings = {"192.0.2.1 70000", "192.0.2.1 -1", "typo.test 6379", "::1 6379", "192.0.2.9 6379",

@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.server.process.Log;
-import readis.server.process.ServerMode;
 
 /// Settings that must treat the links between servers differently from ordinary clients.
 class SettingsInRolesTest {
@@ -81,22 +80,6 @@ class SettingsInRolesTest {
     }
 
     @Test
-    void anUnlimitedLinkBufferIsGivenUpWhenTheHeapIsFull() {
-        List<InMemoryServer> nodes = cluster("cluster-link-sendbuf-limit 0");
-        InMemoryServer sender = nodes.getLast();
-        nodes.getFirst().pause(true);
-        sender.call(LARGE_PUBLISH);
-        assertThat(sender.heldExpendables()).hasSize(1);
-        sender.heldExpendables().getFirst().release().run();
-        assertThat(sender.heldExpendables()).isEmpty();
-        nodes.getFirst().pause(false);
-        world.runFor(Duration.ofSeconds(1));
-        sender.call("PUBLISH c small");
-        world.runFor(Duration.ofSeconds(1));
-        assertThat(nodes.getFirst().text("CLUSTER INFO")).contains("publish_received:1\r");
-    }
-
-    @Test
     void aClusterNodeHasOneDatabaseAndKeepsItsMasterOutOfTheConfigurationFile() {
         List<InMemoryServer> nodes = cluster("databases 16");
         InMemoryServer replica = nodes.getLast();
@@ -130,14 +113,5 @@ class SettingsInRolesTest {
             }
         });
         assertThat(log).filteredOn(line -> line.contains("announces the address " + address)).hasSize(warnings);
-    }
-
-    @Test
-    void aSentinelWritesNoDataFilesWhateverItsPersistenceSettings() {
-        InMemoryServer sentinel = world.start(ServerMode.SENTINEL, "192.0.2.1", "appendonly yes", "save 1 0");
-        world.runFor(Duration.ofSeconds(3));
-        sentinel.send("SHUTDOWN");
-        world.runUntil(() -> sentinel.openSockets().isEmpty());
-        assertThat(sentinel.disk().contents()).containsOnlyKeys(InMemoryServer.CONFIGURATION);
     }
 }

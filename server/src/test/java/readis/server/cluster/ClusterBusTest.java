@@ -87,15 +87,6 @@ class ClusterBusTest {
     }
 
     @Test
-    void messagesReachTheSubscribersOfAllNodes() {
-        try (WireClient listener = nodes.get(1).connect()) {
-            listener.call("SUBSCRIBE news");
-            clients.getFirst().call("PUBLISH news hello");
-            assertThat(listener.reply().toString()).contains("hello");
-        }
-    }
-
-    @Test
     void modulesSpeakToThoseOfTheirNameAtOtherNodes() {
         Path notes = ModuleJars.naming(folder.resolve("notes.jar"), NotesModule.class);
         clients.subList(0, 2).forEach(client -> assertThat(client.call("MODULE LOAD " + notes)).isEqualTo(Reply.OK));

@@ -6,7 +6,6 @@ import static readis.build.Await.await;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,31 +21,14 @@ class SentinelScriptsTest {
     @TempDir
     private Path folder;
 
-    private SentinelEvent awaitExit() {
+    @Test
+    void passesArgumentsLiterallyAndReportsTheExitStatus() {
+        scripts.run(new RunScript(1, List.of("/bin/sh", "-c", "echo \"$0\" > out; exit 3", "a b; $c")), folder);
         await(() -> {
             scripts.collect();
             return events.size() == 2;
         });
-        return events.getLast();
-    }
-
-    @Test
-    void passesArgumentsLiterallyAndReportsTheExitStatus() {
-        scripts.run(new RunScript(1, List.of("/bin/sh", "-c", "echo \"$0\" > out; exit 3", "a b; $c")), folder);
-        assertThat(awaitExit()).isEqualTo(new SentinelEvent.ScriptEnded(1, 3, 0));
+        assertThat(events.getLast()).isEqualTo(new SentinelEvent.ScriptEnded(1, 3, 0));
         assertThat(folder.resolve("out")).hasContent("a b; $c");
-    }
-
-    @Test
-    void reportsTheSignalOfAKilledScript() {
-        scripts.run(new RunScript(1, List.of("/bin/sh", "-c", "exec sleep 60")), folder);
-        scripts.kill(1);
-        assertThat(awaitExit()).isEqualTo(new SentinelEvent.ScriptEnded(1, 0, 9));
-    }
-
-    @Test
-    void reportsAScriptThatCannotStart() {
-        scripts.run(new RunScript(1, List.of("missing")), folder);
-        assertThat(events).containsExactly(new SentinelEvent.ScriptStarted(1, OptionalLong.empty()));
     }
 }

@@ -1,0 +1,66 @@
+package readis.server;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import readis.laws.PlantedBug;
+import readis.laws.Rejects;
+
+/// Bugs in the cluster's and Sentinel's adapters, each caught by a property.
+@Tag("ci")
+class AdapterPlantedBugsTest {
+
+    @Test
+    @Rejects("SRV-70")
+    void theLockIsNeverReleased() {
+        PlantedBug.in("ServerCluster").replace("lock.release();", "").assertCaughtBy("ClusterStartProperties");
+    }
+
+    @Test
+    @Rejects("SRV-71")
+    void aLostLinkKeepsItsBuffer() {
+        PlantedBug.in("BusSockets").replace("connections.remove(number);", "").assertCaughtBy("ClusterBusProperties");
+    }
+
+    @Test
+    @Rejects("SRV-72")
+    void askingEndsAtTheFirstQueuedCommand() {
+        PlantedBug.in("ServerCluster").replace(">= 0", "> 0").assertCaughtBy("ClusterRoutingProperties");
+    }
+
+    @Test
+    @Rejects("SRV-73")
+    void aReplicasDataNeverAges() {
+        PlantedBug.in("ServerCluster").replace(".masterSilence", ".pingPeriod").assertCaughtBy("ClusterFailoverProperties");
+    }
+
+    @Test
+    @Rejects("SRV-74")
+    void connectionsAreCachedByHostAlone() {
+        PlantedBug.in("SocketMigrationPool").replace("+ \":\" + port", "").assertCaughtBy("MigrateProperties");
+    }
+
+    @Test
+    @Rejects("SRV-75")
+    void replicasChooseTheirPortByTheBus() {
+        PlantedBug.in("ServerCluster").replace("tls().replication", "tls().cluster").assertCaughtBy("NodeAddressProperties");
+    }
+
+    @Test
+    @Rejects("SRV-76")
+    void unwantedConnectionsStayOpen() {
+        PlantedBug.in("ServerSentinel").replace("ServerConnection::disconnect", "_ -> { }")
+                .assertCaughtBy("SentinelProperties");
+    }
+
+    @Test
+    @Rejects("SRV-77")
+    void theRandomTickRateIsSaved() {
+        PlantedBug.in("ServerSentinel").replace("ticks.set(DEFAULT_HZ);", "").assertCaughtBy("SentinelProperties");
+    }
+
+    @Test
+    @Rejects("SRV-78")
+    void aScriptMayIgnoreItsTimeout() {
+        PlantedBug.in("SentinelScripts").replace("destroyForcibly", "destroy").assertCaughtBy("SentinelEventProperties");
+    }
+}
