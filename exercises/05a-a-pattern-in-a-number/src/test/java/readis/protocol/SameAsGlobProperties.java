@@ -19,7 +19,9 @@ class SameAsGlobProperties extends GlobProperties {
     void saysWhatGlobSays(@ForAll("tries") Try tried) {
         Bytes pattern = Bytes.ofLatin1(tried.pattern());
         Bytes text = Bytes.ofLatin1(tried.text());
-        assertThat(ChannelPattern.of(pattern).orElseThrow().matches(text))
+        ChannelPattern compiled = ChannelPattern.of(pattern).orElseThrow(() -> new AssertionError("ChannelPattern.of("
+                + ValueText.of(tried.pattern()) + ") is empty, but the pattern has at most 63 elements"));
+        assertThat(compiled.matches(text))
                 .as(() -> "does %s match %s?".formatted(ValueText.of(tried.pattern()), ValueText.of(tried.text())))
                 .isEqualTo(Glob.of(pattern).matches(text));
     }

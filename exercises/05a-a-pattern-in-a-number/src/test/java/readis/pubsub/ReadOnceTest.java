@@ -85,12 +85,14 @@ class ReadOnceTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 63})
     void aShortPatternIsNotLeftToGlob(int elements) {
-        Predicate<Bytes> matcher = ChannelPatterns.reading(Bytes.of("n*".repeat(elements)));
+        String pattern = "n*".repeat(elements);
+        Predicate<Bytes> matcher = ChannelPatterns.reading(Bytes.of(pattern));
         try {
             matcher.test(null);
         } catch (NullPointerException thrown) {
-            assertThat(thrown.getStackTrace()).as("a pattern of %d elements must use ChannelPattern", elements)
-                    .noneMatch(frame -> frame.getClassName().startsWith(Glob.class.getName()));
+            assertThat(Stream.of(thrown.getStackTrace()).anyMatch(at -> at.getClassName().startsWith(Glob.class.getName())))
+                    .withFailMessage("%s has at most 63 elements, so it must use ChannelPattern, not Glob", pattern)
+                    .isFalse();
         }
     }
 }

@@ -6,13 +6,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.api.Test;
 import readis.kit.Task;
+import readis.kit.ValueText;
 import readis.protocol.Bytes;
 
 /// Patterns without character classes (task 2) and with them (task 3).
 class ReadingTest {
 
     private static boolean matches(String pattern, String channel) {
-        return ChannelPattern.of(Bytes.ofLatin1(pattern)).orElseThrow().matches(Bytes.ofLatin1(channel));
+        return ChannelPattern.of(Bytes.ofLatin1(pattern))
+                .orElseThrow(() -> new AssertionError("ChannelPattern.of(" + ValueText.of(pattern)
+                        + ") is empty, but the pattern has at most 63 elements; stars do not count"))
+                .matches(Bytes.ofLatin1(channel));
     }
 
     @Task(2)
