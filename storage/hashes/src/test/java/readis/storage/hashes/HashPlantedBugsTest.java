@@ -1,5 +1,7 @@
 package readis.storage.hashes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.laws.PlantedBug;
@@ -36,5 +38,11 @@ class HashPlantedBugsTest {
     void aFieldWithATtlIsAppended() {
         PlantedBug.in(MortalPackedHash.class).replace("insert(firstFrom(deadline),", "insert(Listpack.NONE,")
                 .assertCaughtBy(MortalPackedHashProperties.class, "fieldsStandInTheOrderOfTheirDeaths");
+    }
+
+    @Test
+    void aMissingHdelIsTracedToExpiry() {
+        assertThat(PlantedBug.in(FieldBurial.class).replace("keyspace.effects().also(", "List.of(")
+                .failureOf("HashCommandLawsTest")).hasMessageContaining("Check that the deletion is replayed");
     }
 }

@@ -27,6 +27,10 @@ import readis.storage.Step;
 /// The checks go from cause to consequence, so that the first one to fail can name the missing call.
 final class CheckedKeyspace {
 
+    /// Nothing expires on the replica, so a correct command gives other data there if lazy expiry is not replayed.
+    private static final String EXPIRY_ADVICE = "expired data was deleted while it ran, so the command itself may be "
+            + "correct. Check that the deletion is replayed as a DEL or HDEL, with effects().also(...). If it is, ";
+
     private final Conversation master;
     private final Replica replica;
     private final Predicate<String> mayRewrite;
@@ -131,18 +135,19 @@ final class CheckedKeyspace {
         }
         List<Effect> effects = run.effects.stream().flatMap(List::stream).toList();
         List<Request> requests = effects.stream().map(Effect::request).toList();
+        String otherCause = run.metExpiredData() ? EXPIRY_ADVICE : "";
         for (Effect effect : effects) {
             require(master.table().find(effect.request()).filter(row -> row.has(BLOCKING)).isEmpty(), command,
                     "is replayed as %s, which may block (STO-7): call effects().insteadOf(...)", requests);
             Reply reply = replica.apply(effect);
             require(!(reply instanceof Reply.Error), command,
-                    "is replayed as %s, and the replica answers %s (STO-7): call effects().insteadOf(...) "
-                            + "with a request that it accepts", requests, reply);
+                    "is replayed as %s, and the replica answers %s (STO-7): %scall effects().insteadOf(...) "
+                            + "with a request that it accepts", requests, reply, otherCause);
         }
         Map<String, Conversation.Held> copy = replica.contents();
         require(copy.equals(run.after), command, "is replayed as %s, which gives other data (STO-7): "
-                + "call effects().insteadOf(...) with a request that depends on neither time nor chance"
-                + "\n    master:  %s\n    replica: %s", requests, run.after, copy);
+                + "%scall effects().insteadOf(...) with a request that depends on neither time nor chance"
+                + "\n    master:  %s\n    replica: %s", requests, otherCause, run.after, copy);
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
