@@ -21,6 +21,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Size;
 import org.assertj.core.presentation.StandardRepresentation;
 import readis.protocol.Bytes;
@@ -80,6 +81,7 @@ class ValueTextProperties {
             });
 
     /// `layers` wrap the leaf in turn, `depth` times in all.
+    @Tag("ci")
     @Property(tries = 100)
     void printingIsBoundedAndNeverThrows(@ForAll Leaf leaf, @ForAll("layers") List<String> layers,
             @ForAll("depths") int depth) {
