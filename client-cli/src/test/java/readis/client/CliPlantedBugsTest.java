@@ -107,4 +107,12 @@ class CliPlantedBugsTest {
         PlantedBug.in(Dialogue.class).replace("if (isInTransaction()) { end(lost);", "if (!isInTransaction()) { end(lost);")
                 .assertCaughtBy(ReconnectProperties.class, "aClosedConnectionIsReopenedOutsideATransaction");
     }
+
+    /// The bug cannot be planted in the process that [TypingProperties] starts.
+    @Test
+    @Rejects("CLI-10")
+    void anUnknownEscapeSequenceEndsAsText() {
+        PlantedBug.in(KeyReader.class).replace("!SEQUENCE.matcher(key).matches() &&", "")
+                .assertCaughtBy(ReplTest.class, "noKeyIsLostOrReadAsAnother");
+    }
 }

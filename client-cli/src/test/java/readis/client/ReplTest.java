@@ -23,6 +23,7 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.ExternalTerminal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.laws.Law;
 import readis.protocol.Reply;
 
 /// A person presses keys, and the screen and the server see what they should.
@@ -83,6 +84,30 @@ class ReplTest {
         try (Person person = new Person()) {
             person.sees(PROMPT).presses("SET k ").sees("value [NX | XX] [GET]");
         }
+    }
+
+    @Test
+    void hintsCanBeTurnedOffAndOn() throws Exception {
+        try (Person person = new Person()) {
+            person.sees(PROMPT).presses(":set nohints" + ENTER + "SET k " + ENTER).sees("OK");
+            assertThat(person.screen.toString(StandardCharsets.UTF_8)).doesNotContain("value");
+            person.presses(":set colours" + ENTER).sees("expected :set hints or :set nohints");
+            person.presses(":SET hints" + ENTER + "SET k ").sees("value [NX | XX] [GET]");
+        }
+        assertThat(typed()).containsExactly("SET k");
+    }
+
+    /// Shift-Up, a stray Esc, a long list of completions, Ctrl-W, and a brace in a search by Ctrl-R.
+    @Test
+    @Law("CLI-10")
+    void noKeyIsLostOrReadAsAnother() throws Exception {
+        try (Person person = new Person()) {
+            person.terminal.setSize(Size.of(100, 2));
+            person.sees(PROMPT).presses("GET \033[1;2Aa\033x" + ENTER).sees("OK");
+            person.sees(PROMPT).presses(TAB + "GET user:1\027{a}1" + ENTER + "GET {a}2" + ENTER).sees("OK").sees("OK");
+            person.sees(PROMPT).presses("\022a}1" + ENTER).sees("OK");
+        }
+        assertThat(typed()).containsExactly("GET ax", "GET {a}1", "GET {a}2", "GET {a}1");
     }
 
     @Test
