@@ -50,7 +50,7 @@ final class ReplconfOptions {
         if (value.length() >= LONGEST_HOST) {
             throw refusal("REPLCONF ip-address provided by replica instance is too long: " + value.length() + " bytes");
         }
-        return value.toLatin1();
+        return value.toString();
     }
 
     private static boolean isOne(Bytes value) {

@@ -1,6 +1,7 @@
 package readis.protocol.command;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -32,9 +33,28 @@ public final class InfoPage {
     /// Adds a figure to a section, which comes into being with its first figure.
     public InfoPage add(String section, String name, Object value) {
         if (wants(section)) {
-            section(section).put(name, String.valueOf(value));
+            section(section).put(name, oneLine(value));
         }
         return this;
+    }
+
+    /// Adds one line for each of `values`, all with the same name.
+    public InfoPage addEach(String section, String name, List<String> values) {
+        if (wants(section) && !values.isEmpty()) {
+            section(section).put(name, values.stream().map(InfoPage::oneLine)
+                    .collect(Collectors.joining("\r\n" + safeName(name) + ":")));
+        }
+        return this;
+    }
+
+    /// A value may be a user's text, such as a host name. With a line break, it could forge another field.
+    private static String oneLine(Object value) {
+        return String.valueOf(value).replace('\r', ' ').replace('\n', ' ');
+    }
+
+    /// Replaces the separators in a name (Redis: `getSafeInfoString`).
+    private static String safeName(String name) {
+        return name.replace('#', '_').replace(':', '_').replace('\r', '_').replace('\n', '_');
     }
 
     /// Adds a number of bytes, and the same for a person to read.
@@ -74,7 +94,8 @@ public final class InfoPage {
     /// The text of one section: its heading and its lines, ended by CR LF as Redis has it.
     public String text(String section) {
         String lines = sections.get(section).entrySet().stream()
-                .map(figure -> figure.getKey() + ":" + figure.getValue() + "\r\n").collect(Collectors.joining());
-        return "# " + section + "\r\n" + lines;
+                .map(figure -> safeName(figure.getKey()) + ":" + figure.getValue() + "\r\n")
+                .collect(Collectors.joining());
+        return "# " + safeName(section) + "\r\n" + lines;
     }
 }

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
+import readis.protocol.Request;
 import readis.server.WireClient;
 
 /// The rows of `docs/differences.md` on how clients are checked, counted and disconnected, shown on both servers.
@@ -89,6 +90,38 @@ class ClientDifferencesOracleTest extends OnBothServers {
         }
         assertThat(toRedis.call("INFO errorstats").toString()).contains("errorstat_ERR:count=1");
         assertThat(toReadis.call("INFO errorstats").toString()).doesNotContain("errorstat_ERR");
+    }
+
+    @Test
+    void aScriptsErrorIsCountedUnderTheSameCode() {
+        for (String error : List.of("Busy: later", "#7 failed", "Größe falsch", "A".repeat(30) + " x", "A".repeat(31) + " x",
+                "ALONE", " x", "-MINUS x", "TWO\r\nLINES x", "END\n")) {
+            for (String script : List.of("return {err=ARGV[1]}", "return redis.error_reply(ARGV[1])",
+                    "error({err=ARGV[1]})")) {
+                for (WireClient client : List.of(toRedis, toReadis)) {
+                    client.call("CONFIG RESETSTAT");
+                    client.call(Request.of("EVAL", script, "0", error));
+                }
+                assertThat(toReadis.call("INFO errorstats")).as("%s with '%s'", script, error)
+                        .isEqualTo(toRedis.call("INFO errorstats"));
+            }
+        }
+    }
+
+    @Test
+    void aLineBreakForgesNoFieldOfInfo() {
+        differences.named("info-text");
+        assertThat(infoWithForgedHost(toRedis, oracle.connect())).contains("ip=größe\r\nforged:1,");
+        assertThat(infoWithForgedHost(toReadis, readis.connect())).contains("ip=größe  forged:1,");
+    }
+
+    private static String infoWithForgedHost(WireClient client, WireClient replica) {
+        try (replica) {
+            client.call("CONFIG SET repl-diskless-sync-delay 0");
+            replica.call(Request.of("REPLCONF", "ip-address", "größe\r\nforged:1"));
+            replica.call("PSYNC ? -1");
+            return ((Reply.Bulk) client.call("INFO replication")).value().toString();
+        }
     }
 
     @Test

@@ -20,6 +20,7 @@ import readis.protocol.command.InfoPage;
 public final class Statistics implements CommandLatencies {
 
     private static final int MAX_ERROR_CODES = 128;
+    private static final int MAX_CODE_BYTES = 30;
 
     /// The counters of one command.
     private static final class Figures {
@@ -140,10 +141,10 @@ public final class Statistics implements CommandLatencies {
         }
     }
 
+    /// The first word, or ERR if it is too long or the only one (Redis: `afterErrorReply`).
     private static String code(Bytes text) {
-        String line = text.toLatin1();
-        int blank = line.indexOf(' ');
-        return blank < 0 ? line : line.substring(0, blank);
+        int space = text.toLatin1().indexOf(' ');
+        return space < 0 || space > MAX_CODE_BYTES ? "ERR" : text.slice(0, space).toString();
     }
 
     /// Samples the rates.

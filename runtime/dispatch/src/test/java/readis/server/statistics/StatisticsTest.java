@@ -2,6 +2,7 @@ package readis.server.statistics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
 import readis.protocol.command.InfoPage;
@@ -18,11 +19,20 @@ class StatisticsTest {
     }
 
     @Test
+    void aCodeIsAShortFirstWordInUtf8() {
+        for (String text : List.of("Größe falsch", "ä".repeat(15) + " x", "ä".repeat(15) + "a x", "ALONE")) {
+            statistics.failed(Reply.error(text));
+        }
+        assertThat(report().text("Errorstats").lines()).containsExactly("# Errorstats", "errorstat_ERR:count=2",
+                "errorstat_Größe:count=1", "errorstat_" + "ä".repeat(15) + ":count=1");
+    }
+
+    @Test
     void everNewCodesDoNotFillTheMemory() {
         for (int i = 0; i < 1000; i++) {
-            statistics.failed(Reply.error("CODE" + i));
+            statistics.failed(Reply.error("CODE" + i + " failed"));
         }
-        statistics.failed(Reply.error("CODE0"));
+        statistics.failed(Reply.error("CODE0 failed"));
         assertThat(report().sections().get("Errorstats")).hasSize(128).containsEntry("errorstat_CODE0", "count=2");
         assertThat(report().sections().get("Stats")).containsEntry("total_error_replies", "1001");
     }

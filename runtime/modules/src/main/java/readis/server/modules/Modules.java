@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import readis.persistence.ModuleState;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
@@ -97,10 +96,7 @@ public final class Modules implements Subsystem, ModuleState {
     /// Each module has its own sections. Section and field names are prefixed with the module's name.
     @Override
     public void report(InfoPage page) {
-        if (!registry.all().isEmpty()) {
-            page.add("Modules", "module", registry.all().stream().map(Modules::line)
-                    .collect(Collectors.joining("\r\nmodule:")));
-        }
+        page.addEach("Modules", "module", registry.all().stream().map(Modules::line).toList());
         for (LoadedModule module : registry.all()) {
             String name = module.identity().name();
             InfoPage own = new InfoPage();
