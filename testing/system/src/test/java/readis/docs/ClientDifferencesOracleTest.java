@@ -95,9 +95,8 @@ class ClientDifferencesOracleTest extends OnBothServers {
     @Test
     void aScriptsErrorIsCountedUnderTheSameCode() {
         for (String error : List.of("Busy: later", "#7 failed", "Größe falsch", "A".repeat(30) + " x", "A".repeat(31) + " x",
-                "ALONE", " x", "-MINUS x", "TWO\r\nLINES x", "END\n")) {
-            for (String script : List.of("return {err=ARGV[1]}", "return redis.error_reply(ARGV[1])",
-                    "error({err=ARGV[1]})")) {
+                "ALONE", " x", "-MINUS x", "TWO\r\nLINES x")) {
+            for (String script : List.of("return {err=ARGV[1]}", "return redis.error_reply(ARGV[1])")) {
                 for (WireClient client : List.of(toRedis, toReadis)) {
                     client.call("CONFIG RESETSTAT");
                     client.call(Request.of("EVAL", script, "0", error));

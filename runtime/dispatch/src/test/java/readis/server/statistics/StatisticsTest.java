@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.command.InfoPage;
 
@@ -21,7 +22,7 @@ class StatisticsTest {
     @Test
     void aCodeIsAShortFirstWordInUtf8() {
         for (String text : List.of("Größe falsch", "ä".repeat(15) + " x", "ä".repeat(15) + "a x", "ALONE")) {
-            statistics.failed(Reply.error(text));
+            statistics.failed(new Reply.Error(Bytes.of(text)));
         }
         assertThat(report().text("Errorstats").lines()).containsExactly("# Errorstats", "errorstat_ERR:count=2",
                 "errorstat_Größe:count=1", "errorstat_" + "ä".repeat(15) + ":count=1");
