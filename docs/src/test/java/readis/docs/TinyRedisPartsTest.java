@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 
 /// The classes of the finished TinyRedis, used as a reader's own code uses them.
 @Tag("ci")
@@ -73,8 +74,8 @@ class TinyRedisPartsTest {
         command.addAll(List.of("-cp", program.folder().toString(), "Probe"));
         Path output = folder.resolve("output");
         Path errors = folder.resolve("errors");
-        int status = new ProcessBuilder(command).directory(folder.toFile()).redirectOutput(output.toFile())
-                .redirectError(errors.toFile()).start().waitFor();
+        int status = Processes.run(new ProcessBuilder(command).directory(folder.toFile()).redirectOutput(output.toFile())
+                .redirectError(errors.toFile())).status();
         assertThat(status).as(Repository.read(errors)).isZero();
         return Repository.read(output).lines().toList();
     }

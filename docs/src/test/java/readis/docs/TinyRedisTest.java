@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 import readis.docs.Page.Fence;
 import readis.server.WireClient;
 import readis.site.Program;
@@ -96,8 +97,8 @@ class TinyRedisTest {
         command.add("--");
         command.addAll(program.command());
         Path output = Files.createTempDirectory(folder, "check").resolve("output");
-        int status = new ProcessBuilder(command).directory(output.getParent().toFile()).redirectErrorStream(true)
-                .redirectOutput(output.toFile()).start().waitFor();
+        int status = Processes.run(Duration.ofMinutes(30), new ProcessBuilder(command).directory(output.getParent().toFile())
+                .redirectErrorStream(true).redirectOutput(output.toFile())).status();
         assertThat(status).as(Repository.read(output)).isZero();
     }
 

@@ -2,7 +2,6 @@ package readis.build;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -82,8 +81,7 @@ public final class RedisPrograms {
 
     private static boolean hasBanner(Path program, String banner) {
         try {
-            Process process = new ProcessBuilder(program.toString(), "--version").start();
-            return new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).startsWith(banner);
+            return Processes.run(new ProcessBuilder(program.toString(), "--version")).output().startsWith(banner);
         } catch (IOException notRunnable) {
             return false;
         }

@@ -2,14 +2,15 @@ package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import readis.build.Processes;
 import readis.server.BytesARequest.Row;
 
 /// No command allocates more than the table allows. `-Dregenerate=true` rewrites the table.
@@ -36,12 +37,10 @@ class BytesARequestTest {
     }
 
     private static List<Row> measured() throws IOException {
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xint",
+        ProcessBuilder java = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xint",
                 "-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", "--enable-native-access=ALL-UNNAMED",
                 "-cp", System.getProperty("java.class.path"), BytesARequest.class.getName(), TABLE.toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        try (BufferedReader output = process.inputReader()) {
-            return output.lines().map(Row::of).toList();
-        }
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        return Processes.run(Duration.ofMinutes(30), java).output().lines().map(Row::of).toList();
     }
 }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 import readis.protocol.Reply;
 
 /// A real process whose real file cannot grow: the system allows it files of 128 kilobytes, and later larger ones again.
@@ -29,7 +30,7 @@ class FullDiskProcessTest {
     @Test
     @Timeout(120)
     void writesAreRefusedUntilThereIsRoomAndNothingIsLost() throws Exception {
-        Process process = new ProcessBuilder(limited()).redirectErrorStream(true).start();
+        Process process = Processes.start(new ProcessBuilder(limited()).redirectErrorStream(true));
         try (BufferedReader output = process.inputReader();
                 WireClient client = WireClient.to(ServeCommandTest.portIn(output))) {
             long accepted = appendUntilRefused(client);
@@ -80,13 +81,13 @@ class FullDiskProcessTest {
     }
 
     private static void makeRoom(Process process) throws IOException, InterruptedException {
-        Process limit = new ProcessBuilder("prlimit", "--pid", String.valueOf(process.pid()), "--fsize=unlimited").start();
-        assertThat(limit.waitFor()).isZero();
+        ProcessBuilder limit = new ProcessBuilder("prlimit", "--pid", String.valueOf(process.pid()), "--fsize=unlimited");
+        assertThat(Processes.run(limit).status()).isZero();
     }
 
     private long lengthAfterRestart() throws IOException {
-        Process process = new ProcessBuilder(ServeCommandTest.command("256m", arguments()))
-                .redirectErrorStream(true).start();
+        Process process = Processes.start(new ProcessBuilder(ServeCommandTest.command("256m", arguments()))
+                .redirectErrorStream(true));
         try (BufferedReader output = process.inputReader();
                 WireClient client = WireClient.to(ServeCommandTest.portIn(output))) {
             return ((Reply.Int) client.call("STRLEN journal")).value();

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.nodes.FreePorts;
@@ -52,7 +53,7 @@ class HostProcessTest {
         parent.environment().put("_JAVA_OPTIONS", "-Xss256k");
         parent.environment().put("JAVA_TOOL_OPTIONS", "-D%1$s.host=127.0.0.1 -D%1$s.port=%2$s -D%1$s.authenticate=false"
                 .formatted("com.sun.management.jmxremote", FreePorts.next()));
-        assertThat(parent.start().waitFor()).isZero();
+        assertThat(Processes.start(parent).waitFor()).isZero();
         try (WireClient client = WireClient.to(port)) {
             client.send(Request.of("EVAL", "local t = {} for i = 1, 990 do t = {t} end return t", "0"));
             client.send(Request.of("SHUTDOWN", "NOSAVE"));
@@ -124,6 +125,6 @@ class HostProcessTest {
     }
 
     private static Process start(List<String> command) throws IOException {
-        return new ProcessBuilder(command).redirectErrorStream(true).start();
+        return Processes.start(new ProcessBuilder(command).redirectErrorStream(true));
     }
 }

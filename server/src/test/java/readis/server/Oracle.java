@@ -2,7 +2,6 @@ package readis.server;
 
 import static readis.build.Await.retry;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import readis.build.Processes;
 import readis.build.RedisPrograms;
 import readis.server.nodes.FreePorts;
 
@@ -84,12 +84,8 @@ public final class Oracle implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(binary()));
         command.addAll(List.of(directives));
         try {
-            Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-            try (BufferedReader output = process.inputReader()) {
-                return String.join("\n", output.lines().toList());
-            } finally {
-                process.destroy();
-            }
+            String output = Processes.run(new ProcessBuilder(command).redirectErrorStream(true)).output();
+            return String.join("\n", output.lines().toList());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.build.Await.await;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.nodes.FreePorts;
@@ -108,7 +110,7 @@ class ServeCommandTest {
     void filesHaveTheSameDigitsInEveryCountry() throws Exception {
         ProcessBuilder builder = new ProcessBuilder(command("1g", List.of("--port", "0", "--dir", directory.toString())));
         builder.environment().put("JAVA_TOOL_OPTIONS", "-Duser.language=fa -Duser.country=IR");
-        Process persian = builder.redirectErrorStream(true).start();
+        Process persian = Processes.start(builder.redirectErrorStream(true));
         try (BufferedReader output = persian.inputReader(); WireClient client = WireClient.to(portIn(output))) {
             assertThat(client.call("SAVE")).isEqualTo(Reply.OK);
         } finally {
@@ -248,8 +250,11 @@ class ServeCommandTest {
 
     private static void assertRefused(Process server, String reason) throws InterruptedException, IOException {
         try (BufferedReader output = server.inputReader()) {
+            await(() -> "the server exits with '" + reason + "'", () -> !server.isAlive());
             assertThat(String.join("\n", output.lines().toList())).contains(reason).doesNotContain("\tat ");
             assertThat(statusOf(server)).isEqualTo(1);
+        } finally {
+            server.destroyForcibly();
         }
     }
 
@@ -269,7 +274,7 @@ class ServeCommandTest {
     }
 
     private static Process launch(String heap, List<String> arguments) throws IOException {
-        return new ProcessBuilder(command(heap, arguments)).redirectErrorStream(true).start();
+        return Processes.start(new ProcessBuilder(command(heap, arguments)).redirectErrorStream(true));
     }
 
     /// The words that start a server.

@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 import readis.protocol.Reply;
 
 /// Startup conditions that need a process: standard input and JVM-wide properties.
@@ -25,7 +26,7 @@ class StartupProcessTest {
         List<String> command = new ArrayList<>(ServeCommandTest.command("64m",
                 List.of("--port", "0", "--dir", folder.toString(), "--requirepass", "-vX3k9", "-")));
         command.add(1, "-Djava.net.preferIPv4Stack=true");
-        Process server = new ProcessBuilder(command).redirectErrorStream(true).start();
+        Process server = Processes.start(new ProcessBuilder(command).redirectErrorStream(true));
         try (Writer input = server.outputWriter()) {
             input.write("bind 127.0.0.1 -::1\nrequirepass overridden\n");
         }
@@ -44,7 +45,7 @@ class StartupProcessTest {
         List<String> command = new ArrayList<>(ServeCommandTest.command("64m",
                 List.of("--port", "0", "--dir", folder.toString())));
         command.addAll(1, List.of("-Dos.name=Windows 11", "-Djava.io.tmpdir=" + folder, "-Duser.home=" + folder));
-        Process server = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
+        Process server = Processes.start(new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true));
         try (BufferedReader output = server.inputReader();
                 WireClient client = WireClient.to(ServeCommandTest.portIn(output))) {
             for (String line : List.of("EVAL 'return 1' 0", "SCRIPT LOAD 'return 1'", "FUNCTION LOAD \"#!lua name=l\\n\"")) {

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 
@@ -26,8 +27,8 @@ class ThreadLimitProcessTest {
         Process server = start();
         try (BufferedReader output = server.inputReader();
                 WireClient client = WireClient.to(ServeCommandTest.portIn(output))) {
-            Process limit = new ProcessBuilder("prlimit", "--pid", String.valueOf(server.pid()), "--nproc=1:1").start();
-            assertThat(limit.waitFor()).isZero();
+            ProcessBuilder limit = new ProcessBuilder("prlimit", "--pid", String.valueOf(server.pid()), "--nproc=1:1");
+            assertThat(Processes.run(limit).status()).isZero();
             client.call("SET a 1");
             assertThat(client.call("BGSAVE")).isEqualTo(Reply.simple("Background saving started"));
             await(() -> client.call("INFO persistence").toString().contains("rdb_bgsave_in_progress:0"));

@@ -3,9 +3,9 @@ package readis.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,6 +13,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import readis.build.Processes;
 import readis.protocol.Reply;
 
 /// Weights beside a real heap, in a process of its own that is started as the launcher starts the server.
@@ -45,11 +46,8 @@ class WeightTest {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(FLAGS);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), HeapMeasurement.class.getName(), COMMANDS));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try (BufferedReader output = process.inputReader()) {
-            List<String> lines = output.lines().toList();
-            assertThat(process.waitFor()).as("%s", lines).isZero();
-            return lines;
-        }
+        Processes.Exit exit = Processes.run(Duration.ofMinutes(30), new ProcessBuilder(command).redirectErrorStream(true));
+        assertThat(exit.status()).as("%s", exit.output()).isZero();
+        return exit.output().lines().toList();
     }
 }

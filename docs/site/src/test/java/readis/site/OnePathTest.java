@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import readis.build.Processes;
 
 /// `./readis book --path` after a reader's edit of a [SmallExample].
 @Tag("ci")
@@ -67,7 +68,7 @@ class OnePathTest {
         ProcessBuilder git = new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList())
                 .directory(book.root().toFile()).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
         git.environment().keySet().retainAll(List.of("PATH"));
-        assertThat(git.start().waitFor()).isZero();
+        assertThat(Processes.run(git).status()).isZero();
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 
 /// The script works from another directory, and with an unsuitable `JAVA_HOME`.
 @Tag("ci")
@@ -62,7 +63,7 @@ class RunScriptTest {
                 Stream.concat(Stream.of(folder.resolve(RunScript.NAME).toString()), Stream.of(arguments)).toList())
                 .directory(root.toFile()).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().put("JAVA_HOME", javaHome.toString());
-        assertThat(builder.start().waitFor()).isEqualTo(status);
+        assertThat(Processes.run(builder).status()).isEqualTo(status);
         return Files.readAllLines(output);
     }
 }

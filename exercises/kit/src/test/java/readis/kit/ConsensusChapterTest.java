@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
+import readis.build.Processes;
 
 /// Chapter 18 quotes scripts and failures of 16b and 16c. These tests run its commands and compare the output.
 class ConsensusChapterTest {
@@ -159,9 +161,9 @@ class ConsensusChapterTest {
 
     private String run(StudentClasses classes, List<String> arguments, int status) throws IOException, InterruptedException {
         Path output = folder.resolve("output.txt");
-        Process process = classes.java(Stream.concat(Stream.of("-XX:TieredStopAtLevel=1"), arguments.stream()).toList())
-                .directory(COURSE.root().toFile()).redirectErrorStream(true).redirectOutput(output.toFile()).start();
-        assertThat(process.waitFor()).as(() -> Sources.read(output)).isEqualTo(status);
+        ProcessBuilder java = classes.java(Stream.concat(Stream.of("-XX:TieredStopAtLevel=1"), arguments.stream()).toList())
+                .directory(COURSE.root().toFile()).redirectErrorStream(true).redirectOutput(output.toFile());
+        assertThat(Processes.run(Duration.ofMinutes(30), java).status()).as(() -> Sources.read(output)).isEqualTo(status);
         return Sources.read(output);
     }
 }

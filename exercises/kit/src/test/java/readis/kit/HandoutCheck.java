@@ -2,7 +2,6 @@ package readis.kit;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +17,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import readis.build.Processes;
 
 /// Checks that a handout, unpacked outside the repository, behaves like the repository. `.ci/run handout` runs it.
 /// Arguments select exercises; the default is all.
@@ -218,10 +218,9 @@ final class HandoutCheck {
                 "-XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow",
                 (users, ours) -> ours + " " + users);
         try {
-            Process process = builder.start();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            Processes.Exit exit = Processes.run(Duration.ofHours(2), builder);
             // Debian's Maven resets the terminal's colours even in batch mode.
-            return new Run(process.onExit().join().exitValue(), output.replace("\u001B[0m", ""));
+            return new Run(exit.status(), exit.output().replace("\u001B[0m", ""));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

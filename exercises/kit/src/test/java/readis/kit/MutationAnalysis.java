@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import readis.build.Processes;
 
 /// Runs PIT on the methods that students write, against the graded tests, and prints the surviving mutants. It runs only
 /// when it is named; the kit's README has the command.
@@ -55,8 +57,8 @@ class MutationAnalysis {
                         .collect(Collectors.joining(",")),
                 "--excludedMethods", otherMethods(classes, methods), "--targetTests", gradedTests(exercise)));
         command.addAll(OPTIONS);
-        int status = new ProcessBuilder(command).directory(work.toFile()).redirectErrorStream(true)
-                .redirectOutput(work.resolve("pit.log").toFile()).start().waitFor();
+        int status = Processes.run(Duration.ofDays(1), new ProcessBuilder(command).directory(work.toFile())
+                .redirectErrorStream(true).redirectOutput(work.resolve("pit.log").toFile())).status();
         assertThat(status).as("PIT's exit status; see %s", work.resolve("pit.log")).isZero();
         printSurvivors(exercise, work, methods);
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 import readis.simulation.Script;
 import readis.simulation.Simulation;
 
@@ -68,10 +69,10 @@ class ReplaysTest {
     private String simulate(String id, int status) throws IOException, InterruptedException {
         Path script = course.exercise("09b").folder().resolve("replays/task-2.txt");
         Path output = folder.resolve("output.txt");
-        Process process = new StudentClasses(folder)
+        ProcessBuilder java = new StudentClasses(folder)
                 .java(List.of(Simulate.class.getName(), script.toString(), "--exercise", id, "--seed", "1", "--no-shrink"))
-                .redirectErrorStream(true).redirectOutput(output.toFile()).start();
-        assertThat(process.waitFor()).as(() -> Sources.read(output)).isEqualTo(status);
+                .redirectErrorStream(true).redirectOutput(output.toFile());
+        assertThat(Processes.run(java).status()).as(() -> Sources.read(output)).isEqualTo(status);
         return Sources.read(output);
     }
 }

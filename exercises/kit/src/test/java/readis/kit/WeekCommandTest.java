@@ -1,11 +1,11 @@
 package readis.kit;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import readis.build.Processes;
 
 /// `grade --week` as a job of GitHub Actions runs it.
 @Tag("ci")
@@ -139,8 +140,7 @@ class WeekCommandTest {
         builder.environment().put("GITHUB_ACTIONS", "true");
         builder.environment().put("GITHUB_STEP_SUMMARY", summary.toString());
         builder.environment().put("READIS_GRADE_PATIENCE", "4");
-        Process grader = builder.start();
-        String log = new String(grader.getInputStream().readAllBytes(), UTF_8);
-        return new Job(grader.waitFor(), log, Sources.read(summary));
+        Processes.Exit grader = Processes.run(Duration.ofMinutes(30), builder);
+        return new Job(grader.status(), grader.output(), Sources.read(summary));
     }
 }

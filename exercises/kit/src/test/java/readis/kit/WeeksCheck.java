@@ -1,9 +1,9 @@
 package readis.kit;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import readis.build.Processes;
 import readis.kit.Weeks.Row;
 
 /// `grade --week` passes every week for the reference solutions, and fails it for untouched work. The first syllabus is
@@ -88,8 +89,7 @@ record WeeksCheck(Course course, Path work) {
         ProcessBuilder builder = StudentClasses.isolated(command).directory(root.toFile()).redirectErrorStream(true);
         builder.environment().remove("GITHUB_STEP_SUMMARY");
         builder.environment().put("READIS_GRADE_PATIENCE", "2");
-        Process grader = builder.start();
-        String output = new String(grader.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Run(grader.waitFor(), output);
+        Processes.Exit grader = Processes.run(Duration.ofHours(2), builder);
+        return new Run(grader.status(), grader.output());
     }
 }

@@ -15,6 +15,7 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 import readis.laws.Law;
 
 /// Real files.
@@ -64,8 +65,9 @@ class FileDiskTest {
         write(disk.create(disk.draft(directory)), "the process was killed");
         write(disk.create(directory.resolve("temp-2024-12")), "somebody's own");
         Path written = disk.draft(directory);
-        Process writer = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp", System.getProperty("java.class.path"), DraftWriter.class.getName(), written.toString()).start();
+        Process writer = Processes.start(new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp", System.getProperty("java.class.path"), DraftWriter.class.getName(), written.toString()));
         try (BufferedReader output = writer.inputReader()) {
             assertThat(output.readLine()).isEqualTo("writing");
             disk.deleteAbandonedDrafts(directory);

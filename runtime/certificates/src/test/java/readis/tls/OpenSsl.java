@@ -3,8 +3,8 @@ package readis.tls;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import readis.build.Processes;
 
 /// The `openssl` program on the PATH. A test that runs it is skipped without OpenSSL 3.
 final class OpenSsl {
@@ -21,9 +21,8 @@ final class OpenSsl {
 
     private static String output(Path folder, String arguments) {
         try {
-            Process process = new ProcessBuilder(("openssl " + arguments).split(" ", -1)).directory(folder.toFile())
-                    .redirectErrorStream(true).start();
-            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            return Processes.run(new ProcessBuilder(("openssl " + arguments).split(" ", -1)).directory(folder.toFile())
+                    .redirectErrorStream(true)).output().strip();
         } catch (IOException missing) {
             return missing.toString();
         }

@@ -3,7 +3,6 @@ package readis.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 import readis.build.RedisPrograms;
 import readis.protocol.Reply;
 import readis.seed.Seed;
@@ -69,10 +69,9 @@ class MixedClusterTest {
     /// Runs `redis-cli --cluster` with these arguments and returns its output.
     private static void redisCli(String... words) throws IOException, InterruptedException {
         Stream<String> program = Stream.of(RedisPrograms.path("redis-cli"), "--cluster");
-        Process process = new ProcessBuilder(Stream.concat(program, Stream.of(words)).toList())
-                .redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
+        Processes.Exit exit = Processes.run(new ProcessBuilder(Stream.concat(program, Stream.of(words)).toList())
+                .redirectErrorStream(true));
+        assertThat(exit.status()).as(exit.output()).isZero();
     }
 
     private static String id(ServerProcess node) {

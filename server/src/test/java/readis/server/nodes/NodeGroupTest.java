@@ -82,7 +82,7 @@ class NodeGroupTest {
         kill(first, one);
         assertThat(call(two, "SET order paid")).isEqualTo(Reply.OK);
         kill(first, two);
-        first.onExit().join();
+        await(() -> !first.isAlive());
 
         Process second = start(file);
         try {
@@ -204,7 +204,7 @@ class NodeGroupTest {
         List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
         assertThat(all).hasSizeGreaterThan(2);
         process.destroy();
-        all.forEach(handle -> handle.onExit().join());
+        await(() -> all.stream().noneMatch(ProcessHandle::isAlive));
     }
 
     private Reply call(int port, String line) {

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import readis.build.Processes;
 import readis.protocol.Reply;
 import readis.server.ServerProcess;
 import readis.server.ServerProcess.Kind;
@@ -164,9 +165,8 @@ class CertificatesOracleTest {
     }
 
     private String ping(ServerProcess server, Path certificate, Path key, String option) throws IOException {
-        Process client = new ProcessBuilder(OpenSslChain.program(), "s_client", "-quiet", option, "-cert",
-                certificate.toString(), "-key", key.toString(), "127.0.0.1:" + newPort(server)).redirectErrorStream(true)
-                .start();
+        Process client = Processes.start(new ProcessBuilder(OpenSslChain.program(), "s_client", "-quiet", option, "-cert",
+                certificate.toString(), "-key", key.toString(), "127.0.0.1:" + newPort(server)).redirectErrorStream(true));
         try (Writer input = client.outputWriter()) {
             input.write("PING\r\nQUIT\r\n");
         }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import readis.build.Processes;
 import readis.build.RedisPrograms;
 
 /// Certificates that the `openssl` program makes from a description such as `ca > ca -sha1 > leaf rsa:1024`, root first.
@@ -104,9 +104,9 @@ record OpenSslChain(Path folder) {
 
     private String run(String arguments) throws IOException {
         List<String> command = Stream.concat(Stream.of(program()), Stream.of(arguments.split(" "))).toList();
-        Process process = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.onExit().join().exitValue()).as("openssl %s: %s", arguments, output).isZero();
-        return output;
+        Processes.Exit exit = Processes.run(new ProcessBuilder(command).directory(folder.toFile())
+                .redirectErrorStream(true));
+        assertThat(exit.status()).as("openssl %s: %s", arguments, exit.output()).isZero();
+        return exit.output();
     }
 }

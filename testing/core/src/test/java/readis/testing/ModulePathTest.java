@@ -1,6 +1,5 @@
 package readis.testing;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
@@ -10,6 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 
 @Tag("ci")
 class ModulePathTest {
@@ -29,12 +29,11 @@ class ModulePathTest {
         String classPath = System.getProperty("java.class.path");
         String loader = Stream.of(classPath.split(File.pathSeparator)).filter(jar -> jar.contains("gdx-jnigen-loader"))
                 .findFirst().orElseThrow();
-        Process program = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        ProcessBuilder program = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Djava.io.tmpdir=" + folder, "-Duser.home=" + folder, "--module-path", loader,
                 "--add-modules", "ALL-MODULE-PATH", "--class-path", classPath, Program.class.getName())
-                .redirectErrorStream(true).start();
-        String output = new String(program.getInputStream().readAllBytes(), UTF_8);
-        program.waitFor();
+                .redirectErrorStream(true);
+        String output = Processes.run(program).output();
         assertThat(output).contains("Scripts are unavailable", "module path").doesNotContain("Windows");
     }
 }

@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import readis.build.Processes;
 import readis.simulation.MutationSites.Site;
 
 /// Measures how many unknown bugs random runs find. It draws a seeded sample of mechanical mutants from the safety code, and
@@ -57,10 +59,12 @@ class MutantSampleTest {
         }
         Path classes = compile(sample);
         Files.write(FOLDER.resolve("sample.txt"), names);
-        Process hunt = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        long seconds = Long.getLong("mutants.seconds", 7200);
+        ProcessBuilder java = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC", "-Xmn200m", "--enable-native-access=ALL-UNNAMED", "-cp",
                 classes + File.pathSeparator + System.getProperty("java.class.path"), MutantHunt.class.getName(),
-                FOLDER.toString(), System.getProperty("mutants.seconds", "7200")).redirectErrorStream(true).start();
+                FOLDER.toString(), String.valueOf(seconds)).redirectErrorStream(true);
+        Process hunt = Processes.start(Duration.ofSeconds(seconds).plusDays(1), java);
         try {
             hunt.inputReader().lines().forEach(System.out::println);
             assertThat(hunt.waitFor()).as("exit status of the hunt").isZero();

@@ -14,6 +14,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import readis.build.Processes;
 import readis.build.RedisPrograms;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -117,11 +118,8 @@ class AofOracleProperties {
     }
 
     private static String check(Path directory) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(RedisPrograms.path("redis-check-aof"),
-                directory.resolve("appendonlydir/appendonly.aof.manifest").toString()).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes());
-        process.waitFor();
-        return said;
+        return Processes.run(new ProcessBuilder(RedisPrograms.path("redis-check-aof"),
+                directory.resolve("appendonlydir/appendonly.aof.manifest").toString()).redirectErrorStream(true)).output();
     }
 
     @Provide

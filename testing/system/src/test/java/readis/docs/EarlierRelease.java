@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
+import readis.build.Processes;
 
 /// The server of an earlier release, compiled from the repository's history with today's libraries. It is kept in `target`.
 record EarlierRelease(String commit) {
@@ -87,8 +89,7 @@ record EarlierRelease(String commit) {
     }
 
     private static void run(String failure, List<String> command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).withFailMessage("%s%n%s", failure, output).isZero();
+        Processes.Exit exit = Processes.run(Duration.ofHours(1), new ProcessBuilder(command).redirectErrorStream(true));
+        assertThat(exit.status()).withFailMessage("%s%n%s", failure, exit.output()).isZero();
     }
 }

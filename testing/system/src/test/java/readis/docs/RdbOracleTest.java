@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 import readis.build.RedisPrograms;
 import readis.persistence.FunctionLibraries;
 import readis.persistence.rdb.RdbReader;
@@ -75,11 +76,8 @@ class RdbOracleTest {
     }
 
     private static String check(Path file) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(RedisPrograms.path("redis-check-rdb"), file.toString())
-                .redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes());
-        process.waitFor();
-        return said;
+        return Processes.run(new ProcessBuilder(RedisPrograms.path("redis-check-rdb"), file.toString())
+                .redirectErrorStream(true)).output();
     }
 
     @Test

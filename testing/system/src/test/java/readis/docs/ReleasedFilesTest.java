@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 import readis.protocol.Reply;
 import readis.server.TestServer;
 import readis.server.WireClient;
@@ -49,9 +50,9 @@ class ReleasedFilesTest {
     @Test
     @Tag("ci")
     void aProgramWithAServerInsideRuns() throws IOException {
-        Process program = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        ProcessBuilder program = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"),
-                ReleasedFiles.path("Embedded.java").toString()).redirectErrorStream(true).start();
-        assertThat(new String(program.getInputStream().readAllBytes())).endsWith("embedded ok\n");
+                ReleasedFiles.path("Embedded.java").toString()).redirectErrorStream(true);
+        assertThat(Processes.run(program).output()).endsWith("embedded ok\n");
     }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 
 /// `readis check` as a process: its exit status, its reports, and the processes that it must not leave behind.
 @Tag("ci")
@@ -100,6 +101,7 @@ class CheckProcessTest {
     void terminatingTheCheckerStopsTheProgram() throws Exception {
         Process checker = startStubbornProgram();
         checker.destroy();
+        await(() -> !checker.isAlive());
         assertThat(checker.waitFor()).isNotZero();
         assertThat(read("output")).contains("interrupted");
         awaitEndOfChild();
@@ -128,8 +130,8 @@ class CheckProcessTest {
                 "-Djava.io.tmpdir=" + folder, "--enable-native-access=ALL-UNNAMED",
                 "-cp", System.getProperty("java.class.path"), "readis.server.Main", "check"));
         command.addAll(List.of(arguments));
-        return new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)
-                .redirectOutput(folder.resolve("output").toFile()).start();
+        return Processes.start(new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)
+                .redirectOutput(folder.resolve("output").toFile()));
     }
 
     private String read(String name) throws IOException {
