@@ -1,5 +1,6 @@
 package readis.server;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -27,15 +28,18 @@ final class RequestHandler implements ClientRequests {
     private final EventsWhileBlocked events;
     private final PropagationErrors errors;
     private final LongSupplier streamOffset;
+    private final BooleanSupplier areEffectsAbandoned;
 
     /// @param streamOffset how far the replication stream has come
+    /// @param areEffectsAbandoned true once writes are no longer propagated, so that no reply may acknowledge one
     RequestHandler(CommandExecutor executor, ClientUnblocker unblocker, EventsWhileBlocked events,
-            PropagationErrors errors, LongSupplier streamOffset) {
+            PropagationErrors errors, LongSupplier streamOffset, BooleanSupplier areEffectsAbandoned) {
         this.executor = executor;
         this.unblocker = unblocker;
         this.events = events;
         this.errors = errors;
         this.streamOffset = streamOffset;
+        this.areEffectsAbandoned = areEffectsAbandoned;
     }
 
     /// Runs `request` and gives what the client is sent. [Reply#NONE] when that is nothing: also when the request was
@@ -46,6 +50,9 @@ final class RequestHandler implements ClientRequests {
         long before = streamOffset.getAsLong();
         client.beginsAt(before);
         Reply reply = executor.execute(session, request);
+        if (areEffectsAbandoned.getAsBoolean()) {
+            return Reply.NONE;
+        }
         client.ranBetween(before, streamOffset.getAsLong());
         if (!events.areRunning()) {
             unblocker.serve();

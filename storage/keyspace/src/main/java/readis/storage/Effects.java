@@ -42,6 +42,7 @@ public final class Effects {
     private long changesBefore;
     private boolean rewritten;
     private boolean isMuted;
+    private boolean isAbandoned;
     private boolean areSeparate;
     private Audience audience = Audience.ALL;
 
@@ -152,7 +153,7 @@ public final class Effects {
     }
 
     private boolean isHeard() {
-        if (isMuted || audience == Audience.NOBODY) {
+        if (isMuted || isAbandoned || audience == Audience.NOBODY) {
             return false;
         }
         for (Listener listener : listeners.needed()) {
@@ -197,10 +198,16 @@ public final class Effects {
         }
     }
 
-    /// Memory has ended in the middle of a command: neither its group nor any later one is handed out.
+    /// The server ends in the middle of a command, for lack of memory or by SHUTDOWN NOSAVE during a script: neither its
+    /// group nor any later one is handed out.
     public void abandon() {
-        addressTo(Audience.NOBODY);
+        isAbandoned = true;
         group.clear();
+    }
+
+    /// True after [#abandon].
+    public boolean isAbandoned() {
+        return isAbandoned;
     }
 
     /// Hands out what has come together: the end of a group.
