@@ -28,6 +28,7 @@ import readis.server.admin.AdminServices;
 import readis.server.client.Clients;
 import readis.server.client.TestClient;
 import readis.server.client.TestClock;
+import readis.server.execution.CommandGate;
 import readis.server.execution.CommandOrigin;
 import readis.server.network.ClientConnections;
 import readis.server.network.ClientServices;
@@ -54,6 +55,9 @@ public final class SteppedServer {
     public static final Path RDB = LosingDisk.root().resolve("dump.rdb");
     /// Runs long enough for the server to serve its sockets meanwhile; needs [#addStall].
     public static final String SLOW_SCRIPT = "EVAL redis.call('STALL');for\ti=1,200000\tdo\tend 0";
+    /// Like [#SLOW_SCRIPT], with a write before the slow part and one after it.
+    public static final String SLOW_WRITES = SLOW_SCRIPT.replace("EVAL ", "EVAL redis.call('APPEND','a','s');")
+            .replace(" 0", ";redis.call('APPEND','b','s') 0");
     private static final int MAX_ROUNDS = 20_000;
 
     public final TestClock time = new TestClock();
@@ -75,7 +79,7 @@ public final class SteppedServer {
     public final Replication replication;
     public final Shutdown shutdown;
 
-    private final Server server;
+    final Server server;
     private final List<SocketClient> dialed = new ArrayList<>();
     private Optional<ServerLoop> loop = Optional.empty();
 
@@ -90,12 +94,21 @@ public final class SteppedServer {
 
     /// @param shared the network of several servers; without one, waiting for a socket advances this server's clock
     public SteppedServer(Optional<InMemoryNetwork> shared, String ip, LosingDisk machine) {
+        this(shared, ip, machine, Embedding.NONE);
+    }
+
+    /// A server whose gates a test has rewritten.
+    SteppedServer(UnaryOperator<List<CommandGate>> editGates) {
+        this(Optional.empty(), IP, new LosingDisk(), new Embedding(Optional.empty(), false, editGates));
+    }
+
+    private SteppedServer(Optional<InMemoryNetwork> shared, String ip, LosingDisk machine, Embedding embedding) {
         this.machine = machine;
         disk = new CrashPointDisk(machine);
         network = shared.orElseGet(() -> new InMemoryNetwork(this::passMillisecond));
         host = network.host(ip);
         server = new Server(new Environment(time, new SplittableRandom(Seed.random().nextLong() + ip.hashCode()), host, disk,
-                new Worker(), new InMemoryServer.FixedMetrics()), ServerMode.STANDALONE);
+                new Worker(), new InMemoryServer.FixedMetrics()), ServerMode.STANDALONE, embedding);
         keyspace = server.keyspace();
         services = server.clientServices();
         clients = services.clients();
@@ -142,7 +155,12 @@ public final class SteppedServer {
 
     /// Adds the command STALL, which takes six seconds: more than `busy-reply-threshold`.
     public void addStall() {
+        addStall(() -> { });
+    }
+
+    public void addStall(Runnable meanwhile) {
         add(Command.named("stall").runs((_, _) -> {
+            meanwhile.run();
             time.advance(Duration.ofSeconds(6));
             return Reply.OK;
         }));
@@ -173,14 +191,14 @@ public final class SteppedServer {
                 .substring(field.length() + 1);
     }
 
-    /// All keys as `database:key`, including expired ones. Their values must be strings.
+    /// All keys as `database:key`, including expired ones. A value that is not a string is shown as its type.
     public Map<String, String> data() {
         Map<String, String> data = new TreeMap<>();
         for (Database database : keyspace.databases()) {
             long cursor = 0;
             do {
-                cursor = database.contents().scan(cursor,
-                        (key, value) -> data.put(database.index() + ":" + key, ((StringValue) value).bytes().toString()));
+                cursor = database.contents().scan(cursor, (key, value) -> data.put(database.index() + ":" + key,
+                        value instanceof StringValue string ? string.bytes().toString() : value.type()));
             } while (cursor != 0);
         }
         return data;
