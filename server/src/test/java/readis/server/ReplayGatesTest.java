@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.protocol.Reply;
@@ -27,18 +26,5 @@ class ReplayGatesTest {
         world.runFor(Duration.ofSeconds(1));
         assertThat(reader.call("SET e 1")).isInstanceOf(Reply.Error.class);
         assertThat(reader.call("DBSIZE")).isEqualTo(Reply.integer(4));
-    }
-
-    @Test
-    void aPausedReplicaPostponesItsMastersWrites() {
-        InMemoryServer master = world.start("192.0.2.1");
-        InMemoryServer replica = world.start("192.0.2.2", "replicaof 192.0.2.1 6379");
-        world.runFor(Duration.ofSeconds(3));
-        replica.call("CLIENT PAUSE 2000 WRITE");
-        master.call("INCR k");
-        world.runFor(Duration.ofSeconds(1));
-        assertThat(replica.call("DBSIZE")).isEqualTo(Reply.integer(0));
-        world.runFor(Duration.ofSeconds(2));
-        assertThat(replica.text("GET k")).isEqualTo("1");
     }
 }

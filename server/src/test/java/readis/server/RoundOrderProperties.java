@@ -79,7 +79,6 @@ class RoundOrderProperties {
             }
         });
         if (isBusy) {
-            replica.addStall();
             replica.connect().send(SteppedServer.SLOW_SCRIPT);
         }
         replica.settle();

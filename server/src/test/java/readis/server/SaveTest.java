@@ -3,8 +3,6 @@ package readis.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static readis.build.Await.await;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,22 +62,6 @@ class SaveTest {
     }
 
     @Test
-    void theEndSavesIfThereAreSavePoints() {
-        try (TestServer server = start("3600", "1"); WireClient client = server.connect()) {
-            client.call("SET greeting hello");
-        }
-        try (TestServer server = start("3600", "1"); WireClient client = server.connect()) {
-            assertThat(client.call("GET greeting")).isEqualTo(Reply.bulk("hello"));
-            client.call("SET greeting forgotten");
-            client.send(Request.of("SHUTDOWN", "NOSAVE"));
-            assertThat(client.untilClosed()).isEmpty();
-        }
-        try (TestServer server = start("3600", "1"); WireClient client = server.connect()) {
-            assertThat(client.call("GET greeting")).isEqualTo(Reply.bulk("hello"));
-        }
-    }
-
-    @Test
     void savePointsSaveByThemselves() {
         try (TestServer server = start("1", "2"); WireClient client = server.connect()) {
             client.call("HELLO 3");
@@ -96,34 +78,6 @@ class SaveTest {
             client.call("MSET a 1 b 2");
             client.call("FLUSHALL");
             assertThat(persistence(client)).contains("rdb_saves:0", "rdb_changes_since_last_save:0");
-        }
-    }
-
-    @Test
-    void aDiskThatFailsStopsWriters() throws IOException {
-        try (TestServer server = start("3600", "1"); WireClient client = server.connect()) {
-            client.call("HELLO 3");
-            Files.delete(directory);
-            client.call("BGSAVE");
-            assertThat(persistence(client)).contains("rdb_last_bgsave_status:err");
-            assertThat(client.call("SET a 1").toString()).contains("MISCONF Redis is configured to save RDB snapshots");
-            assertThat(client.call("PING").toString()).contains("MISCONF");
-            assertThat(client.call("GET a")).isEqualTo(Reply.NULL);
-            assertThat(client.call("SAVE")).isEqualTo(Reply.error("ERR"));
-            Files.createDirectory(directory);
-            assertThat(client.call("SAVE")).isEqualTo(Reply.OK);
-            assertThat(client.call("SET a 1")).isEqualTo(Reply.OK);
-        }
-    }
-
-    @Test
-    void aFlushOfEverythingIsSavedAtOnce() throws IOException {
-        try (TestServer server = start("3600", "1"); WireClient client = server.connect()) {
-            client.call("SET a 1");
-            client.call("SAVE");
-            long full = Files.size(directory.resolve("dump.rdb"));
-            client.call("FLUSHALL");
-            assertThat(Files.size(directory.resolve("dump.rdb"))).isLessThan(full);
         }
     }
 

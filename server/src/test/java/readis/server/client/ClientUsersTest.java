@@ -3,11 +3,9 @@ package readis.server.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import readis.server.SteppedServer;
 
-/// The ACL commands that inspect or disconnect other clients.
+/// What ACL LOG records about a client.
 class ClientUsersTest {
 
     private final SteppedServer server = new SteppedServer();
@@ -32,21 +30,5 @@ class ClientUsersTest {
         client.send("EXEC");
 
         assertThat(admin.ask("ACL LOG")).contains("context=multi");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"GET k, DELUSER ann, true", "GET k, SETUSER ann resetchannels, false",
-        "SUBSCRIBE a, SETUSER ann resetchannels &b, true", "SUBSCRIBE a, SETUSER ann resetchannels &a*, false",
-        "SSUBSCRIBE a, SETUSER ann resetchannels &b, true", "PSUBSCRIBE a*, SETUSER ann resetchannels &*a*, true",
-        "PSUBSCRIBE a*, SETUSER ann resetchannels &a*, false"})
-    void aClientIsDisconnectedWhenItLosesItsUserOrASubscription(String request, String change, boolean isClosed) {
-        admin.send("ACL SETUSER ann on nopass +@all &*");
-        client.send("AUTH ann any");
-        client.send(request);
-
-        admin.send("ACL " + change);
-
-        assertThat(client.isClosed()).isEqualTo(isClosed);
-        assertThat(admin.isClosed()).isFalse();
     }
 }

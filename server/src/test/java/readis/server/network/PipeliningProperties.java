@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -18,9 +22,9 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import readis.laws.Law;
 import readis.persistence.UnrecoverableException;
-import readis.protocol.Reply;
 import readis.protocol.RespVersion;
 import readis.protocol.command.Command;
+import readis.protocol.command.Session;
 import readis.server.SteppedServer;
 
 /// The order of replies, however TCP splits the bytes and whatever makes a request wait.
@@ -29,6 +33,8 @@ class PipeliningProperties {
     enum Step { INCR, ECHO, UNKNOWN, BLOCK, PAUSE }
 
     enum Ending { MALFORMED, QUIT, HALF_CLOSE, BUG }
+
+    enum Subscription { SUBSCRIBE, PSUBSCRIBE, SSUBSCRIBE }
 
     @Property(tries = 100)
     @Law("SRV-1")
@@ -75,6 +81,105 @@ class PipeliningProperties {
         }
         client.send(requests.toArray(String[]::new));
         return replies;
+    }
+
+    enum Event {
+        WRITE, TRANSACTION, UNKNOWN_IN_TRANSACTION, MALFORMED_IN_TRANSACTION, SLOW_SCRIPT, PAUSE, ROLE_CHANGES, FAILED_SAVE,
+        BLOCK_UNTIL_SERVED, BLOCK_UNTIL_TIMEOUT, BLOCK_UNTIL_UNBLOCKED
+    }
+
+    /// One client sends all events as one pipeline, which ends in SHUTDOWN and a write that must not run. Another client
+    /// ends its waits, and sends a request during each slow script. The disk is full, so every save fails.
+    @Property(tries = 100)
+    @Law("SRV-1")
+    void noEventLosesOrReordersAReply(@ForAll @Size(max = 10) List<Event> events, @ForAll("windows") int requestWindow,
+            @ForAll("windows") int replyWindow) throws IOException {
+        SteppedServer server = SteppedServer.started();
+        SocketClient client = server.dial();
+        SocketClient other = server.dial();
+        Session session = client.client().session();
+        server.addStall(() -> {
+            other.send("ECHO " + "meanwhile".repeat(20));
+            client.transfer();
+        });
+        server.fillDisk();
+        Pipeline pipeline = new Pipeline(server, session.id());
+        events.forEach(pipeline::add);
+        client.toServer.window(requestWindow);
+        client.fromServer.window(replyWindow);
+
+        pipeline.requests.addAll(List.of("SHUTDOWN NOSAVE", "INCR n"));
+        client.send(pipeline.requests.toArray(String[]::new));
+        for (int waits = 0; waits <= events.size() && server.loop().isRunning(); waits++) {
+            server.settleAfter(10);
+            if (session.isBlocked()) {
+                server.advance(10);
+                pipeline.releases.remove().run();
+            }
+        }
+        assertThat(server.loop().isRunning()).as("whether it runs after SHUTDOWN").isFalse();
+        server.loop().end();
+
+        assertThat(client.takeReplies()).map(reply -> reply.replaceFirst("^([A-Z]+) .*", "$1")).isEqualTo(pipeline.replies);
+        assertThat(other.takeReplies()).hasSize(Collections.frequency(events, Event.SLOW_SCRIPT))
+                .allMatch(reply -> reply.startsWith("BUSY"));
+        assertThat(server.data()).isEqualTo(pipeline.count == 0 ? Map.of() : Map.of("0:n", "" + pipeline.count));
+        assertThat(List.of(client, other)).allMatch(SocketClient::isDisconnected);
+    }
+
+    /// The requests for some events, and the replies that they must get. Of an error, only the first word counts.
+    private static final class Pipeline {
+
+        final List<String> requests = new ArrayList<>();
+        final List<String> replies = new ArrayList<>();
+        /// What ends each wait of the client.
+        final Queue<Runnable> releases = new ArrayDeque<>();
+        int count;
+
+        private final SteppedServer server;
+        private final long id;
+        private boolean isReplica;
+
+        Pipeline(SteppedServer server, long id) {
+            this.server = server;
+            this.id = id;
+        }
+
+        void add(Event event) {
+            switch (event) {
+                case WRITE -> expect("INCR n", isReplica ? "READONLY" : "" + ++count);
+                case TRANSACTION -> transaction("ECHO queued", "QUEUED");
+                case UNKNOWN_IN_TRANSACTION -> transaction("NOPE", "ERR");
+                case MALFORMED_IN_TRANSACTION -> transaction("ECHO", "ERR");
+                case SLOW_SCRIPT -> expect(SteppedServer.SLOW_SCRIPT.replace(" 0", ";return(1) 0"), "1");
+                case PAUSE -> expect("CLIENT PAUSE 5 ALL", "OK");
+                case ROLE_CHANGES -> {
+                    isReplica = !isReplica;
+                    expect(isReplica ? "REPLICAOF 192.0.2.2 6379" : "REPLICAOF NO ONE", "OK");
+                }
+                case FAILED_SAVE -> expect("SHUTDOWN SAVE", "ERR");
+                case BLOCK_UNTIL_SERVED -> block("[jobs one]", () -> server.run("RPUSH jobs one"));
+                case BLOCK_UNTIL_TIMEOUT -> block("(nil)", () -> server.advance(1000));
+                case BLOCK_UNTIL_UNBLOCKED -> block("UNBLOCKED", () -> server.run("CLIENT UNBLOCK " + id + " ERROR"));
+            }
+        }
+
+        private void transaction(String request, String reply) {
+            expect("MULTI", "OK");
+            expect(request, reply);
+            expect("INCR n", isReplica ? "READONLY" : "QUEUED");
+            expect("EXEC", isReplica || !reply.equals("QUEUED") ? "EXECABORT" : "[queued " + ++count + "]");
+        }
+
+        private void block(String reply, Runnable release) {
+            expect("BLPOP jobs 1", isReplica ? "READONLY" : reply);
+            releases.addAll(isReplica ? List.of() : List.of(release));
+        }
+
+        private void expect(String request, String reply) {
+            requests.add(request);
+            replies.add(reply);
+        }
     }
 
     @Property(generation = GenerationMode.EXHAUSTIVE)
@@ -131,6 +236,36 @@ class PipeliningProperties {
         }
     }
 
+    /// A pattern subscription needs all channels or the same pattern. The empty rule stands for deleting the user.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("SEC-8")
+    void aSubscriberGetsMessagesUntilItLosesItsUserOrASubscription(@ForAll Set<Subscription> subscriptions,
+            @ForAll("channelRules") String rule) {
+        SteppedServer server = SteppedServer.started();
+        SocketClient admin = server.dial();
+        SocketClient client = server.dial();
+        admin.ask("ACL SETUSER ann on nopass +@all &*");
+        client.ask("AUTH ann any");
+        subscriptions.forEach(kind -> client.ask(kind + (kind == Subscription.PSUBSCRIBE ? " a*" : " a")));
+
+        admin.ask(rule.isEmpty() ? "ACL DELUSER ann" : "ACL SETUSER ann resetchannels " + rule, "PUBLISH a news",
+                "SPUBLISH a news");
+
+        boolean stays = switch (rule) {
+            case "&*", "&a*" -> true;
+            case "&a", "&*a*" -> !subscriptions.contains(Subscription.PSUBSCRIBE);
+            case "&b" -> subscriptions.isEmpty();
+            default -> false;
+        };
+        assertThat(client.takeReplies()).hasSize(stays ? subscriptions.size() : 0);
+        assertThat(List.of(client.isDisconnected(), admin.isDisconnected())).containsExactly(!stays, false);
+    }
+
+    @Provide
+    Arbitrary<String> channelRules() {
+        return Arbitraries.of("&*", "&a*", "&a", "&*a*", "&b", "");
+    }
+
     @Example
     void aPipelineTakesOneReadAndOneWrite() {
         SteppedServer server = SteppedServer.started();
@@ -158,24 +293,6 @@ class PipeliningProperties {
         server.settle();
         assertThat(client.takeReplies()).isEmpty();
         assertThat(client.isDisconnected()).isTrue();
-    }
-
-    /// A slow script serves the other clients from inside its own request.
-    @Example
-    void aRunningRequestIsNotOvertakenByTheNextOne() {
-        SteppedServer server = SteppedServer.started();
-        List<SocketClient> clients = new ArrayList<>();
-        server.add(Command.named("slow").runs((_, _) -> {
-            clients.forEach(client -> client.send("ECHO sent-while-it-ran"));
-            server.serveNested();
-            server.connections.runKept();
-            server.connections.sendReplies();
-            clients.forEach(SocketClient::transfer);
-            return Reply.bulk(clients.getLast().takeReplies().toString());
-        }));
-        clients.addAll(List.of(server.dial(), server.dial()));
-        assertThat(clients.getFirst().ask("SLOW", "ECHO pipelined"))
-                .containsExactly("[sent-while-it-ran]", "pipelined", "sent-while-it-ran");
     }
 
     @Example

@@ -1,6 +1,7 @@
 package readis.server.persistence;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static readis.server.SteppedServer.RDB;
@@ -9,9 +10,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
@@ -23,6 +26,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
+import readis.persistence.CrashPointDisk.Fault;
 import readis.persistence.LosingDisk;
 import readis.persistence.UnrecoverableException;
 import readis.persistence.rdb.ReplicationPosition;
@@ -34,6 +38,7 @@ import readis.protocol.WireBuffer;
 import readis.server.SteppedServer;
 import readis.server.client.TestClient;
 import readis.server.process.Log;
+import readis.server.process.Signals;
 import readis.storage.Effect;
 
 /// What a server writes to its files through the real dispatcher, and what it loads from them.
@@ -82,6 +87,121 @@ class RestartProperties {
         Arbitrary<List<String>> commands = Arbitraries.of("INCR a", "INCR b", "GET a", "SELECT 2").list().ofMinSize(1)
                 .ofMaxSize(4);
         return Combinators.combine(Arbitraries.of(0, 1), commands).as(Batch::new).list().ofSize(6);
+    }
+
+    enum Event { WRITE, BLOCKED_POP, SLOW_SCRIPT, ROLE_CHANGES, TIME_PASSES, SAVE, BGSAVE, REWRITE }
+
+    enum Stop { SHUTDOWN, SHUTDOWN_SAVE, SHUTDOWN_NOSAVE, SIGTERM, STOP_REQUEST, NOSAVE_IN_A_SCRIPT, KILL }
+
+    /// One run of a server. The next start is interrupted by `stopWhileLoading`.
+    ///
+    /// @param fault applies to the SAVE and BGSAVE among the events, and to the final save
+    record Run(List<Event> events, Fault fault, Stop stop, Stop stopWhileLoading) {
+    }
+
+    /// The model is the set of the states that the RDB file may hold. The AOF must hold the last state.
+    @Property(tries = 60)
+    @Law("SRV-52")
+    void aRestartLoadsWhatWasLastPersisted(@ForAll boolean hasAof, @ForAll boolean hasSavePoints,
+            @ForAll("runs") List<Run> runs) {
+        String[] settings = {"appendonly " + (hasAof ? "yes" : "no"), hasSavePoints ? "save 3600 1000" : "save"};
+        SteppedServer server = SteppedServer.on(new LosingDisk(), settings);
+        for (Run run : runs) {
+            Set<Map<String, String>> saved = new HashSet<>(Set.of(server.data()));
+            server.addStall();
+            for (Event event : run.events()) {
+                apply(server, event, run.fault(), saved);
+            }
+            Map<String, String> last = server.data();
+            boolean saves = run.stop() == Stop.SHUTDOWN_SAVE
+                    || hasSavePoints && List.of(Stop.SHUTDOWN, Stop.SIGTERM, Stop.STOP_REQUEST).contains(run.stop());
+            LosingDisk files = stop(server, run.stop(), saves ? run.fault() : Fault.NONE);
+            if (saves) {
+                noteSave(saved, last, server.disk.failedCalls().isEmpty());
+            }
+
+            SteppedServer loading = new SteppedServer(files);
+            loading.configure(settings);
+            loading.set("key-load-delay", "1000000");
+            loading.addStall();
+            loading.loop().start();
+            server = SteppedServer.on(stop(loading, run.stopWhileLoading(), Fault.NONE), settings);
+            assertThat(server.data()).isIn(hasAof ? Set.of(last) : saved);
+        }
+    }
+
+    private static void apply(SteppedServer server, Event event, Fault fault, Set<Map<String, String>> saved) {
+        TestClient client = server.connect();
+        switch (event) {
+            case WRITE -> client.send("APPEND a w");
+            case BLOCKED_POP -> {
+                server.connect().send("BLPOP jobs 0");
+                List.of("MULTI", "APPEND b p", "RPUSH jobs one", "EXEC").forEach(client::send);
+            }
+            case SLOW_SCRIPT -> client.send(SteppedServer.SLOW_WRITES);
+            case ROLE_CHANGES -> client.send(server.replication.isMaster() ? "REPLICAOF 192.0.2.2 1" : "REPLICAOF NO ONE");
+            case TIME_PASSES -> server.runFor(1100);
+            case REWRITE -> client.send("BGREWRITEAOF");
+            case SAVE, BGSAVE -> {
+                server.round();
+                server.disk.inject(fault);
+                noteSave(saved, server.data(), client.send(event.name()).equals(Reply.OK));
+                server.runFor(fault.count() > 0 ? 100 : 0);
+                server.disk.heal();
+            }
+        }
+    }
+
+    /// A save that has failed, or that is still running, may have replaced the file all the same.
+    private static void noteSave(Set<Map<String, String>> saved, Map<String, String> state, boolean isConfirmed) {
+        if (isConfirmed) {
+            saved.clear();
+        }
+        saved.add(state);
+    }
+
+    /// Returns the files. A power loss follows an orderly stop, unless the disk has failed.
+    private static LosingDisk stop(SteppedServer server, Stop stop, Fault fault) {
+        // Only an orderly stop on a healthy disk has to persist writes whose replies have not been sent yet.
+        if (stop == Stop.KILL || stop == Stop.NOSAVE_IN_A_SCRIPT || fault.count() > 0) {
+            server.round();
+        }
+        server.disk.inject(fault);
+        server.disk.failedCalls().clear();
+        switch (stop) {
+            case SHUTDOWN, SHUTDOWN_SAVE, SHUTDOWN_NOSAVE -> server.connect().send(stop.name().replace('_', ' '));
+            case SIGTERM -> server.shutdown.on(Signals.Kind.TERM);
+            case STOP_REQUEST -> server.shutdown.requestStop();
+            case NOSAVE_IN_A_SCRIPT -> {
+                TestClient blocked = server.connect();
+                TestClient client = server.connect();
+                server.dial().send("SHUTDOWN NOSAVE");
+                blocked.send("BLPOP jobs 0");
+                List.of("MULTI", "RPUSH jobs one", SteppedServer.SLOW_WRITES).forEach(client::send);
+                assertThat(client.send("EXEC")).as("the reply for lost writes").isNotInstanceOf(Reply.Array.class);
+                server.round();
+                assertThat(blocked.takeReceived()).isEmpty();
+            }
+            case KILL -> {
+                return server.machine.kill();
+            }
+        }
+        assertThat(server.shutdown.isEnding()).as("whether it exits (SRV-55)")
+                .isEqualTo(server.disk.failedCalls().isEmpty());
+        if (server.shutdown.isEnding()) {
+            assertThatNoException().isThrownBy(server.loop()::end);
+            server.background.runAll();
+            assertThat(server.disk.openFiles()).isZero();
+        }
+        return server.disk.failedCalls().isEmpty() ? server.machine.crash(_ -> 0) : server.machine.kill();
+    }
+
+    @Provide
+    Arbitrary<List<Run>> runs() {
+        Arbitrary<Fault> faults = Arbitraries.integers().between(-5, 4)
+                .map(call -> call < 0 ? Fault.NONE : new Fault(call, 1));
+        return Combinators.combine(Arbitraries.of(Event.class).list().ofSize(6), faults, Arbitraries.of(Stop.class),
+                Arbitraries.of(Stop.class)).as(Run::new).list().ofMinSize(1).ofMaxSize(3);
     }
 
     /// The RDB file has `old` and `expired`; the AOF has `new` as well. Both have a function and a module's state.

@@ -19,12 +19,14 @@ public final class Deployment {
     static final String REPLICA = "192.0.2.2";
 
     final InMemoryNetwork network = new InMemoryNetwork(() -> { });
-    final InMemoryLink toReplica = network.link(InetAddress.ofLiteral(MASTER), InetAddress.ofLiteral(REPLICA));
-    public final SteppedServer master;
+    InMemoryLink toReplica = network.link(InetAddress.ofLiteral(MASTER), InetAddress.ofLiteral(REPLICA));
+    public SteppedServer master;
     public SteppedServer replica;
 
     private final List<SteppedServer> running = new ArrayList<>();
     private final List<String> settings;
+    private String masterAddress = MASTER;
+    private String replicaAddress = REPLICA;
 
     /// Starts both servers with these settings, and synchronizes them.
     public Deployment(String... settings) {
@@ -38,6 +40,7 @@ public final class Deployment {
     SteppedServer start(String address, LosingDisk machine, String replicaOf) {
         SteppedServer server = server(network, address, machine,
                 Stream.concat(settings.stream(), Stream.of("replicaof " + replicaOf)).toArray(String[]::new));
+        server.addStall();
         running.add(server);
         return server;
     }
@@ -54,9 +57,35 @@ public final class Deployment {
     /// Saves, kills and restarts the replica.
     void restartReplica() {
         replica.run("SAVE");
-        replica.host.close();
-        running.remove(replica);
-        replica = start(REPLICA, replica.machine.kill(), MASTER + " 6379");
+        replica = restart(replica, replicaAddress, masterAddress + " 6379");
+    }
+
+    /// Kills and restarts the master.
+    void restartMaster() {
+        master = restart(master, masterAddress, "no one");
+    }
+
+    private SteppedServer restart(SteppedServer server, String address, String replicaOf) {
+        server.host.close();
+        running.remove(server);
+        return start(address, server.machine.kill(), replicaOf);
+    }
+
+    /// Promotes the replica for one write, so that it needs a full sync afterwards.
+    void divergeReplica() {
+        replica.run("REPLICAOF NO ONE", "INCR diverged", "REPLICAOF " + masterAddress + " 6379");
+    }
+
+    /// Promotes the replica without waiting for it, and makes the master its replica.
+    void swapRoles() {
+        replica.run("REPLICAOF NO ONE");
+        master.run("REPLICAOF " + replicaAddress + " 6379");
+        SteppedServer promoted = replica;
+        replica = master;
+        master = promoted;
+        replicaAddress = masterAddress;
+        masterAddress = replicaAddress.equals(MASTER) ? REPLICA : MASTER;
+        toReplica = network.link(InetAddress.ofLiteral(masterAddress), InetAddress.ofLiteral(replicaAddress));
     }
 
     /// Runs one round on each server, 100 ms after the last.

@@ -105,14 +105,6 @@ class OwnWritesTest {
     }
 
     @Test
-    void aBlockedCommandCountsWhenItIsServed() {
-        client.send("BLPOP jobs 0");
-        servers.master.run("RPUSH jobs one");
-
-        assertCopies(0);
-    }
-
-    @Test
     void aBlockedReadDoesNotCount() {
         client.send("XREAD BLOCK 0 STREAMS events $");
         servers.master.run("XADD events * f v");

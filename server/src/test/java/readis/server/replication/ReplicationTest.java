@@ -10,8 +10,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.protocol.Reply;
-import readis.protocol.Request;
-import readis.server.WireClient;
 
 /// Servers of Readis that replicate from each other, over real sockets.
 @Tag("ci")
@@ -280,50 +278,6 @@ class ReplicationTest {
     }
 
     @Test
-    void subscribersOfAReplicaGetTheMastersMessages() {
-        try (ReplicaServer master = new ReplicaServer(one); ReplicaServer replica = new ReplicaServer(two);
-                WireClient subscriber = WireClient.to(replica.port())) {
-            replica.follow(master.port());
-            subscriber.call("SUBSCRIBE news");
-            master.call("PUBLISH news hello");
-            assertThat(subscriber.reply().toString()).contains("hello");
-        }
-    }
-
-    @Test
-    void masterAndReplicasAreClientsOfTheirKind() {
-        try (ReplicaServer master = new ReplicaServer(one); ReplicaServer replica = new ReplicaServer(two)) {
-            replica.follow(master.port());
-            assertThat(master.call("CLIENT LIST TYPE replica").toString()).contains("flags=S");
-            assertThat(replica.call("CLIENT LIST TYPE master").toString()).contains("flags=M");
-            master.call("SELECT 4");
-            master.call("SET a 1");
-            master.awaitEqual(replica);
-            assertThat(replica.call("CLIENT KILL TYPE master")).isEqualTo(Reply.integer(1));
-            master.call("SET b 2");
-            master.awaitEqual(replica);
-            assertThat(master.info("sync_partial_ok")).isEqualTo("1");
-        }
-    }
-
-    @Test
-    void aMasterThatWasAwayIsTriedAgain() {
-        try (ReplicaServer replica = new ReplicaServer(two)) {
-            int port;
-            try (ReplicaServer master = new ReplicaServer(one)) {
-                port = master.port();
-                replica.follow(port);
-            }
-            await(() -> replica.call("ROLE").toString().contains("value=connect]"));
-            try (ReplicaServer master = new ReplicaServer(one, "--port", String.valueOf(port))) {
-                master.call("SET a 1");
-                await(() -> replica.info("master_link_status").equals("up"));
-                master.awaitEqual(replica);
-            }
-        }
-    }
-
-    @Test
     void afterARestartBothGoOnWhereTheyStood() {
         try (ReplicaServer replica = new ReplicaServer(two)) {
             try (ReplicaServer master = new ReplicaServer(one, "--save", "3600 1")) {
@@ -340,17 +294,6 @@ class ReplicationTest {
                 assertThat(master.info("sync_full")).isEqualTo("0");
                 await(() -> replica.call("DBSIZE").equals(Reply.integer(1)));
             }
-        }
-    }
-
-    @Test
-    void aClientThatWaitsForAnElementIsSentAwayByAReplica() {
-        try (ReplicaServer master = new ReplicaServer(one); ReplicaServer replica = new ReplicaServer(two);
-                WireClient waiting = WireClient.to(replica.port())) {
-            waiting.send(Request.of("BLPOP", "l", "0"));
-            await(() -> replica.info("blocked_clients").equals("1"));
-            replica.follow(master.port());
-            assertThat(waiting.reply().toString()).contains("UNBLOCKED force unblock from blocking operation");
         }
     }
 }

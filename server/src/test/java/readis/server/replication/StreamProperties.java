@@ -9,15 +9,24 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Size;
+import net.jqwik.api.Provide;
+import net.jqwik.api.Tuple;
+import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
+import readis.persistence.CrashPointDisk.Fault;
 import readis.persistence.LosingDisk;
 import readis.persistence.UnrecoverableException;
 import readis.protocol.Reply;
+import readis.protocol.ReplyText;
 import readis.protocol.Request;
 import readis.server.SteppedServer;
 import readis.server.client.TestClient;
@@ -26,7 +35,10 @@ import readis.server.process.Log;
 /// How a replica applies its master's stream.
 class StreamProperties {
 
-    enum Event { INCR, TRANSACTION, SELECT, STEP, LINK_BREAKS, REPLICA_RESTARTS }
+    enum Event {
+        WRITE, TRANSACTION, SELECT, BLOCKED_POP, SCRIPT_ON_MASTER, SCRIPT_ON_REPLICA, STEP, CATCH_UP,
+        LINK_BREAKS, REPLICA_RESTARTS, MASTER_SHUTS_DOWN, FULL_SYNC, FULL_SYNC_WITH_FAILED_SAVE, PSYNC_REFUSED, ROLES_SWAP
+    }
 
     enum Sync {
         FILE, DISKLESS, SWAPDB;
@@ -37,32 +49,142 @@ class StreamProperties {
         }
     }
 
-    /// The model is the list of the master's states. A replica only moves forward in it.
     @Property(tries = 40)
     @Law("SRV-60")
-    void aReplicaPassesThroughItsMastersStatesInOrder(@ForAll Sync sync, @ForAll @Size(25) List<Event> events) {
-        Deployment servers = sync.deploy();
-        TestClient client = servers.master.connect();
-        List<Map<String, String>> history = new ArrayList<>(List.of(Map.of()));
-        int reached = 0;
-        for (Event event : events) {
+    void aReplicaPassesThroughItsMastersStatesInOrder(@ForAll Sync sync, @ForAll("events") List<Event> events,
+            @ForAll @IntRange(max = 4) int failingCall) {
+        Scenario scenario = new Scenario(sync.deploy(), new Fault(failingCall, 1));
+        events.forEach(scenario::run);
+        scenario.run(Event.CATCH_UP);
+    }
+
+    /// Disruptions are rarer than the other events, because a resync can hide an earlier error.
+    @Provide
+    Arbitrary<List<Event>> events() {
+        return Arbitraries.frequency(Stream.of(Event.values())
+                .map(event -> Tuple.of(event.compareTo(Event.LINK_BREAKS) < 0 ? 2 : 1, event)).toList()).list().ofSize(25);
+    }
+
+    /// The model is the list of the states that the replica may still pass through. The first is the one that it has.
+    private static final class Scenario {
+
+        private final Deployment servers;
+        private final Fault fault;
+        private final List<Map<String, String>> states = new ArrayList<>(List.of(Map.of()));
+        private TestClient client;
+        /// How many of the states lack the client's last write.
+        private int statesWithoutWrite;
+
+        Scenario(Deployment servers, Fault fault) {
+            this.servers = servers;
+            this.fault = fault;
+            connect();
+        }
+
+        private void connect() {
+            client = servers.master.connect();
+            client.send("SELECT 1");
+            statesWithoutWrite = 0;
+        }
+
+        void run(Event event) {
             switch (event) {
-                case INCR -> client.send("INCR a");
-                case TRANSACTION -> List.of("MULTI", "INCR a", "INCR b", "EXEC").forEach(client::send);
+                case WRITE -> write("APPEND a w");
+                case TRANSACTION -> write("MULTI", "APPEND a t", "APPEND b t", "EXEC");
                 case SELECT -> client.send("SELECT " + (client.session().database() + 1) % 3);
-                case STEP -> IntStream.range(0, 12).forEach(_ -> servers.step());
+                case BLOCKED_POP -> popWhenServed();
+                case SCRIPT_ON_MASTER -> write(SteppedServer.SLOW_WRITES);
+                case SCRIPT_ON_REPLICA -> {
+                    write("APPEND a r");
+                    servers.master.round();
+                    servers.replica.connect().send(SteppedServer.SLOW_SCRIPT);
+                    assertThat(servers.replica.data()).as("the data when the script ends").isEqualTo(states.getFirst());
+                }
+                case STEP -> IntStream.range(0, 12).forEach(_ -> step());
+                case CATCH_UP -> catchUp();
                 case LINK_BREAKS -> servers.toReplica.resetAfter(30);
                 case REPLICA_RESTARTS -> servers.restartReplica();
+                case MASTER_SHUTS_DOWN -> shutDownMaster();
+                case FULL_SYNC, FULL_SYNC_WITH_FAILED_SAVE, PSYNC_REFUSED -> {
+                    servers.master.run("ACL SETUSER default " + (event == Event.PSYNC_REFUSED ? "-psync" : "+psync"));
+                    servers.master.disk.inject(event == Event.FULL_SYNC_WITH_FAILED_SAVE ? fault : Fault.NONE);
+                    servers.divergeReplica();
+                    beginHistory();
+                }
+                case ROLES_SWAP -> {
+                    servers.master.disk.heal();
+                    servers.toReplica.heal();
+                    servers.swapRoles();
+                    beginHistory();
+                }
             }
-            history.add(servers.master.data());
-            servers.step();
-            assertThat(history.subList(reached, history.size())).contains(servers.replica.data());
-            reached = history.indexOf(servers.replica.data());
+            if (client.ask("WAIT 0 0").equals("1")) {
+                assertThat(statesWithoutWrite).as("writes that WAIT confirms, but the replica lacks (SRV-62)").isZero();
+            }
+            step();
         }
-        servers.toReplica.heal();
-        servers.settle();
-        assertThat(servers.replica.data()).isEqualTo(servers.master.data());
-        assertThat(servers.replica.statistics.unexpectedErrors).isZero();
+
+        private void write(String... requests) {
+            List.of(requests).forEach(client::send);
+            statesWithoutWrite = states.size();
+            states.add(servers.master.data());
+        }
+
+        private void popWhenServed() {
+            int database = client.session().database();
+            client.send("BLPOP jobs 0");
+            servers.master.run("SELECT " + database, "MULTI", "APPEND a p", "RPUSH jobs one", "EXEC");
+            assertThat(client.takeReceived()).map(ReplyText::of).containsExactly("[jobs one]");
+            states.add(new TreeMap<>(servers.master.data()));
+            states.getLast().put(database + ":jobs", "list");
+            write();
+        }
+
+        /// The replica has data that is no state of its master, and may only replace it with the current one.
+        private void beginHistory() {
+            states.clear();
+            states.addAll(List.of(servers.replica.data(), servers.master.data()));
+            connect();
+        }
+
+        private void shutDownMaster() {
+            servers.master.disk.heal();
+            write("APPEND a s", "SHUTDOWN SAVE");
+            stepUntil("the master stops", servers.master.shutdown::isStopping);
+            step();
+            if (servers.replica.info("master_link_status").equals("up")) {
+                assertThat(servers.replica.data()).as("what the master has waited for").isEqualTo(states.getLast());
+            }
+            servers.restartMaster();
+            assertThat(servers.master.data()).as("the master's data after its restart").isEqualTo(states.getLast());
+            connect();
+        }
+
+        /// A replica that has fallen back to SYNC has an ID of its own, and acknowledges no offset.
+        private void catchUp() {
+            servers.toReplica.heal();
+            stepUntil("the replica confirms its master's data", () -> servers.replica.data().equals(states.getLast())
+                    && (client.ask("WAIT 0 0").equals("1")
+                            || !servers.replica.info("master_replid").equals(servers.master.info("master_replid"))));
+        }
+
+        /// The limit is above `shutdown-timeout`, and far below `repl-timeout`, which would hide a stalled link.
+        private void stepUntil(String what, BooleanSupplier condition) {
+            for (int steps = 0; !condition.getAsBoolean(); steps++) {
+                assertThat(steps).as("steps until %s", what).isLessThan(110);
+                step();
+            }
+        }
+
+        private void step() {
+            servers.step();
+            Map<String, String> data = servers.replica.data();
+            assertThat(states).contains(data);
+            int passed = states.lastIndexOf(data);
+            states.subList(0, passed).clear();
+            statesWithoutWrite = Math.max(0, statesWithoutWrite - passed);
+            assertThat(servers.replica.statistics.unexpectedErrors).isZero();
+        }
     }
 
     enum Interruption { MASTER_KILLS, REPLICA_KILLS, RESTART }
@@ -217,20 +339,6 @@ class StreamProperties {
         assertThat(joining.data()).isEqualTo(servers.master.data());
         assertThat(servers.master.info("sync_full")).isEqualTo("2");
         assertThat(servers.master.info("sync_partial_ok")).isEqualTo("0");
-    }
-
-    /// A slow script serves sockets while it runs.
-    @Example
-    @Law("SRV-60")
-    void theStreamWaitsForARunningCommand() {
-        Deployment servers = new Deployment();
-        servers.master.run("INCR k");
-        servers.replica.keyspace.effects().begin();
-        servers.replica.serveNested();
-        assertThat(servers.replica.data()).isEmpty();
-        servers.replica.keyspace.effects().end(0, Request.of("EVAL"));
-        servers.replica.round();
-        assertThat(servers.replica.data()).containsKey("0:k");
     }
 
     @Example

@@ -83,16 +83,6 @@ class ShutdownProperties {
     }
 
     @Example
-    void aStopRequestEndsTheServerEvenIfItCannotSave() {
-        SteppedServer server = server("save 60 1");
-        server.fillDisk();
-
-        server.shutdown.requestStop();
-
-        assertThat(server.shutdown.isEnding()).isTrue();
-    }
-
-    @Example
     void anAbortDoesNotAnswerTheClientsOfAnEarlierShutdown() {
         SteppedServer server = server("save");
         laggingReplica(server);
@@ -203,16 +193,5 @@ class ShutdownProperties {
         List.of("BGSAVE", "SET k 2", "SHUTDOWN").forEach(server.connect()::send);
         server.runFor(300);
         assertThat(SteppedServer.on(server.machine).data()).containsEntry("0:k", "2");
-    }
-
-    @Example
-    @Law("SRV-52")
-    void shutdownSaveDuringLoadingKeepsTheFile() {
-        SteppedServer server = server();
-        server.run("SAVE", "DEL k");
-        server.files.start(false, () -> { });
-        server.connect().send("SHUTDOWN SAVE");
-        assertThat(server.shutdown.isStopping()).isTrue();
-        assertThat(SteppedServer.on(server.machine).data()).containsKey("0:k");
     }
 }
