@@ -16,7 +16,7 @@ public final class Processes {
     /// Generous, because only a failing test waits this long, and a passing one may run on a loaded machine.
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
-    /// @param output the standard output; empty if it was redirected
+    /// How a process has ended, and its standard output unless that was redirected.
     public record Exit(int status, String output) {
     }
 

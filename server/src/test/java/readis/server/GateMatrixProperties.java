@@ -1,7 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +20,6 @@ import readis.persistence.LosingDisk;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
-import readis.protocol.command.CommandException;
 import readis.protocol.command.CommandFlag;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
@@ -147,7 +146,8 @@ class GateMatrixProperties {
         Request request = Request.of(((origin == CommandOrigin.XRAY ? "XRAY " : "") + line).split(" ", -1));
         Command command = server.table().find(request).orElseThrow();
         if (origin == CommandOrigin.XRAY) {
-            catchThrowableOfType(CommandException.class, () -> command.handler().orElseThrow().handle(session, request));
+            Throwable refusal = catchThrowable(() -> command.handler().orElseThrow().handle(session, request));
+            assertThat(refusal != null).as("%s", refusal).isEqualTo(List.of("DEBUG HELP", "SAVE").contains(line));
         } else {
             server.executor().check(origin, session, command, request);
         }

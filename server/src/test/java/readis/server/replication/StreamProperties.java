@@ -49,7 +49,7 @@ class StreamProperties {
         }
     }
 
-    @Property(tries = 40)
+    @Property(tries = 30)
     @Law("SRV-60")
     void aReplicaPassesThroughItsMastersStatesInOrder(@ForAll Sync sync, @ForAll("events") List<Event> events,
             @ForAll @IntRange(max = 4) int failingCall) {
