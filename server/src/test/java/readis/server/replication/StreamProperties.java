@@ -103,7 +103,10 @@ class StreamProperties {
                 case STEP -> IntStream.range(0, 12).forEach(_ -> step());
                 case CATCH_UP -> catchUp();
                 case LINK_BREAKS -> servers.toReplica.resetAfter(30);
-                case REPLICA_RESTARTS -> servers.restartReplica();
+                case REPLICA_RESTARTS -> {
+                    stepUntil("the replica is not loading", () -> !servers.replica.files.loader().isLoading());
+                    servers.restartReplica();
+                }
                 case MASTER_SHUTS_DOWN -> shutDownMaster();
                 case FULL_SYNC, FULL_SYNC_WITH_FAILED_SAVE, PSYNC_REFUSED -> {
                     servers.master.run("ACL SETUSER default " + (event == Event.PSYNC_REFUSED ? "-psync" : "+psync"));
@@ -152,7 +155,8 @@ class StreamProperties {
             write("APPEND a s", "SHUTDOWN SAVE");
             stepUntil("the master stops", servers.master.shutdown::isStopping);
             step();
-            if (servers.replica.info("master_link_status").equals("up")) {
+            if (servers.replica.info("master_link_status").equals("up")
+                    && servers.master.info("connected_slaves").equals("1")) {
                 assertThat(servers.replica.data()).as("what the master has waited for").isEqualTo(states.getLast());
             }
             servers.restartMaster();
