@@ -46,6 +46,7 @@ public final class ServerConnection {
     private boolean isConnected;
     private boolean isClosed;
     private boolean isPaused;
+    private boolean endsWithKeepalive;
 
     ServerConnection(TransportSocket socket, boolean isConnected, EventLoop loop, Listener listener) throws IOException {
         this.socket = socket;
@@ -95,7 +96,7 @@ public final class ServerConnection {
                 listener.written(Math.clamp(output.writeTo(socket), 0, Integer.MAX_VALUE));
             }
         } catch (IOException broken) {
-            if (!isPaused) {
+            if (!isPaused || !endsWithKeepalive) {
                 throw broken;
             }
             output.clear();
@@ -121,13 +122,21 @@ public final class ServerConnection {
 
     public void send(Request request) {
         RequestEncoder.encode(request, output);
+        endsWithKeepalive = false;
         socket.watch(interest());
     }
 
     /// Sends `bytes`, which must not change afterwards: several links may share them.
     public void send(byte[] bytes) {
         output.share(bytes, 0, bytes.length);
+        endsWithKeepalive = false;
         socket.watch(interest());
+    }
+
+    /// Sends `bytes`. If that fails, a paused connection reports its loss only once it reads again.
+    public void sendKeepalive(byte[] bytes) {
+        send(bytes);
+        endsWithKeepalive = true;
     }
 
     /// How many bytes have not been written yet.
@@ -136,9 +145,6 @@ public final class ServerConnection {
     }
 
     /// Stops reading until [#readOn], which makes TCP slow the sender down.
-    ///
-    /// If the connection breaks meanwhile, that is reported only once it reads again. So a replica whose master dies
-    /// while it loads the snapshot completes its sync before it loses the link, as in Redis.
     public void pause() {
         isPaused = true;
         socket.watch(interest());

@@ -117,7 +117,8 @@ class ServerConnectionProperties {
 
     @Property
     @Law("SRV-42")
-    void aPausedLinkReportsItsLossAfterItsInput(@ForAll @IntRange(max = 3) int writes) throws IOException {
+    void onlyAFailedKeepaliveLetsAPausedLinkReadOn(@ForAll @IntRange(max = 3) int keepalives, @ForAll boolean sendsMore)
+            throws IOException {
         ServerConnection link = peers.connect(LoopbackHost.IP, PORT, near);
         server.settle();
         ServerConnection peer = peers.adopt(accepted.getFirst(), far);
@@ -125,15 +126,19 @@ class ServerConnectionProperties {
         peer.send(Wire.bytes("last words"));
         server.settle();
         peer.disconnect();
-        for (int i = 0; i < writes; i++) {
+        for (int i = 0; i < keepalives; i++) {
+            link.sendKeepalive(Wire.bytes("\n"));
+            server.settle();
+        }
+        if (sendsMore) {
             link.send(Request.of("PING"));
             server.settle();
         }
-        assertThat(near.lifecycle).as("the events while paused").containsExactly("connected from 127.0.0.1");
+        assertThat(near.lifecycle).as("the events while paused").hasSize(sendsMore ? 2 : 1);
         link.readOn();
         server.settle();
-        assertThat(near.received).hasToString("last words");
-        assertThat(near.lifecycle).containsExactly("connected from 127.0.0.1", "lost: connection lost");
+        assertThat(near.received).hasToString(sendsMore ? "" : "last words");
+        assertThat(near.lifecycle).as("the events").hasSize(2).last().asString().startsWith("lost: ");
     }
 
     /// Appends bytes that differ from all earlier ones to `stream`, and returns them.

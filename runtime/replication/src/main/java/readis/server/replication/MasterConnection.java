@@ -90,9 +90,10 @@ final class MasterConnection implements ClientConnection, ServerConnection.Liste
         connection.send(request);
     }
 
-    /// Sends an empty line.
+    /// Sends an empty line while the snapshot is loaded. If the master has died meanwhile, this server still completes its
+    /// sync before it loses the link, as in Redis. It may then replace the master.
     void sendNewline() {
-        connection.send(NEWLINE);
+        connection.sendKeepalive(NEWLINE);
     }
 
     /// Stops or resumes reading. Deferred bytes also stop it, which bounds their number.
