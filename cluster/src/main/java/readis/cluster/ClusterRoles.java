@@ -11,7 +11,7 @@ package readis.cluster;
 /// 2. **The master's [shard ID differs][#hasOtherShardId].** The first sign is absent if this node missed the heartbeats in
 ///    between, for example while its own master moved to another shard and was promoted there.
 /// 3. **After a restart, [none of the loaded keys][#checkLoadedData] is in the master's slots.** The wait ends with the
-///    sync, but the files hold the old shard's data until the next save.
+///    sync, but after a diskless load, or until the AOF has been rewritten, the files still hold the old shard's data.
 record ClusterRoles(ClusterContext cluster, MessageSender sender, ManualFailover manual) {
 
     /// Becomes a replica of `master`. This node owns no slots by then (Redis: `clusterSetMaster`).
@@ -32,9 +32,10 @@ record ClusterRoles(ClusterContext cluster, MessageSender sender, ManualFailover
         cluster.myself().setShardId(master.shardId());
     }
 
-    /// Under a master that sends no shard ID, each replica has invented one, so a difference means nothing.
+    /// Under a master that sends no shard ID, each replica has invented one, so a sibling's may differ from this node's.
     private boolean hasOtherShardId(ClusterNode master) {
-        return !cluster.myself().masterOrSelf().sendsNoShardId && !cluster.myself().shardId().equals(master.shardId());
+        boolean mayBeInvented = cluster.myself().masterOrSelf().sendsNoShardId && !master.isFormerMaster;
+        return !mayBeInvented && !cluster.myself().shardId().equals(master.shardId());
     }
 
     /// Marks the masters of the other shards.

@@ -162,6 +162,21 @@ class ShardChangeProperties {
         assertCandidacy(node, "e", true);
     }
 
+    /// `x` has no slots, and `a` sends no shard ID.
+    @Example
+    @Law("CLU-21")
+    void aReturnFromRedis70ToAnEmptyShardIsAMove() {
+        ScriptedNode node = new ScriptedNode(SHARDS.file("d"), _ -> true);
+        node.from("a").send(MessageType.PING);
+        node.call("CLUSTER REPLICATE @x");
+        node.call("CLUSTER REPLICATE @a");
+        node.tick(0);
+        node.isLinkedTo = _ -> false;
+        node.call("CLUSTER REPLICATE @x");
+        node.from("x").claiming(4, 2).send(MessageType.PING);
+        assertCandidacy(node, "x", false);
+    }
+
     /// `d` gets no heartbeat from `a` while that is a replica.
     @Example
     @Law("CLU-21")
