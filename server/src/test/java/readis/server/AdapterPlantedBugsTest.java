@@ -49,13 +49,13 @@ class AdapterPlantedBugsTest {
     @Rejects("SRV-76")
     void unwantedConnectionsStayOpen() {
         PlantedBug.in("ServerSentinel").replace("ServerConnection::disconnect", "_ -> { }")
-                .assertCaughtBy("SentinelProperties");
+                .assertCaughtBy("SentinelAdapterProperties");
     }
 
     @Test
     @Rejects("SRV-77")
     void theRandomTickRateIsSaved() {
-        PlantedBug.in("ServerSentinel").replace("ticks.set(DEFAULT_HZ);", "").assertCaughtBy("SentinelProperties");
+        PlantedBug.in("ServerSentinel").replace("ticks.set(DEFAULT_HZ);", "").assertCaughtBy("SentinelAdapterProperties");
     }
 
     @Test

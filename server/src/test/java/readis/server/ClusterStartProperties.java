@@ -74,6 +74,10 @@ class ClusterStartProperties {
         Map<Path, Bytes> before = files.contents();
         assertRefused("own.conf is already used", files, new LockingDisk(files, locks, isWindows), setting, "port 7000");
         assertThat(files.contents()).isEqualTo(before).doesNotContainKey(FILE);
+        if (isWindows) { // where the lock outlasts a deleted file
+            LosingDisk emptied = new LosingDisk();
+            assertRefused("already used", emptied, new LockingDisk(emptied, locks, true), setting);
+        }
         first.send("SHUTDOWN");
         world.servers.runUntil(first::isDown);
         InMemoryServer next = world.node("192.0.2.1", files, new LockingDisk(files, locks, isWindows), setting);

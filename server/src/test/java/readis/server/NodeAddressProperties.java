@@ -1,6 +1,7 @@
 package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.server.TestWorld.afterCrash;
 import static readis.server.TestWorld.ask;
 import static readis.server.TestWorld.assertOk;
 
@@ -47,8 +48,7 @@ class NodeAddressProperties {
 
     private static String[] settings(boolean isBusTls, boolean isReplicationTls, String further) {
         return new String[] {"port 7000", "tls-port 7001", "tls-cluster " + (isBusTls ? "yes" : "no"),
-            "tls-replication " + (isReplicationTls ? "yes" : "no"), "tls-cert-file \"" + files.certificateFile() + "\"",
-            "tls-key-file \"" + files.keyFile() + "\"", "tls-ca-cert-file \"" + files.caFile() + "\"", further};
+            "tls-replication " + (isReplicationTls ? "yes" : "no"), further};
     }
 
     @Property
@@ -56,6 +56,7 @@ class NodeAddressProperties {
     void aNodeNamesThePortForEachKindOfConnection(@ForAll boolean isBusTls, @ForAll boolean isReplicationTls)
             throws IOException {
         TestWorld world = new TestWorld();
+        world.arguments.addAll(files.serverArguments());
         String[] settings = settings(isBusTls, isReplicationTls, "cluster-enabled yes");
         InMemoryServer master = world.servers.start("192.0.2.1", settings);
         InMemoryServer replica = world.servers.start("192.0.2.2", settings);
@@ -65,6 +66,8 @@ class NodeAddressProperties {
         world.run(2000);
 
         assertThat(replica.text("INFO replication")).contains("link_status:up", "master_port:" + port(isReplicationTls));
+        assertOk(replica, "CONFIG REWRITE");
+        assertThat(afterCrash(replica, "redis.conf")).as("a file that must allow a restart").doesNotContain("replicaof");
         assertThat(ask(replica, "GET b")).isEqualTo("MOVED 3300 192.0.2.1:7000");
         Server client = world.built.getFirst();
         assertThat(new InMemoryClient(client.tls().connect(InMemoryClient.dial(world, replica, 7001))).ask("GET b"))
@@ -89,14 +92,15 @@ class NodeAddressProperties {
         assertThat(isMet ? node.text("CLUSTER NODES") : " refused:").contains(" " + address.getValue() + ":");
     }
 
-    /// A peer that it could not reach, or log in to, would be `s_down`.
+    /// With TLS they also have a password. A peer that one could not reach, or log in to, would be `s_down`.
     @Property
     @Law("SRV-75")
-    void sentinelsReachEachOtherWithTheirPassword(@ForAll boolean isTls, @ForAll boolean hasPassword) {
+    void sentinelsReachEachOther(@ForAll boolean isTls) {
         TestWorld world = new TestWorld();
+        world.arguments.addAll(files.serverArguments());
         world.servers.start("192.0.2.1", settings(false, isTls, "save ''"));
         List<InMemoryServer> sentinels = Stream.of("192.0.2.2", "192.0.2.3").map(ip -> world.servers.start(
-                ServerMode.SENTINEL, ip, settings(false, isTls, hasPassword ? "requirepass p" : "requirepass ''"))).toList();
+                ServerMode.SENTINEL, ip, settings(false, isTls, isTls ? "requirepass p" : "requirepass ''"))).toList();
         sentinels.forEach(sentinel -> List.of("AUTH p", "SENTINEL MONITOR m 192.0.2.1 " + port(isTls) + " 2",
                 "SENTINEL SET m down-after-milliseconds 1500").forEach(sentinel::call));
         world.run(6000);

@@ -20,7 +20,7 @@ import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.BeforeTry;
 import org.slf4j.helpers.MessageFormatter;
 import readis.laws.Law;
-import readis.persistence.LosingDisk;
+import readis.server.config.ConfigurationLine;
 import readis.server.process.Log;
 import readis.server.process.ServerMode;
 
@@ -41,12 +41,12 @@ class SentinelEventProperties {
     void startSentinel() throws IOException {
         log.clear();
         folder = Files.createTempDirectory("scripts");
-        LosingDisk disk = new LosingDisk();
-        disk.createDirectory(folder);
         world = new TestWorld();
         world.servers.start("192.0.2.1");
-        sentinel = world.servers.start(ServerMode.SENTINEL, "192.0.2.10", disk, List.of("dir \"" + folder + "\"",
-                "sentinel monitor m 192.0.2.1 6379 2", "sentinel deny-scripts-reconfig no"));
+        sentinel = world.servers.start(ServerMode.SENTINEL, "192.0.2.10", "sentinel monitor m 192.0.2.1 6379 2",
+                "sentinel deny-scripts-reconfig no");
+        sentinel.disk().createDirectory(folder);
+        world.built.getLast().configuration().load(ConfigurationLine.ofArguments(List.of("--dir", folder.toString())));
     }
 
     /// The log level belongs to the process.
@@ -106,7 +106,6 @@ class SentinelEventProperties {
             return log.stream().anyMatch(line -> line.startsWith("-script-child"));
         }));
         logging(() -> world.run(300));
-
         String pid = "0";
         if (!ending.line().isEmpty()) {
             List<String> calls = Files.readAllLines(folder.resolve("calls"));

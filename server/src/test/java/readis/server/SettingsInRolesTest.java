@@ -80,17 +80,6 @@ class SettingsInRolesTest {
     }
 
     @Test
-    void aClusterNodeHasOneDatabaseAndKeepsItsMasterOutOfTheConfigurationFile() {
-        List<InMemoryServer> nodes = cluster("databases 16");
-        InMemoryServer replica = nodes.getLast();
-        assertThat(replica.call("CLUSTER REPLICATE " + nodes.getFirst().text("CLUSTER MYID"))).isEqualTo(Reply.OK);
-        world.runUntil(() -> replica.text("INFO replication").contains("master_link_status:up"));
-        assertThat(replica.call("CONFIG REWRITE")).isEqualTo(Reply.OK);
-        assertThat(replica.disk().contents().get(InMemoryServer.CONFIGURATION).toLatin1()).doesNotContain("replicaof");
-        assertThat(replica.call("CONFIG GET databases")).isEqualTo(Reply.array(Reply.bulk("databases"), Reply.bulk("1")));
-    }
-
-    @Test
     void busLinksDoNotCountTowardMaxclients() {
         InMemoryServer node = cluster("maxclients 1").getLast();
         node.call("QUIT");

@@ -11,16 +11,19 @@ import readis.persistence.Disk;
 import readis.persistence.LosingDisk;
 import readis.protocol.ReplyText;
 import readis.seed.Seed;
+import readis.server.config.ConfigurationLine;
 import readis.server.network.InMemoryLink;
 import readis.server.process.ServerMode;
 
 /// [InMemoryServers] for the laws of the cluster's and Sentinel's adapters. Replies are returned as [ReplyText].
 final class TestWorld {
 
-    /// In the order in which they started.
+    /// For each server that starts. Unlike the lines of an in-memory file, they can hold any real path.
+    final List<String> arguments = new ArrayList<>();
     final List<Server> built = new ArrayList<>();
     final InMemoryServers servers = new InMemoryServers(Seed.random().nextLong(), (environment, mode) -> {
         built.add(new Server(environment, mode));
+        built.getLast().configuration().load(ConfigurationLine.ofArguments(arguments));
         return built.getLast();
     });
 

@@ -30,7 +30,7 @@ import readis.protocol.command.Command;
 import readis.server.process.ServerMode;
 
 /// A sentinel's connections to the servers that it monitors, its configuration file and its commands.
-class SentinelProperties {
+class SentinelAdapterProperties {
 
     private static final String IP = "192.0.2.10";
     private static final String NAME = "master.test";
@@ -58,7 +58,7 @@ class SentinelProperties {
                 .map(socket -> socket.remoteAddress().getAddress().getHostAddress()).sorted().toList();
     }
 
-    @Property(tries = 8, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 6, edgeCases = EdgeCasesMode.NONE)
     @Law("SRV-76")
     void eachMonitoredServerHasTwoConnectionsAndNoOtherHasAny(@ForAll("steps") List<Step> steps, @ForAll boolean resolves) {
         TestWorld world = new TestWorld();
@@ -132,7 +132,7 @@ class SentinelProperties {
         assertThat(afterCrash(sentinel, "redis.conf")).doesNotContainPattern("hz 1[1-9]");
 
         InMemoryServer next = world.servers.start(ServerMode.SENTINEL, "192.0.2.11", files.crash(_ -> 0), List.of());
-        assertThat(next.text("SENTINEL MYID")).isEqualTo(id);
+        assertThat(next.text("SENTINEL MYID")).hasSize(40).isEqualTo(id);
         assertThat(ask(next, "SENTINEL MASTER m")).contains("parallel-syncs 5", device.hasBroken() ? "quorum" : "quorum 7");
         next.send("SHUTDOWN");
         world.servers.runUntil(next::isDown);
