@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.constantpool.InvokeDynamicEntry;
-import java.lang.reflect.Array;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -14,7 +13,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -105,15 +103,13 @@ public final class ValueText extends StandardRepresentation implements LauncherS
         return smartFormat(Arrays.asList(array));
     }
 
-    @Override
-    protected String formatPrimitiveArray(Object array) {
-        Stream<Object> elements = IntStream.range(0, Array.getLength(array)).mapToObj(index -> Array.get(array, index));
-        return "[" + String.join(", ", texts(PrintBudget.read(elements.iterator()))) + "]";
-    }
-
+    /// AssertJ tries to sort a copy of the map, which is slow if the map is huge or its keys cannot be compared.
     @Override
     protected String toStringOf(Map<?, ?> map) {
-        return "{" + String.join(", ", texts(sortedIfPossible(PrintBudget.read(map.entrySet().iterator())))) + "}";
+        List<Object> entries = PrintBudget.read(map.entrySet().iterator());
+        boolean isSortable = entries.size() <= PrintBudget.MAX_ELEMENTS
+                && map.keySet().stream().allMatch(Comparable.class::isInstance);
+        return isSortable ? super.toStringOf(map) : "{" + String.join(", ", texts(entries)) + "}";
     }
 
     /// AssertJ asks for this when two unequal values print alike.
@@ -221,20 +217,6 @@ public final class ValueText extends StandardRepresentation implements LauncherS
             }
         }
         return texts;
-    }
-
-    private static List<?> sortedIfPossible(List<?> entries) {
-        try {
-            Map<Object, Object> sorted = new TreeMap<>();
-            for (Object element : entries) {
-                if (element instanceof Map.Entry<?, ?> entry && entry.getKey() instanceof Comparable) {
-                    sorted.put(entry.getKey(), entry);
-                }
-            }
-            return sorted.size() == entries.size() ? List.copyOf(sorted.values()) : entries;
-        } catch (ClassCastException _) {
-            return entries;
-        }
     }
 
     private String components(Record record) {

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -115,6 +116,13 @@ class ValueTextProperties {
         for (Object value : List.of(lists, lists.toArray(), map, IntStream.range(0, 9 * lists.size()).toArray())) {
             assertThat(ValueText.of(value)).isEqualTo(new StandardRepresentation().toStringOf(value));
         }
+    }
+
+    @Example
+    void aHugeMapIsNotSorted() {
+        TreeMap<Integer, Integer> map = new TreeMap<>();
+        IntStream.rangeClosed(0, PrintBudget.MAX_ELEMENTS).forEach(key -> map.put(-key, 1));
+        assertThat(ValueText.of(map.descendingMap())).startsWith("{0=1, -1=1, ").endsWith(", ...}");
     }
 
     @Example
