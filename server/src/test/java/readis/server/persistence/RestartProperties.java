@@ -177,9 +177,10 @@ class RestartProperties {
                 TestClient client = server.connect();
                 server.dial().send("SHUTDOWN NOSAVE");
                 blocked.send("BLPOP jobs 0");
-                List.of("MULTI", "RPUSH jobs one", SteppedServer.SLOW_WRITES).forEach(client::send);
+                List.of("MULTI", "RPUSH jobs one", SteppedServer.SLOW_WRITES, "FLUSHALL").forEach(client::send);
                 assertThat(client.send("EXEC")).as("the reply for lost writes").isNotInstanceOf(Reply.Array.class);
                 server.round();
+                server.shutdown.on(Signals.Kind.TERM); // sent during the script, and handled after the round
                 assertThat(blocked.takeReceived()).isEmpty();
             }
             case KILL -> {

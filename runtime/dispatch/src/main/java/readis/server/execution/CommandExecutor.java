@@ -32,6 +32,7 @@ public final class CommandExecutor {
 
     private static final Log LOG = Log.of(CommandExecutor.class);
     private static final long WARNING_INTERVAL_MS = 60_000;
+    private static final Reply EXITING = Reply.error("ERR The server is exiting");
 
     private final CommandTable table;
     private final List<CommandGate> allGates;
@@ -79,6 +80,9 @@ public final class CommandExecutor {
 
     /// Runs `request`, a call of `command`, and returns the reply.
     public Reply execute(CommandOrigin origin, Session session, Command command, Request request) {
+        if (origin.isNested() && keyspace.effects().isAbandoned()) {
+            return EXITING; // The rest of a transaction could still publish, or replace the RDB file with FLUSHALL.
+        }
         Gate.Verdict verdict = check(origin, session, command, request);
         if (!(verdict instanceof Gate.Verdict.Pass)) {
             return stopped(origin, session, command, request, verdict);

@@ -128,6 +128,9 @@ public final class Shutdown implements Subsystem {
 
     /// Ends the server, as the settings say for that signal. A user who sends a second SIGINT does not want to wait.
     public void on(Signals.Kind signal) {
+        if (stopping) {
+            return; // A signal waits while a script runs. After SHUTDOWN NOSAVE it must not save half of that script.
+        }
         if (!grace.isOn()) {
             begin((signal == Signals.Kind.INT ? onInterrupt : onTermination).value());
         } else if (signal == Signals.Kind.INT) {
