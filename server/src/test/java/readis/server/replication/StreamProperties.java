@@ -28,6 +28,7 @@ import readis.persistence.UnrecoverableException;
 import readis.protocol.Reply;
 import readis.protocol.ReplyText;
 import readis.protocol.Request;
+import readis.protocol.command.Command;
 import readis.server.SteppedServer;
 import readis.server.client.TestClient;
 import readis.server.process.Log;
@@ -189,6 +190,28 @@ class StreamProperties {
             statesWithoutWrite = Math.max(0, statesWithoutWrite - passed);
             assertThat(servers.replica.statistics.unexpectedErrors).isZero();
         }
+    }
+
+    /// The write arrives during a slow script. SHUTDOWN NOSAVE ends the script, and nothing reaches the AOF after that.
+    @Property
+    @Law("SRV-62")
+    void aReplicaConfirmsAWriteOnlyIfItsAofHasIt(@ForAll boolean shutsDown) {
+        Deployment servers = new Deployment("appendonly yes", "appendfsync always");
+        TestClient client = servers.master.connect();
+        TestClient operator = servers.replica.connect();
+        servers.replica.add(Command.named("meanwhile").runs((_, _) ->
+                operator.send(shutsDown ? "SHUTDOWN NOSAVE" : "PING")));
+        client.send("SET k v");
+        client.send("WAITAOF 0 1 2000");
+        servers.master.round();
+
+        servers.replica.connect().send(SteppedServer.SLOW_SCRIPT.replace("EVAL ", "EVAL redis.call('MEANWHILE');"));
+        servers.replica.runFor(1100); // a server that exits also serves its sockets for up to a second
+        servers.master.runFor(2100);
+
+        assertThat(servers.replica.shutdown.isStopping()).isEqualTo(shutsDown);
+        boolean isLogged = SteppedServer.on(servers.replica.machine.kill(), "appendonly yes").data().containsKey("0:k");
+        assertThat(client.takeReceived()).map(ReplyText::of).containsExactly(isLogged ? "[1 1]" : "[1 0]");
     }
 
     enum Interruption { MASTER_KILLS, REPLICA_KILLS, RESTART }

@@ -90,7 +90,7 @@ public final class ServerReplication implements Replication.Port {
                     "an Answer must be returned by its command");
             case ReplicationAction.Unblock(Session client, Reply reply) -> control.unblocker().serve(client, reply);
             case ReplicationAction.Connect(MasterAddress address) -> connect(address);
-            case ReplicationAction.SendToMaster(Request request) -> master.ifPresent(link -> link.send(request));
+            case ReplicationAction.SendToMaster(Request request) -> sendToMaster(request);
             case ReplicationAction.KeepMasterAlive() -> master.ifPresent(MasterConnection::sendNewline);
             case ReplicationAction.HoldMaster(boolean wanted) -> holdMaster(wanted);
             case ReplicationAction.Disconnect() -> disconnect();
@@ -108,6 +108,13 @@ public final class ServerReplication implements Replication.Port {
             case ReplicationAction.BeginSnapshot begin -> replicas.beginSnapshot(begin.direct(), begin.filter());
             case ReplicationAction.CancelSnapshot(boolean isDiskless) -> files.cancel(isDiskless);
             case ReplicationAction.SendSnapshotFile(long replica) -> replicas.sendFile(replica);
+        }
+    }
+
+    /// After SHUTDOWN NOSAVE has ended a script, writes no longer reach the AOF, so no ACK may confirm them.
+    private void sendToMaster(Request request) {
+        if (!files.effects().isAbandoned()) {
+            master.ifPresent(link -> link.send(request));
         }
     }
 
