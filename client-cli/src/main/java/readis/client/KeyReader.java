@@ -19,7 +19,7 @@ final class KeyReader extends LineReaderImpl {
 
     /// Ctrl-X, or an escape sequence without its final character. The Linux console's function keys begin with `ESC [ [`.
     private static final Pattern UNFINISHED = Pattern.compile("\\cX|\\e\\e?(O\\d*|\\[\\[|\\[[0-?]*)?");
-    private static final Pattern SEQUENCE = Pattern.compile("\\e+[O\\[].*[!-~]");
+    private static final Pattern SEQUENCE = Pattern.compile("\\e[O\\[].*[!-~]");
     /// In application mode, a key of the numeric keypad sends `ESC O` and its character plus 64.
     private static final Pattern KEYPAD = Pattern.compile("\\eO[Mj-y]");
     /// What xterm, PuTTY, tmux, rxvt and the Linux console send. Closing brackets would end a search by Ctrl-R.
@@ -34,6 +34,8 @@ final class KeyReader extends LineReaderImpl {
     KeyReader(Terminal terminal) {
         super(terminal, "readis", null);
         KeyMap<Binding> keys = getKeyMaps().get(EMACS);
+        // JLine reads Esc and a capital as Alt and the small letter, so a stray Esc would turn DEL into EL.
+        keys.unbind(KeyMap.range("^[A-^[Z").toArray(String[]::new));
         KEYS.forEach((action, sequences) -> keys.bind(new Reference(action), sequences.split(" ")));
     }
 
@@ -48,13 +50,10 @@ final class KeyReader extends LineReaderImpl {
             if (next < 0) {
                 break;
             }
-            key += Character.toString(next);
+            key = withoutStrayPrefix(key + Character.toString(next), keys);
             boolean isUnfinished = UNFINISHED.matcher(key).matches();
             if (KEYPAD.matcher(key).matches()) {
                 key = Character.toString(next - 64);
-            } else if (!isUnfinished && !SEQUENCE.matcher(key).matches() && keys.getBound(key) == null) {
-                // A stray Esc must not take the next key with it.
-                key = Character.toString(next);
             }
             T binding = local == null ? null : local.getBound(key);
             if (binding == null && !isUnfinished) {
@@ -67,6 +66,13 @@ final class KeyReader extends LineReaderImpl {
             key = isUnfinished ? key : "";
         }
         return null;
+    }
+
+    /// Drops leading characters until the rest is a key or can become one, so a stray Esc does not take the next key.
+    private static String withoutStrayPrefix(String key, KeyMap<?> keys) {
+        boolean isStray = key.codePointCount(0, key.length()) > 1 && !UNFINISHED.matcher(key).matches()
+                && !SEQUENCE.matcher(key).matches() && keys.getBound(key) == null;
+        return isStray ? withoutStrayPrefix(key.substring(1), keys) : key;
     }
 
     @Override

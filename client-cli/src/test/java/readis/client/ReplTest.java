@@ -110,6 +110,17 @@ class ReplTest {
         assertThat(typed()).containsExactly("GET ax", "GET {a}1", "GET {a}2", "GET {a}1");
     }
 
+    /// Esc before a capital letter, once before Home, twice before Delete, and before a paste that ends a line.
+    @Test
+    @Law("CLI-10")
+    void aStrayEscLeavesTheNextKeyAlone() throws Exception {
+        try (Person person = new Person()) {
+            person.sees(PROMPT).presses("x\033DEL a\033\033[H\033\033\033[3~" + ENTER).sees("OK");
+            person.sees(PROMPT).presses("\033\033[200~GET b\r\033[201~\177c" + ENTER).sees("OK");
+        }
+        assertThat(typed()).containsExactly("DEL a", "GET bc");
+    }
+
     @Test
     void theHistoryRemembersEverythingButPasswords() throws Exception {
         try (Person person = new Person()) {
