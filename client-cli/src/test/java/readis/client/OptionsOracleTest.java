@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import readis.build.Processes;
 import readis.build.RedisPrograms;
 import readis.client.RealRedis.Outcome;
 import readis.protocol.Bytes;
@@ -126,9 +127,9 @@ class OptionsOracleTest {
                 .isEqualTo(theirs.toString().replaceAll("[0-9]+ bytes", ""));
         byte[] snapshot = Files.readAllBytes(folder.resolve("dump.rdb"));
         assertThat(snapshot[snapshot.length - 9]).as("the EOF opcode, before the checksum").isEqualTo((byte) 0xff);
-        Process check = new ProcessBuilder(RedisPrograms.path("redis-check-rdb"), folder.resolve("dump.rdb").toString())
-                .start();
-        assertThat(check.inputReader().lines()).anyMatch(line -> line.contains("Checksum OK"));
+        String file = folder.resolve("dump.rdb").toString();
+        assertThat(Processes.run(new ProcessBuilder(RedisPrograms.path("redis-check-rdb"), file)).output())
+                .contains("Checksum OK");
     }
 
     private static void assertSameOutcome(String row) throws Exception {

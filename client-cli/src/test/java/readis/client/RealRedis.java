@@ -1,16 +1,14 @@
 package readis.client;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import readis.build.Processes;
 import readis.build.RedisPrograms;
 import readis.server.nodes.FreePorts;
 
@@ -20,6 +18,9 @@ final class RealRedis implements AutoCloseable {
     /// What a program said.
     record Outcome(String out, String err, int status) {
     }
+
+    /// A server may be shared by all tests of a class, so it gets longer than a command.
+    private static final Duration SERVER_LIMIT = Duration.ofMinutes(30);
 
     private final Process process;
     private final int port;
@@ -34,9 +35,9 @@ final class RealRedis implements AutoCloseable {
         String program = RedisPrograms.path("redis-server");
         int port = FreePorts.next();
         Path folder = Files.createTempDirectory("readis-oracle");
-        Process process = new ProcessBuilder(program, "--port", Integer.toString(port), "--save", "",
-                "--dir", folder.toString(), "--enable-debug-command", "yes", "--bind", "127.0.0.1")
-                .redirectErrorStream(true).start();
+        Process process = Processes.start(SERVER_LIMIT, new ProcessBuilder(program, "--port", Integer.toString(port),
+                "--save", "", "--dir", folder.toString(), "--enable-debug-command", "yes", "--bind", "127.0.0.1")
+                .redirectErrorStream(true));
         var log = process.inputReader();
         for (String line = log.readLine(); line != null; line = log.readLine()) {
             if (line.contains("Ready to accept connections")) {
@@ -66,11 +67,10 @@ final class RealRedis implements AutoCloseable {
             ProcessBuilder builder = new ProcessBuilder(command).redirectInput(inputFile.toFile());
             builder.environment().remove("REDISCLI_AUTH");
             builder.environment().putAll(environment);
-            Process cli = builder.redirectError(errors.toFile()).start();
-            ByteArrayOutputStream out = new ByteArrayOutputStream();
-            cli.getInputStream().transferTo(out);
-            assertThat(cli.waitFor(20, TimeUnit.SECONDS)).isTrue();
-            return new Outcome(out.toString(StandardCharsets.ISO_8859_1), Files.readString(errors), cli.exitValue());
+            Process cli = Processes.start(builder.redirectError(errors.toFile()));
+            String out = new String(cli.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+            int status = cli.waitFor();
+            return new Outcome(out, Files.readString(errors), status);
         } finally {
             Files.delete(errors);
             Files.delete(inputFile);

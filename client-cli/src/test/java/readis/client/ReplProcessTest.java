@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import readis.build.Processes;
 
 /// What the real program does to its terminal.
 @Tag("ci")
@@ -28,7 +31,8 @@ class ReplProcessTest {
             if (ending.equals("exit")) {
                 repl.type("exit\r");
             } else {
-                new ProcessBuilder("sh", "-c", "kill -" + ending + " " + process.pid()).start().waitFor();
+                String kill = "kill -" + ending + " " + process.pid();
+                assertThat(Processes.run(new ProcessBuilder("sh", "-c", kill)).status()).isZero();
             }
             repl.await("the REPL ends", () -> !process.isAlive());
             assertThat(repl.settings()).isEqualTo(found);
@@ -43,6 +47,7 @@ class ReplProcessTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
     void aPipeGetsAPlainPrompt() throws IOException {
         try (RecordingServer server = new RecordingServer(); ReplProcess repl = new ReplProcess()) {
             repl.start(server.port(), "xterm", true);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Processes;
 import readis.protocol.SurrogateEscape;
 
 class TypedWordsTest {
@@ -27,9 +28,7 @@ class TypedWordsTest {
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-cp", classPath, Typed.class.getName());
             typing.environment().put("LC_ALL", locale);
-            Process process = typing.start();
-            assertThat(process.inputReader().readAllAsString()).as(locale).isEqualTo("6772c3bc6e20ff||");
-            assertThat(process.waitFor()).isZero();
+            assertThat(Processes.run(typing)).as(locale).isEqualTo(new Processes.Exit(0, "6772c3bc6e20ff||"));
         }
     }
 
@@ -39,7 +38,7 @@ class TypedWordsTest {
         for (Class<?> type : List.of(Typed.class, TypedWords.class, SurrogateEscape.class)) {
             Path source = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
             copies.add(folder.resolve(type.getSimpleName()).toString());
-            assertThat(new ProcessBuilder("cp", "-R", source.toString(), copies.getLast()).start().waitFor()).isZero();
+            assertThat(Processes.run(new ProcessBuilder("cp", "-R", source.toString(), copies.getLast())).status()).isZero();
         }
         return String.join(":", copies);
     }
