@@ -62,12 +62,14 @@ class ClusterFailoverProperties {
         assertThat(ask(replica, "INCR b")).startsWith(isRecent ? "1" : "CLUSTERDOWN");
     }
 
+    /// A large write delays the replication stream, so that the bus messages of the failover overtake it.
     @Property(tries = 2)
     @Law("SRV-73")
-    void aManualFailoverLosesNoWriteAndSwapsTheRoles(@ForAll @IntRange(min = 5, max = 60) int delay) {
+    void aManualFailoverLosesNoWriteAndSwapsTheRoles(@ForAll @IntRange(min = 30, max = 60) int delay) {
         replicate(2000);
         assertAttemptWithoutVotesPausesTheMaster();
         world.link(master, replica).delay(delay);
+        assertOk(master, "EVAL \"return redis.call('SET', KEYS[1], string.rep('x', 300000))\" 1 {b}large");
         assertOk(replica, "CLUSTER FAILOVER");
         long acknowledged = Stream.generate(() -> ask(master, "INCR b")).limit(1000)
                 .takeWhile(reply -> !reply.equals("MOVED 3300 192.0.2.4:6379")).count();

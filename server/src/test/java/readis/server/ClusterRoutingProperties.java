@@ -90,6 +90,11 @@ class ClusterRoutingProperties {
             case MOVED -> redirection("MOVED", keys);
         });
         assertThat(client.ask("EXEC")).isEqualTo("ERR EXEC without MULTI");
+        if (change == Change.MOVED) {
+            client.ask("MULTI");
+            assertThat(client.ask("EXISTS " + keys.getFirst())).isEqualTo(redirection("MOVED", keys));
+            assertThat(client.ask("EXEC")).as("after a command was redirected instead of queued").startsWith("EXECABORT");
+        }
     }
 
     @Property
@@ -119,6 +124,8 @@ class ClusterRoutingProperties {
         setSlots(moved, "NODE " + OTHER);
         assertThat(blocked.receive()).startsWith(moved.contains("b") ? redirection("MOVED", List.of("b")) : "Null");
         assertThat(subscriber.ask("PING")).isEqualTo(moved.contains("b") ? "[sunsubscribe b 0]" : "[pong ]");
+        assertThat(new InMemoryClient(world, node).ask("SSUBSCRIBE b"))
+                .isEqualTo(moved.contains("b") ? redirection("MOVED", List.of("b")) : "[ssubscribe b 1]");
     }
 
     /// The redirection itself is the reply to XRAY, and ASKING is meant for the command inside.
