@@ -146,16 +146,16 @@ final class Architecture {
             .as("names say what a thing is: no Util, Helper, Manager, Impl, Misc, Common");
 
     static final ArchRule NO_GETTERS = noMethods()
-            .that(describe("are not named by the JDK", method -> method.getName().startsWith("get")
-                    && !isNamedByJdk(method)))
+            .that(describe("are not named by a library", method -> method.getName().startsWith("get")
+                    && !isNamedByLibrary(method)))
             .should().haveNameMatching("get[A-Z].*")
             .as("no method has the prefix get");
 
-    /// Whether it overrides a method of a class or interface of the JDK.
-    private static boolean isNamedByJdk(JavaMethod method) {
+    /// Whether it overrides a method of a class or interface of the JDK or another library.
+    private static boolean isNamedByLibrary(JavaMethod method) {
         return Stream.<Class<?>>iterate(method.getOwner().reflect(), Objects::nonNull, Class::getSuperclass)
                 .flatMap(type -> Stream.concat(Stream.of(type), Stream.of(type.getInterfaces())))
-                .filter(type -> type.getName().startsWith("java")).flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                .filter(type -> !type.getName().startsWith("readis.")).flatMap(type -> Stream.of(type.getDeclaredMethods()))
                 .anyMatch(known -> known.getName().equals(method.getName()));
     }
 
