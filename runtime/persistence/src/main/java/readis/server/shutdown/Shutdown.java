@@ -50,6 +50,7 @@ public final class Shutdown implements Subsystem {
     }
 
     private final ServerPersistence persistence;
+    private final Replication replication;
     private final ReplicaGrace grace;
     private final ClientUnblocker unblocker;
     private final BlockedClients blocked;
@@ -66,6 +67,7 @@ public final class Shutdown implements Subsystem {
     public Shutdown(ServerPersistence persistence, Replication replication, ClientPause pause, InstantSource clock,
             BlockedClients blocked, ClientUnblocker unblocker, Supplier<Optional<Reply.Error>> busy) {
         this.persistence = persistence;
+        this.replication = replication;
         this.grace = new ReplicaGrace(replication.replicas(), pause, clock);
         this.unblocker = unblocker;
         this.blocked = blocked;
@@ -213,6 +215,7 @@ public final class Shutdown implements Subsystem {
             return false;
         }
         stopping = true;
+        replication.disconnectForExit(); // The rest of this round may still read from the master.
         return true;
     }
 
