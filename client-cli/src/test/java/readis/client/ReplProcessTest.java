@@ -3,6 +3,7 @@ package readis.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -21,7 +22,7 @@ class ReplProcessTest {
     void theTerminalIsLeftAsItWasFound(String ending, boolean isBlocked) throws Exception {
         try (RecordingServer server = new RecordingServer(); ReplProcess repl = new ReplProcess()) {
             String found = repl.settings();
-            Process process = repl.start(server.port(), "xterm", false);
+            Process process = repl.start(server.port(), "xterm");
             repl.awaitText(server.port() + "> ");
             assertThat(repl.settings()).isNotEqualTo(found);
             if (isBlocked) {
@@ -31,8 +32,7 @@ class ReplProcessTest {
             if (ending.equals("exit")) {
                 repl.type("exit\r");
             } else {
-                String kill = "kill -" + ending + " " + process.pid();
-                assertThat(Processes.run(new ProcessBuilder("sh", "-c", kill)).status()).isZero();
+                signal(process, ending);
             }
             repl.await("the REPL ends", () -> !process.isAlive());
             assertThat(repl.settings()).isEqualTo(found);
@@ -50,11 +50,65 @@ class ReplProcessTest {
     @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
     void aPipeGetsAPlainPrompt() throws IOException {
         try (RecordingServer server = new RecordingServer(); ReplProcess repl = new ReplProcess()) {
-            repl.start(server.port(), "xterm", true);
-            repl.awaitText(server.port() + "> ");
+            Process process = repl.startPiped(server.port());
             repl.type("SELECT 3\r");
-            repl.awaitText(server.port() + "[3]> ");
-            assertThat(repl.screen()).doesNotContain("\033");
+            assertThat(readThrough(server.port() + "[3]> ", process, repl)).doesNotContain("\033");
         }
+    }
+
+    /// As in `readis cli | head`. The next write is a prompt, or a reply.
+    @ParameterizedTest
+    @CsvSource({"false, PING", "true, PING", "true, ''"})
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
+    void aClosedPipeEndsTheReplQuietly(boolean readsFirstPrompt, String line) throws IOException {
+        try (RecordingServer server = new RecordingServer(); ReplProcess repl = new ReplProcess()) {
+            Process process = repl.startPiped(server.port());
+            if (readsFirstPrompt) {
+                readThrough(server.port() + "> ", process, repl);
+            }
+            process.getInputStream().close();
+            repl.type(line + "\r");
+            repl.await("the REPL ends", () -> !process.isAlive());
+            repl.type("the end");
+            repl.awaitText("the end");
+            assertThat(repl.screen()).as("only the terminal's echo").isEqualTo(line + "\r\nthe end");
+            assertThat(process.exitValue()).isEqualTo(141);
+        }
+    }
+
+    /// As in `readis cli | less`. Ctrl-C takes the same way out of the JVM as SIGTERM.
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
+    void aSignalEndsASubscriberWhosePipeIsFull() throws Exception {
+        String moreThanAPipeHolds = "x".repeat(2_000_000);
+        try (RecordingServer server = new RecordingServer(); ReplProcess repl = new ReplProcess()) {
+            Process process = repl.startPiped(server.port());
+            repl.type("SUBSCRIBE a\r");
+            readThrough("(subscribed mode)> ", process, repl);
+            server.send("*3\r\n$7\r\nmessage\r\n$1\r\na\r\n$2000000\r\n" + moreThanAPipeHolds + "\r\n");
+            readThrough("xxx", process, repl);
+
+            signal(process, "TERM");
+
+            repl.await("the REPL ends", () -> !process.isAlive());
+        }
+    }
+
+    /// Reads the client's piped output up to the end of `text`, and returns it.
+    private static String readThrough(String text, Process process, ReplProcess repl) {
+        InputStream pipe = process.getInputStream();
+        StringBuilder output = new StringBuilder();
+        repl.await(text + " is in the pipe", () -> {
+            while (output.indexOf(text) < 0 && pipe.available() > 0) {
+                output.append((char) pipe.read());
+            }
+            return output.indexOf(text) >= 0;
+        });
+        return output.toString();
+    }
+
+    private static void signal(Process process, String name) throws IOException, InterruptedException {
+        String kill = "kill -" + name + " " + process.pid();
+        assertThat(Processes.run(new ProcessBuilder("sh", "-c", kill)).status()).isZero();
     }
 }

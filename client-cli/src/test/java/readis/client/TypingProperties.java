@@ -19,7 +19,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import readis.laws.Law;
 
-/// Types into the real program on a pseudo-terminal, and compares what the server received with a model of the line.
+/// Types into the real program on a pseudo-terminal, and compares the screen and the requests with a model of the line.
 ///
 /// The pauses vary the interleaving. The expected result depends neither on them nor on the machine's speed.
 @Tag("ci")
@@ -28,6 +28,7 @@ class TypingProperties {
     /// Longer than JLine's default wait for the rest of an escape sequence.
     private static final Duration PAUSE = Duration.ofMillis(150);
     private static final String MESSAGE = "*3\r\n$7\r\nmessage\r\n$1\r\na\r\n$4\r\nnews\r\n";
+    private static final String UP = "\033[A";
 
     private enum Moment { AT_ONCE, DURING_A_COMMAND, AMONG_MESSAGES }
 
@@ -44,6 +45,10 @@ class TypingProperties {
     private record Line(Moment moment, List<Key> keys, String enter) {
     }
 
+    /// @param ups how often Up is pressed first, as far as the history goes
+    private record Revision(int ups, List<Key> keys) {
+    }
+
     /// Not shrunk, because each try starts a JVM.
     @Property(tries = 10, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
     @Law("CLI-10")
@@ -54,7 +59,7 @@ class TypingProperties {
             for (String line : early) {
                 repl.type(line + "\r");
             }
-            Process process = repl.start(server.port(), type, false);
+            Process process = repl.start(server.port(), type);
             repl.awaitText(server.port() + "> ");
             for (Line line : lines) {
                 if (line.moment() != Moment.AT_ONCE) {
@@ -64,7 +69,7 @@ class TypingProperties {
                     awaitAll(expected, repl, server);
                 }
                 type(line, repl, server);
-                expected.add(edited(line.keys()));
+                expected.add(edited("", line.keys()));
                 expected.removeIf(String::isEmpty);
             }
             awaitAll(expected, repl, server);
@@ -72,6 +77,57 @@ class TypingProperties {
             repl.await("the REPL ends", () -> !process.isAlive());
             assertThat(server.received()).containsExactlyElementsOf(expected);
         }
+    }
+
+    /// The screen is checked after each key, since the next one could be Enter. No line is long enough to wrap.
+    @Property(tries = 4, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
+    @Law("CLI-11")
+    void theScreenShowsTheLineThatEnterSends(@ForAll("revisions") List<Revision> revisions) throws IOException {
+        List<String> sent = new ArrayList<>();
+        List<String> history = new ArrayList<>();
+        try (RecordingServer server = new RecordingServer(); ReplProcess repl = new ReplProcess()) {
+            repl.start(server.port(), "screen");
+            for (Revision revision : revisions) {
+                awaitLine("", repl);
+                String recalled = recall(history.reversed().stream().limit(revision.ups()).toList(), repl);
+                String line = edit(recalled, revision.keys(), repl);
+                repl.type("\r");
+                if (!line.isEmpty()) {
+                    sent.add(line);
+                    remember(line, history);
+                }
+                awaitAll(sent, repl, server);
+            }
+        }
+    }
+
+    /// A line that repeats the previous one gets no entry.
+    private static void remember(String line, List<String> history) {
+        if (history.isEmpty() || !history.getLast().equals(line)) {
+            history.add(line);
+        }
+    }
+
+    /// Presses Up for each of these lines, and returns the last.
+    private static String recall(List<String> newestFirst, ReplProcess repl) throws IOException {
+        for (String line : newestFirst) {
+            repl.type(UP);
+            awaitLine(line, repl);
+        }
+        return newestFirst.isEmpty() ? "" : newestFirst.getLast();
+    }
+
+    private static String edit(String start, List<Key> keys, ReplProcess repl) throws IOException {
+        for (int count = 1; count <= keys.size(); count++) {
+            repl.type(keys.get(count - 1).sent());
+            awaitLine(edited(start, keys.subList(0, count)), repl);
+        }
+        return edited(start, keys);
+    }
+
+    private static void awaitLine(String line, ReplProcess repl) {
+        String rowEnd = ("> " + line).stripTrailing();
+        repl.await("the prompt is followed by '" + line + "'", () -> repl.currentRow().endsWith(rowEnd));
     }
 
     /// Fails at the first wrong request, without waiting for the rest.
@@ -102,10 +158,10 @@ class TypingProperties {
         }
     }
 
-    /// The model.
-    private static String edited(List<Key> keys) {
-        List<String> line = new ArrayList<>();
-        int cursor = 0;
+    /// The model: the line after `keys`, starting with the cursor at the end of `start`.
+    private static String edited(String start, List<Key> keys) {
+        List<String> line = new ArrayList<>(start.codePoints().mapToObj(Character::toString).toList());
+        int cursor = line.size();
         for (Key key : keys) {
             switch (key.edit()) {
                 case INSERT -> line.add(cursor++, key.text());
@@ -140,6 +196,17 @@ class TypingProperties {
     Arbitrary<List<Line>> lines() {
         return Combinators.combine(Arbitraries.of(Moment.class), keys().list().ofMaxSize(12),
                 Arbitraries.of("\r", "\n", "\033OM")).as(Line::new).list().ofMinSize(6).ofMaxSize(12);
+    }
+
+    /// Few keys, so that neighbours in the history are similar. In UTF-16, 😀 shares its first half with 😢, and its second
+    /// half with 𠈀.
+    @Provide
+    Arbitrary<List<Revision>> revisions() {
+        Arbitrary<Key> text = Arbitraries.of("k", "é", "中", "😀", "😢", "𠈀").map(it -> new Key(Edit.INSERT, it, it));
+        Arbitrary<Key> edits = Arbitraries.of(new Key(Edit.LEFT, "", "\033[D"), new Key(Edit.HOME, "", "\033[H"),
+                new Key(Edit.BACKSPACE, "", "\177"), new Key(Edit.DELETE, "", "\033[3~"));
+        Arbitrary<List<Key>> keys = Arbitraries.oneOf(text, edits).list().ofMinSize(1).ofMaxSize(4);
+        return Combinators.combine(Arbitraries.of(0, 1, 2, 3), keys).as(Revision::new).list().ofSize(40);
     }
 
     private static Arbitrary<Key> keys() {
