@@ -20,14 +20,14 @@ class ConnectionPlantedBugsTest {
     @Rejects("SRV-7")
     void aHalfClosedClientLosesItsReplies() {
         PlantedBug.in(Connection.class).replace("return !wasClosing && !pipeline.output().isEmpty();", "return false;")
-                .assertCaughtBy(PipeliningProperties.class, "theEndOfAConnectionAffectsOnlyItsLaterRequests");
+                .assertCaughtBy(ConnectionEndProperties.class, "theEndOfAConnectionAffectsOnlyItsLaterRequests");
     }
 
     @Test
     @Rejects("SRV-7")
     void aMalformedRequestLeavesTheConnectionOpen() {
         PlantedBug.in(RequestPipeline.class).replace("session.closeAfterReply();", "return;")
-                .assertCaughtBy(PipeliningProperties.class, "theEndOfAConnectionAffectsOnlyItsLaterRequests");
+                .assertCaughtBy(ConnectionEndProperties.class, "theEndOfAConnectionAffectsOnlyItsLaterRequests");
     }
 
     @Test
@@ -62,7 +62,7 @@ class ConnectionPlantedBugsTest {
     @Rejects("SRV-38")
     void aMessageOvertakesTheReply() {
         PlantedBug.in(RequestPipeline.class).replace("if (client.state().runsCommand())", "if (false)")
-                .assertCaughtBy(PipeliningProperties.class, "aMessageThatAClientCausesFollowsItsReply");
+                .assertCaughtBy(PushOrderProperties.class, "aMessageThatAClientCausesFollowsItsReply");
     }
 
     @Test

@@ -1,7 +1,6 @@
 package readis.server.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -10,20 +9,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
-import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import readis.laws.Law;
-import readis.persistence.UnrecoverableException;
-import readis.protocol.RespVersion;
-import readis.protocol.command.Command;
 import readis.protocol.command.Session;
 import readis.server.SteppedServer;
 
@@ -31,10 +24,6 @@ import readis.server.SteppedServer;
 class PipeliningProperties {
 
     enum Step { INCR, ECHO, UNKNOWN, BLOCK, PAUSE }
-
-    enum Ending { MALFORMED, QUIT, HALF_CLOSE, BUG }
-
-    enum Subscription { SUBSCRIBE, PSUBSCRIBE, SSUBSCRIBE }
 
     @Property(tries = 100)
     @Law("SRV-1")
@@ -182,90 +171,6 @@ class PipeliningProperties {
         }
     }
 
-    @Property(generation = GenerationMode.EXHAUSTIVE)
-    @Law("SRV-7")
-    void theEndOfAConnectionAffectsOnlyItsLaterRequests(@ForAll @IntRange(max = 2) int before, @ForAll Ending ending,
-            @ForAll("windows") int replyWindow) throws IOException {
-        SteppedServer server = SteppedServer.started();
-        SocketClient client = server.dial();
-        SocketClient other = server.dial();
-        client.fromServer.window(replyWindow);
-        List<String> expected = send(client, "n", Collections.nCopies(before, Step.INCR));
-
-        switch (ending) {
-            case MALFORMED -> {
-                client.sendBytes("*1\r\n+x\r\nINCR n\r\n");
-                expected.add("ERR Protocol error: expected '$', got '+'");
-            }
-            case QUIT -> {
-                client.send("QUIT", "INCR n");
-                expected.add("OK");
-            }
-            case HALF_CLOSE -> client.shutdownOutput();
-            case BUG -> {
-                server.add(Command.named("bug").runs((_, _) -> {
-                    throw new IllegalStateException("a bug in a command");
-                }));
-                server.settle();
-                client.send("BUG", "INCR n");
-            }
-        }
-        server.settle();
-
-        assertThat(client.takeReplies()).isEqualTo(expected);
-        assertThat(client.isDisconnected()).isTrue();
-        assertThat(other.ask("INCRBY n 0")).containsExactly("" + before);
-        assertThat(server.clients.all()).containsExactly(other.client());
-    }
-
-    @Property(generation = GenerationMode.EXHAUSTIVE)
-    @Law("SRV-38")
-    void aMessageThatAClientCausesFollowsItsReply(@ForAll @Size(max = 4) List<Boolean> publishesItself) {
-        SteppedServer server = SteppedServer.started();
-        SocketClient subscriber = server.dial();
-        SocketClient other = server.dial();
-        subscriber.client().session().speak(RespVersion.RESP3);
-        subscriber.ask("SUBSCRIBE news");
-
-        for (boolean itself : publishesItself) {
-            (itself ? subscriber : other).send("PUBLISH news hello");
-            server.settle();
-
-            assertThat(subscriber.takeReplies()).map(reply -> reply.contains("hello") ? "message" : reply)
-                    .isEqualTo(itself ? List.of("1", "message") : List.of("message"));
-        }
-    }
-
-    /// A pattern subscription needs all channels or the same pattern. The empty rule stands for deleting the user.
-    @Property(generation = GenerationMode.EXHAUSTIVE)
-    @Law("SEC-8")
-    void aSubscriberGetsMessagesUntilItLosesItsUserOrASubscription(@ForAll Set<Subscription> subscriptions,
-            @ForAll("channelRules") String rule) {
-        SteppedServer server = SteppedServer.started();
-        SocketClient admin = server.dial();
-        SocketClient client = server.dial();
-        admin.ask("ACL SETUSER ann on nopass +@all &*");
-        client.ask("AUTH ann any");
-        subscriptions.forEach(kind -> client.ask(kind + (kind == Subscription.PSUBSCRIBE ? " a*" : " a")));
-
-        admin.ask(rule.isEmpty() ? "ACL DELUSER ann" : "ACL SETUSER ann resetchannels " + rule, "PUBLISH a news",
-                "SPUBLISH a news");
-
-        boolean stays = switch (rule) {
-            case "&*", "&a*" -> true;
-            case "&a", "&*a*" -> !subscriptions.contains(Subscription.PSUBSCRIBE);
-            case "&b" -> subscriptions.isEmpty();
-            default -> false;
-        };
-        assertThat(client.takeReplies()).hasSize(stays ? subscriptions.size() : 0);
-        assertThat(List.of(client.isDisconnected(), admin.isDisconnected())).containsExactly(!stays, false);
-    }
-
-    @Provide
-    Arbitrary<String> channelRules() {
-        return Arbitraries.of("&*", "&a*", "&a", "&*a*", "&b", "");
-    }
-
     @Example
     void aPipelineTakesOneReadAndOneWrite() {
         SteppedServer server = SteppedServer.started();
@@ -274,40 +179,22 @@ class PipeliningProperties {
         assertThat(server.statistics.writes).isOne();
     }
 
-    @Example
-    void aBlockedClientThatDisconnectsIsGivenNoElement() {
-        SteppedServer server = SteppedServer.started();
-        SocketClient consumer = server.dial();
-        consumer.fromServer.window(0);
-        consumer.ask("ECHO unread", "BLPOP jobs 0");
-        consumer.close();
-        server.settle();
-        assertThat(server.dial().ask("RPUSH jobs a", "LLEN jobs")).containsExactly("1", "1");
-    }
-
-    @Example
-    void aProtocolErrorObeysClientReplyOff() {
-        SteppedServer server = SteppedServer.started();
-        SocketClient client = server.dial();
-        client.sendBytes("CLIENT REPLY OFF\r\n*x\r\n");
-        server.settle();
-        assertThat(client.takeReplies()).isEmpty();
-        assertThat(client.isDisconnected()).isTrue();
-    }
-
-    @Example
-    void anUnrecoverableFailureEndsTheLoop() {
-        SteppedServer server = SteppedServer.started();
-        server.add(Command.named("panic").runs((_, _) -> {
-            throw new UnrecoverableException("the AOF cannot be written");
-        }));
-        SocketClient client = server.dial();
-        assertThatThrownBy(() -> client.ask("PANIC")).isInstanceOf(UnrecoverableException.class);
-    }
-
     /// How many bytes fit into a socket at a time.
     @Provide
     Arbitrary<Integer> windows() {
         return Arbitraries.of(1, 7, 1000);
+    }
+
+    // Released pages give the names below, so each still runs the tests that have replaced it.
+
+    @Property
+    void theEndOfAConnectionAffectsOnlyItsLaterRequests(@ForAll ConnectionEndProperties.Ending ending,
+            @ForAll("windows") int replyWindow) throws IOException {
+        new ConnectionEndProperties().theEndOfAConnectionAffectsOnlyItsLaterRequests(2, ending, replyWindow);
+    }
+
+    @Property
+    void aMessageThatAClientCausesFollowsItsReply(@ForAll @Size(2) List<Boolean> publishesItself) {
+        new PushOrderProperties().aMessageThatAClientCausesFollowsItsReply(publishesItself);
     }
 }

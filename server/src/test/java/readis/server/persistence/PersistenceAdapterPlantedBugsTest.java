@@ -21,7 +21,7 @@ class PersistenceAdapterPlantedBugsTest {
     @Rejects("SRV-51")
     void twoEffectsAreNotWrapped() {
         PlantedBug.in("EffectEncoder").replace("count(group) > 1", "count(group) > 2")
-                .assertCaughtBy(RestartProperties.class, "theAofHasEachBatchAsOneUnitInItsDatabase");
+                .assertCaughtBy(AofWritingProperties.class, "theAofHasEachBatchAsOneUnitInItsDatabase");
     }
 
     @Test
@@ -42,7 +42,7 @@ class PersistenceAdapterPlantedBugsTest {
     @Rejects("SRV-53")
     void errorsInATransactionAreMissed() {
         PlantedBug.in(PropagationErrors.class).replace("transaction.add(new Replayed(command, request));", "")
-                .assertCaughtBy(RestartProperties.class, "aReplayedCommandThatFailsIsReported");
+                .assertCaughtBy(ReplayErrorProperties.class, "aReplayedCommandThatFailsIsReported");
     }
 
     @Test

@@ -2,21 +2,15 @@ package readis.server.persistence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
-import static readis.server.SteppedServer.RDB;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -28,66 +22,19 @@ import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
 import readis.persistence.CrashPointDisk.Fault;
 import readis.persistence.LosingDisk;
-import readis.persistence.UnrecoverableException;
 import readis.persistence.rdb.ReplicationPosition;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.RequestEncoder;
-import readis.protocol.WireBuffer;
 import readis.server.SteppedServer;
 import readis.server.client.TestClient;
-import readis.server.process.Log;
 import readis.server.process.Signals;
 import readis.storage.Effect;
 
-/// What a server writes to its files through the real dispatcher, and what it loads from them.
+/// What a server loads when it starts, however it has stopped.
 class RestartProperties {
 
-    private static final Path INCREMENT = LosingDisk.root().resolve("appendonlydir/appendonly.aof.1.incr.aof");
-
     private long savedOffset;
-
-    /// A client in `database` sends `commands`: one alone, several in a transaction.
-    record Batch(int database, List<String> commands) {
-    }
-
-    @Property(tries = 60)
-    @Law("SRV-51")
-    void theAofHasEachBatchAsOneUnitInItsDatabase(@ForAll("batches") List<Batch> batches) {
-        SteppedServer server = SteppedServer.on(new LosingDisk(), "appendonly yes", "appendfsync always");
-        List<String> expected = new ArrayList<>();
-        int selected = -1;
-        for (Batch batch : batches) {
-            String commands = String.join(",", batch.commands());
-            server.run(("SELECT " + batch.database() + "," + (batch.commands().size() == 1 ? commands
-                    : "MULTI," + commands + ",EXEC")).split(","));
-
-            long writes = batch.commands().stream().filter(command -> command.startsWith("INCR")).count();
-            expected.addAll(writes > 1 ? List.of("MULTI") : List.of());
-            int database = batch.database();
-            for (String command : batch.commands()) {
-                database = command.equals("SELECT 2") ? 2 : database;
-                if (command.startsWith("INCR")) {
-                    expected.addAll(database == selected ? List.of(command) : List.of("SELECT " + database, command));
-                    selected = database;
-                }
-            }
-            expected.addAll(writes > 1 ? List.of("EXEC") : List.of());
-        }
-
-        LosingDisk afterPowerLoss = server.machine.crash(_ -> 0);
-        assertThat(afterPowerLoss.contents().get(INCREMENT).toString().replaceAll("[*$]\\d+\r\n", "").replace("\r\n", " "))
-                .isEqualTo(expected.stream().map(command -> command + " ").collect(Collectors.joining()));
-        assertThat(SteppedServer.on(afterPowerLoss, "appendonly yes").data()).isEqualTo(server.data());
-    }
-
-    @Provide
-    Arbitrary<List<Batch>> batches() {
-        Arbitrary<List<String>> commands = Arbitraries.of("INCR a", "INCR b", "GET a", "SELECT 2").list().ofMinSize(1)
-                .ofMaxSize(4);
-        return Combinators.combine(Arbitraries.of(0, 1), commands).as(Batch::new).list().ofSize(6);
-    }
 
     enum Event { WRITE, BLOCKED_POP, SLOW_SCRIPT, ROLE_CHANGES, TIME_PASSES, SAVE, BGSAVE, REWRITE }
 
@@ -308,76 +255,25 @@ class RestartProperties {
         assertThat(SteppedServer.on(server.machine, "dbfilename").data()).isEmpty();
     }
 
-    private static LosingDisk aofOf(String... lines) {
-        LosingDisk machine = SteppedServer.on(new LosingDisk(), "appendonly yes").machine;
-        WireBuffer bytes = new WireBuffer();
-        Stream.of(lines).forEach(line -> RequestEncoder.encode(Request.of(line.split(" ")), bytes));
-        machine.put(INCREMENT, bytes.takeAll());
-        return machine;
+    // Released pages give the names below, so each still runs the tests that have replaced it.
+
+    @Property(tries = 10)
+    void theAofHasEachBatchAsOneUnitInItsDatabase(@ForAll("batches") List<AofWritingProperties.Batch> batches) {
+        new AofWritingProperties().theAofHasEachBatchAsOneUnitInItsDatabase(batches);
+    }
+
+    @Provide
+    Arbitrary<List<AofWritingProperties.Batch>> batches() {
+        return new AofWritingProperties().batches();
     }
 
     @Property
-    @Law("SRV-53")
     void aReplayedCommandThatFailsIsReported(@ForAll boolean isInTransaction, @ForAll boolean panics) {
-        SteppedServer server = new SteppedServer(isInTransaction
-                ? aofOf("MULTI", "SET a 1", "EXEC", "MULTI", "SET k x", "INCR k", "SET b 1", "EXEC")
-                : aofOf("SET k x", "INCR k", "SET b 1"));
-        server.set("appendonly", "yes");
-        server.set("propagation-error-behavior", panics ? "panic" : "ignore");
-        server.files.start(false, () -> { });
-        List<String> log = new ArrayList<>();
-
-        Throwable exit = catchThrowable(() -> Log.capture((_, values) -> log.add(Arrays.toString(values)), server::round));
-
-        assertThat(exit instanceof UnrecoverableException).isEqualTo(panics);
-        assertThat(server.data().containsKey("0:b")).isEqualTo(!panics || isInTransaction);
-        assertThat(server.statistics.unexpectedErrors).isOne();
-        assertThat(server.statistics.lastUnexpectedError).contains("incr");
-        assertThat(log).anyMatch(line -> line.contains("AOF-loading-client") && line.endsWith("incr,  on key 'k']"));
+        new ReplayErrorProperties().aReplayedCommandThatFailsIsReported(isInTransaction, panics);
     }
 
     @Example
-    @Law("SRV-53")
     void aCommandThatCannotBeReplayedStopsTheStart() {
-        for (String line : List.of("NOSUCH k", "SET k")) {
-            assertThatThrownBy(() -> SteppedServer.on(aofOf(line), "appendonly yes"))
-                    .isInstanceOf(UnrecoverableException.class).hasMessageStartingWith("Unknown command");
-        }
-    }
-
-    @Example
-    void closingWritesTheAofAndCancelsASave() {
-        SteppedServer server = SteppedServer.on(new LosingDisk(), "appendonly yes", "appendfsync no");
-        List.of("SET k 1", "BGSAVE").forEach(server.connect()::send);
-        assertThat(List.of(server.files.hasWork(), server.files.hasSnapshotWork())).containsOnly(true);
-        server.files.close();
-        server.background.runAll();
-        assertThat(server.disk.openFiles()).isZero();
-        assertThat(server.machine.exists(RDB)).isFalse();
-        assertThat(SteppedServer.on(server.machine.crash(_ -> 0), "appendonly yes").data()).containsKey("0:k");
-    }
-
-    @Example
-    void theFlushHookRunsOnlyWhenThereIsSomethingToWrite() {
-        SteppedServer server = SteppedServer.on(new LosingDisk(), "appendonly yes");
-        List<Integer> unwritten = new ArrayList<>();
-        server.files.beforeFlush(() -> unwritten.add(server.files.unwrittenBytes()));
-        server.run("GET k", "INCR k");
-        assertThat(unwritten).containsExactly(44);
-        server.connect().send("INCR k");
-        server.files.flushAtOnce();
-        assertThat(SteppedServer.on(server.machine.kill(), "appendonly yes").data()).containsEntry("0:k", "2");
-    }
-
-    @Example
-    void functionsSurviveDumpAndRestore() {
-        SteppedServer server = SteppedServer.on(new LosingDisk());
-        server.loadFunction("f");
-        TestClient client = server.connect();
-        Bytes payload = ((Reply.Bulk) client.send("FUNCTION DUMP")).value();
-        client.send("FUNCTION FLUSH");
-        client.send(Request.of(List.of(Bytes.of("FUNCTION"), Bytes.of("RESTORE"), payload)));
-        assertThat(client.ask("FCALL f 0")).isEqualTo("1");
-        assertThat(client.ask("FUNCTION RESTORE x")).isEqualTo("ERR DUMP payload version or checksum are wrong");
+        new ReplayErrorProperties().aCommandThatCannotBeReplayedStopsTheStart();
     }
 }

@@ -6,7 +6,6 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import readis.persistence.LosingDisk;
 import readis.server.SteppedServer;
 import readis.server.network.InMemoryLink;
@@ -17,6 +16,8 @@ public final class Deployment {
 
     static final String MASTER = "192.0.2.1";
     static final String REPLICA = "192.0.2.2";
+    /// How far a restart advances that server's clock. Each server has a clock of its own.
+    static final int DOWNTIME_MS = 5000;
 
     final InMemoryNetwork network = new InMemoryNetwork(() -> { });
     InMemoryLink toReplica = network.link(InetAddress.ofLiteral(MASTER), InetAddress.ofLiteral(REPLICA));
@@ -38,8 +39,13 @@ public final class Deployment {
     }
 
     SteppedServer start(String address, LosingDisk machine, String replicaOf) {
-        SteppedServer server = server(network, address, machine,
-                Stream.concat(settings.stream(), Stream.of("replicaof " + replicaOf)).toArray(String[]::new));
+        return start(unstarted(network, address, machine), replicaOf);
+    }
+
+    private SteppedServer start(SteppedServer server, String replicaOf) {
+        settings.forEach(server::configure);
+        server.set("replicaof", replicaOf);
+        server.start();
         server.addStall();
         running.add(server);
         return server;
@@ -47,10 +53,15 @@ public final class Deployment {
 
     /// Starts a server without save points at `address`, port 6379, from the files of `machine`.
     static SteppedServer server(InMemoryNetwork network, String address, LosingDisk machine, String... settings) {
-        SteppedServer server = new SteppedServer(Optional.of(network), address, machine);
-        server.configure("bind " + address, "protected-mode no", "save");
+        SteppedServer server = unstarted(network, address, machine);
         server.configure(settings);
         server.start();
+        return server;
+    }
+
+    private static SteppedServer unstarted(InMemoryNetwork network, String address, LosingDisk machine) {
+        SteppedServer server = new SteppedServer(Optional.of(network), address, machine);
+        server.configure("bind " + address, "protected-mode no", "save");
         return server;
     }
 
@@ -68,7 +79,9 @@ public final class Deployment {
     private SteppedServer restart(SteppedServer server, String address, String replicaOf) {
         server.host.close();
         running.remove(server);
-        return start(address, server.machine.kill(), replicaOf);
+        SteppedServer next = unstarted(network, address, server.machine.kill());
+        next.advance(server.time.millis() + DOWNTIME_MS - next.time.millis());
+        return start(next, replicaOf);
     }
 
     /// Promotes the replica for one write, so that it needs a full sync afterwards.

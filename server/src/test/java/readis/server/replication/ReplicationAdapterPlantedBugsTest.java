@@ -17,10 +17,17 @@ class ReplicationAdapterPlantedBugsTest {
     }
 
     @Test
+    @Rejects("SRV-60")
+    void aRestartedMasterSendsNoDelForTheKeysThatItSkipped() {
+        PlantedBug.in(ServerReplication.class).replace("files.loader().takeExpired()", "List.of()")
+                .assertCaughtBy(StreamProperties.class, "aKeyThatExpiresDuringAnInterruptionIsDeletedOnTheReplica");
+    }
+
+    @Test
     @Rejects("SRV-61")
     void aReplicaAppliesWritesThatItCannotPersist() {
         PlantedBug.in(MasterClient.class).replace("throw new UnrecoverableException(failure.get());", "")
-                .assertCaughtBy(StreamProperties.class, "aReplicaThatCannotPersistAWriteExits");
+                .assertCaughtBy(ReplicaWriteProperties.class, "aReplicaThatCannotPersistAWriteExits");
     }
 
     @Test

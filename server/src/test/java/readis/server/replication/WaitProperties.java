@@ -17,6 +17,7 @@ import net.jqwik.api.Provide;
 import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.protocol.ReplyText;
+import readis.protocol.command.Command;
 import readis.server.SteppedServer;
 import readis.server.client.TestClient;
 
@@ -124,5 +125,27 @@ class WaitProperties {
         servers.master.disk.heal();
         servers.settle();
         assertThat(client.takeReceived()).map(ReplyText::of).containsExactly("[1 1]");
+    }
+
+    /// The write arrives during a slow script. SHUTDOWN NOSAVE ends the script, and nothing reaches the AOF after that.
+    @Property
+    @Law("SRV-62")
+    void aReplicaConfirmsAWriteOnlyIfItsAofHasIt(@ForAll boolean shutsDown) {
+        Deployment servers = new Deployment("appendonly yes", "appendfsync always");
+        TestClient client = servers.master.connect();
+        TestClient operator = servers.replica.connect();
+        servers.replica.add(Command.named("meanwhile").runs((_, _) ->
+                operator.send(shutsDown ? "SHUTDOWN NOSAVE" : "PING")));
+        client.send("SET k v");
+        client.send("WAITAOF 0 1 2000");
+        servers.master.round();
+
+        servers.replica.connect().send(SteppedServer.SLOW_SCRIPT.replace("EVAL ", "EVAL redis.call('MEANWHILE');"));
+        servers.replica.runFor(1100); // a server that exits also serves its sockets for up to a second
+        servers.master.runFor(2100);
+
+        assertThat(servers.replica.shutdown.isStopping()).isEqualTo(shutsDown);
+        boolean isLogged = SteppedServer.on(servers.replica.machine.kill(), "appendonly yes").data().containsKey("0:k");
+        assertThat(client.takeReceived()).map(ReplyText::of).containsExactly(isLogged ? "[1 1]" : "[1 0]");
     }
 }
