@@ -14,22 +14,22 @@ import readis.server.network.TransportSocket;
 import readis.server.network.TransportSocket.Interest;
 
 /// A further client of an [InMemoryServer], which may block or subscribe. The servers run while it waits for a reply.
-final class InMemoryClient {
+public final class InMemoryClient {
 
     private final RespClient client;
 
-    InMemoryClient(TestWorld world, InMemoryServer server) throws IOException {
+    public InMemoryClient(TestWorld world, InMemoryServer server) throws IOException {
         this(dial(world, server, Integer.parseInt(server.inspector().setting("port"))));
     }
 
-    InMemoryClient(TransportSocket socket) throws IOException {
+    public InMemoryClient(TransportSocket socket) throws IOException {
         while (!socket.finishConnect()) {
             ready(socket, Interest.WRITE);
         }
         client = new RespClient(buffer -> ready(socket, Interest.READ).read(buffer), bytes -> bytes.writeTo(socket));
     }
 
-    static TransportSocket dial(TestWorld world, InMemoryServer server, int port) throws IOException {
+    public static TransportSocket dial(TestWorld world, InMemoryServer server, int port) throws IOException {
         return world.servers.network().host("192.0.2.201")
                 .connect(new InetSocketAddress(InetAddress.ofLiteral(server.ip()), port), Optional.empty());
     }
@@ -39,15 +39,15 @@ final class InMemoryClient {
         return socket;
     }
 
-    void send(String line) throws IOException {
+    public void send(String line) throws IOException {
         client.send(List.of(Request.of(line.split(" "))));
     }
 
-    String receive() throws IOException {
+    public String receive() throws IOException {
         return ReplyText.of(client.receive());
     }
 
-    String ask(String line) throws IOException {
+    public String ask(String line) throws IOException {
         send(line);
         return receive();
     }

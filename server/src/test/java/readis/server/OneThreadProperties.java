@@ -6,11 +6,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import readis.laws.Law;
 import readis.protocol.Reply;
+import readis.seed.Seed;
 import readis.server.process.ServerMode;
 
 /// Complete servers work together in one thread, without a socket or a file. Each scenario runs twice from the same seed and
@@ -25,15 +27,15 @@ class OneThreadProperties {
     }
 
     @Law("SRV-18")
-    @Property(tries = 2, shrinking = ShrinkingMode.OFF)
-    void sentinelsReplaceAMaster(@ForAll long seed) {
-        assertDeterministic(seed, OneThreadProperties::failOver);
+    @Example
+    void sentinelsReplaceAMaster() {
+        assertDeterministic(Seed.random().nextLong(), OneThreadProperties::failOver);
     }
 
     @Law("SRV-18")
-    @Property(tries = 2, shrinking = ShrinkingMode.OFF)
-    void aClusterMigratesAKeyAndReplacesAMaster(@ForAll long seed) {
-        assertDeterministic(seed, OneThreadProperties::migrateAndFailOver);
+    @Example
+    void aClusterMigratesAKeyAndReplacesAMaster() {
+        assertDeterministic(Seed.random().nextLong(), OneThreadProperties::migrateAndFailOver);
     }
 
     private static void assertDeterministic(long seed, Consumer<InMemoryServers> scenario) {

@@ -21,6 +21,7 @@ import readis.persistence.QueuedBackground;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
+import readis.protocol.command.CommandTable;
 import readis.protocol.command.Session;
 import readis.replication.Replication;
 import readis.seed.Seed;
@@ -28,8 +29,10 @@ import readis.server.admin.AdminServices;
 import readis.server.client.Clients;
 import readis.server.client.TestClient;
 import readis.server.client.TestClock;
+import readis.server.execution.CommandExecutor;
 import readis.server.execution.CommandGate;
 import readis.server.execution.CommandOrigin;
+import readis.server.execution.FaultInjector;
 import readis.server.network.ClientConnections;
 import readis.server.network.ClientServices;
 import readis.server.network.InMemoryNetwork;
@@ -98,7 +101,7 @@ public final class SteppedServer {
     }
 
     /// A server whose gates a test has rewritten.
-    SteppedServer(UnaryOperator<List<CommandGate>> editGates) {
+    public SteppedServer(UnaryOperator<List<CommandGate>> editGates) {
         this(Optional.empty(), IP, new LosingDisk(), new Embedding(Optional.empty(), false, editGates));
     }
 
@@ -164,6 +167,18 @@ public final class SteppedServer {
             time.advance(Duration.ofSeconds(6));
             return Reply.OK;
         }));
+    }
+
+    public CommandTable table() {
+        return server.table();
+    }
+
+    public CommandExecutor executor() {
+        return server.executor();
+    }
+
+    public FaultInjector faults() {
+        return server.faults();
     }
 
     public AdminServices adminServices() {

@@ -2,6 +2,7 @@ package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,24 +12,26 @@ import readis.persistence.Disk;
 import readis.persistence.LosingDisk;
 import readis.protocol.ReplyText;
 import readis.seed.Seed;
+import readis.server.cluster.ServerCluster;
 import readis.server.config.ConfigurationLine;
+import readis.server.info.HeapGuard.Expendable;
 import readis.server.network.InMemoryLink;
 import readis.server.process.ServerMode;
 
 /// [InMemoryServers] for the laws of the cluster's and Sentinel's adapters. Replies are returned as [ReplyText].
-final class TestWorld {
+public final class TestWorld {
 
     /// For each server that starts. Unlike the lines of an in-memory file, they can hold any real path.
-    final List<String> arguments = new ArrayList<>();
-    final List<Server> built = new ArrayList<>();
-    final InMemoryServers servers = new InMemoryServers(Seed.random().nextLong(), (environment, mode) -> {
+    public final List<String> arguments = new ArrayList<>();
+    public final List<Server> built = new ArrayList<>();
+    public final InMemoryServers servers = new InMemoryServers(Seed.random().nextLong(), (environment, mode) -> {
         built.add(new Server(environment, mode));
         built.getLast().configuration().load(ConfigurationLine.ofArguments(arguments));
         return built.getLast();
     });
 
     /// @param device how the server reaches `files`
-    InMemoryServer start(ServerMode mode, String ip, LosingDisk files, Disk device, List<String> settings) {
+    public InMemoryServer start(ServerMode mode, String ip, LosingDisk files, Disk device, List<String> settings) {
         return servers.start(mode, ip, files, settings, new Machine() {
             @Override
             public Disk mount(LosingDisk ignored) {
@@ -37,37 +40,66 @@ final class TestWorld {
         });
     }
 
-    InMemoryServer node(String ip, LosingDisk files, Disk device, String... settings) {
+    public InMemoryServer node(String ip, LosingDisk files, Disk device, String... settings) {
         return start(ServerMode.STANDALONE, ip, files, device,
                 Stream.concat(Stream.of("cluster-enabled yes"), Stream.of(settings)).toList());
     }
 
-    InMemoryServer node(String ip, LosingDisk files, String... settings) {
+    public InMemoryServer node(String ip, LosingDisk files, String... settings) {
         return node(ip, files, files, settings);
     }
 
-    InMemoryLink link(InMemoryServer from, InMemoryServer to) {
+    public InMemoryLink link(InMemoryServer from, InMemoryServer to) {
         return servers.network().link(InetAddress.ofLiteral(from.ip()), InetAddress.ofLiteral(to.ip()));
     }
 
-    void run(long millis) {
+    public void run(long millis) {
         servers.runFor(Duration.ofMillis(millis));
     }
 
-    static String ask(InMemoryServer server, String line) {
+    public static String ask(InMemoryServer server, String line) {
         return ReplyText.of(server.call(line));
     }
 
-    static void assertOk(InMemoryServer server, String line) {
+    public static void assertOk(InMemoryServer server, String line) {
         assertThat(ask(server, line)).as(line).isEqualTo("OK");
     }
 
     /// The reply to a command that has no connection. No time passes.
-    static String inspect(InMemoryServer server, String... words) {
+    public static String inspect(InMemoryServer server, String... words) {
         return ReplyText.of(server.inspector().report(words));
     }
 
-    static String afterCrash(InMemoryServer server, String file) {
+    public static String afterCrash(InMemoryServer server, String file) {
         return server.disk().crash(_ -> 0).contents().get(LosingDisk.root().resolve(file)).toLatin1();
+    }
+
+    /// The number that follows the last match of the regular expression `label`.
+    public static long numberAfter(String label, String text) {
+        return Long.parseLong(text.replaceAll("(?s).*" + label + "(\\d+).*", "$1"));
+    }
+
+    public static String ip(InMemoryServer server) {
+        return server.ip();
+    }
+
+    /// The buffers that the server would give up if its heap were full.
+    public static List<Expendable> heldExpendables(InMemoryServer server) {
+        return server.heldExpendables();
+    }
+
+    /// The cluster adapter of the server that started first.
+    public ServerCluster firstClusterAdapter() {
+        return built.getFirst().cluster();
+    }
+
+    /// Connects with the certificates of the server that started first.
+    public InMemoryClient connectWithTls(InMemoryServer server, int port) throws IOException {
+        return new InMemoryClient(built.getFirst().tls().connect(InMemoryClient.dial(this, server, port)));
+    }
+
+    /// The default of `protected-mode`, which an [InMemoryServer] overrides.
+    public static boolean isProtectedByDefault(ServerMode mode) {
+        return new Server(new SteppedServer().server.environment(), mode).settings().protectedMode().value();
     }
 }

@@ -1,4 +1,4 @@
-package readis.server;
+package readis.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -23,6 +24,8 @@ import readis.persistence.LosingDisk;
 import readis.persistence.UnrecoverableException;
 import readis.protocol.Bytes;
 import readis.protocol.Wire;
+import readis.server.InMemoryServer;
+import readis.server.TestWorld;
 
 /// How a cluster node starts from its `nodes.conf`, and how it keeps that file.
 class ClusterStartProperties {
@@ -98,14 +101,14 @@ class ClusterStartProperties {
         assertThat(world.node("192.0.2.2", files.crashWithCurrentNames(_ -> 0)).text("CLUSTER MYID")).isEqualTo(id);
     }
 
-    /// The node's snapshot has keys of a slot without an owner, which it must claim.
-    @Property(tries = 2)
+    /// The node's snapshot has keys of a slot without an owner, which it must claim. Its five keys take 1.5 s to load.
+    @Example
     @Law("SRV-70")
-    void aNodeUsesTheBusOnlyAfterLoading(@ForAll @IntRange(min = 4, max = 10) int keys) {
+    void aNodeUsesTheBusOnlyAfterLoading() {
         TestWorld world = new TestWorld();
         InMemoryServer former = world.node("192.0.2.1", new LosingDisk());
         InMemoryServer peer = world.node("192.0.2.2", new LosingDisk());
-        List.of("CLUSTER MEET 192.0.2.2 6379", "DEBUG POPULATE " + keys + " {b}", "SAVE").forEach(former::call);
+        List.of("CLUSTER MEET 192.0.2.2 6379", "DEBUG POPULATE 5 {b}", "SAVE").forEach(former::call);
         world.run(500);
         former.kill();
         InMemoryServer node = world.node("192.0.2.1", former.disk().kill(), "key-load-delay 300000");

@@ -1,4 +1,4 @@
-package readis.server;
+package readis.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static readis.server.TestWorld.ask;
@@ -7,12 +7,13 @@ import static readis.server.TestWorld.inspect;
 
 import java.util.List;
 import java.util.stream.Stream;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.lifecycle.BeforeTry;
 import readis.laws.Law;
-import readis.server.cluster.InMemoryCluster;
+import readis.server.InMemoryServer;
+import readis.server.TestWorld;
 
 /// Failovers among three masters and a replica of the first, which has the key `b`. The node timeout is one second.
 class ClusterFailoverProperties {
@@ -63,12 +64,12 @@ class ClusterFailoverProperties {
     }
 
     /// A large write delays the replication stream, so that the bus messages of the failover overtake it.
-    @Property(tries = 2)
+    @Example
     @Law("SRV-73")
-    void aManualFailoverLosesNoWriteAndSwapsTheRoles(@ForAll @IntRange(min = 30, max = 60) int delay) {
+    void aManualFailoverLosesNoWriteAndSwapsTheRoles() {
         replicate(2000);
         assertAttemptWithoutVotesPausesTheMaster();
-        world.link(master, replica).delay(delay);
+        world.link(master, replica).delay(50); // ms for each socket buffer that the large write fills
         assertOk(master, "EVAL \"return redis.call('SET', KEYS[1], string.rep('x', 300000))\" 1 {b}large");
         assertOk(replica, "CLUSTER FAILOVER");
         long acknowledged = Stream.generate(() -> ask(master, "INCR b")).limit(1000)

@@ -1,4 +1,4 @@
-package readis.server;
+package readis.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static readis.server.TestWorld.ask;
@@ -19,6 +19,9 @@ import readis.laws.Law;
 import readis.persistence.LosingDisk;
 import readis.protocol.Reply;
 import readis.protocol.Wire;
+import readis.server.InMemoryClient;
+import readis.server.InMemoryServer;
+import readis.server.TestWorld;
 
 /// Routing that depends on other subsystems. The node has half of the slots, and never connects to the owner of the rest.
 class ClusterRoutingProperties {

@@ -1,4 +1,4 @@
-package readis.server;
+package readis.server.cluster;
 
 import java.io.Closeable;
 import java.io.IOException;

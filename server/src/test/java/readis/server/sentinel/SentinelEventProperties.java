@@ -1,4 +1,4 @@
-package readis.server;
+package readis.server.sentinel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static readis.build.Await.await;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -20,6 +21,9 @@ import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.BeforeTry;
 import org.slf4j.helpers.MessageFormatter;
 import readis.laws.Law;
+import readis.server.InMemoryClient;
+import readis.server.InMemoryServer;
+import readis.server.TestWorld;
 import readis.server.config.ConfigurationLine;
 import readis.server.process.Log;
 import readis.server.process.ServerMode;
@@ -74,9 +78,34 @@ class SentinelEventProperties {
         logging(() -> List.of("SENTINEL RESET m", "SENTINEL FLUSHCONFIG").forEach(sentinel::call));
 
         String event = "+reset-master master m 192.0.2.1 6379";
-        assertThat(subscriber.receive() + subscriber.ask("PING")).isEqualTo("[pmessage * " + event + "][pong ]");
+        assertThat(subscriber.receive()).isEqualTo("[pmessage * " + event + "]");
+        assertThat(subscriber.ask("PING")).as("what follows the event").isEqualTo("[pong ]");
         assertThat(log.contains(event)).isEqualTo(level != Log.Level.NOTHING);
         assertThat(log.toString().contains("saved on disk")).isEqualTo(level.compareTo(Log.Level.NOTICE) <= 0);
+    }
+
+    /// `+sdown` is a warning, and the replica's discovery, `+slave`, is only a notice. Simulated time runs fast, so the
+    /// script gets a time limit that it cannot reach.
+    @Example
+    @Law("SRV-78")
+    void aMastersScriptGetsTheWarningsAboutItsReplica() throws IOException {
+        Path script = Files.writeString(folder.resolve("notify"), "#!/bin/sh\necho \"$@\" >> calls\n");
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+        assertOk(sentinel, "SENTINEL DEBUG SCRIPT-MAX-RUNTIME 99999999 INFO-PERIOD 300");
+        assertOk(sentinel, "SENTINEL SET m notification-script notify");
+        InMemoryServer replica = world.servers.start("192.0.2.2", "replicaof 192.0.2.1 6379");
+        world.servers.runUntil(() -> ask(sentinel, "SENTINEL REPLICAS m").contains("192.0.2.2"));
+
+        replica.kill();
+        assertOk(sentinel, "SENTINEL SET m down-after-milliseconds 1500"); // more than the second between two PINGs
+        world.servers.runUntil(() -> ask(sentinel, "SENTINEL REPLICAS m").contains("s_down"));
+        await(() -> "the end of the scripts", () -> {
+            world.run(100);
+            return sentinel.text("INFO sentinel").contains("sentinel_scripts_queue_length:0");
+        });
+
+        assertThat(Files.readAllLines(folder.resolve("calls"))).filteredOn(call -> call.contains("192.0.2.2"))
+                .containsExactly("+sdown slave 192.0.2.2:6379 192.0.2.2 6379 @ m 192.0.2.1 6379");
     }
 
     @Provide
