@@ -18,6 +18,21 @@ class ClientPlantedBugsTest {
 
     @Test
     @Rejects("SRV-8")
+    void aWritePauseLetsPublishAndScriptsPass() {
+        PlantedBug.in("TransactionGates").replace("|| transactions.has(session, command, request, MAY_REPLICATE)", "")
+                .assertCaughtBy(PausedRequestProperties.class, "aCommandWaitsExactlyIfThePauseCoversIt");
+    }
+
+    @Test
+    @Rejects("SRV-8")
+    void aWritePauseIgnoresQueuedWrites() {
+        PlantedBug.in("TransactionGates")
+                .replace("check(session, transactions.has(session, command, request,", "check(session, command.has(")
+                .assertCaughtBy(PausedRequestProperties.class, "execWaitsForAWritePauseExactlyIfAQueuedCommandWould");
+    }
+
+    @Test
+    @Rejects("SRV-8")
     void aSecondPauseShortensTheFirst() {
         PlantedBug.in(ClientPause.class).replace("Math.max(end, wantedEnd)", "wantedEnd")
                 .assertCaughtBy(ClientPauseMachineProperties.class, "aRequestWaitsExactlyWhileAPauseCoversIt");

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -16,14 +17,82 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import readis.laws.Law;
 import readis.protocol.Reply;
+import readis.protocol.command.Command;
+import readis.protocol.command.CommandFlag;
 import readis.server.SteppedServer;
 import readis.storage.Combinations;
 import readis.storage.Effect;
 
-/// A server under CLIENT PAUSE, compared with a twin that is not paused.
+/// Which requests wait under CLIENT PAUSE. Their replies are compared with those of a twin that is not paused.
 class PausedRequestProperties {
 
     private static final List<String> KEYS = List.of("a", "b", "c");
+    /// The commands that a write pause covers although they are not flagged as writes: they may reach the replicas.
+    private static final Set<String> MAY_REPLICATE = Set.of("eval", "evalsha", "fcall", "pfcount", "publish", "spublish");
+
+    /// Sends each command of the table from a client of its own.
+    @Property
+    @Law("SRV-8")
+    void aCommandWaitsExactlyIfThePauseCoversIt(@ForAll ClientPause.Scope scope) {
+        SteppedServer server = SteppedServer.started();
+        server.run("CLIENT PAUSE 10 " + scope);
+        for (Command command : commandsOf(server)) {
+            boolean isCovered = scope == ClientPause.Scope.ALL || mayWrite(command);
+            // An administrative command that runs could end the pause, or the server.
+            if (isCovered || !command.has(CommandFlag.ADMIN)) {
+                TestClient client = server.connect();
+                client.send(requestFor(command));
+                assertThat(isPostponed(client)).as("%s waits", command.fullName()).isEqualTo(isCovered);
+                client.close();
+            }
+        }
+    }
+
+    /// Queues each command of the table before the pause, with a read before or after it.
+    @Property
+    @Law("SRV-8")
+    void execWaitsForAWritePauseExactlyIfAQueuedCommandWould(@ForAll boolean isReadFirst) {
+        SteppedServer server = SteppedServer.started();
+        List<Command> queueable = commandsOf(server).stream()
+                .filter(command -> !command.has(CommandFlag.ADMIN) && !command.has(CommandFlag.NO_MULTI)
+                        && !command.group().equals("transactions") && !command.name().equals("quit")).toList();
+        for (Command command : queueable) {
+            TestClient client = server.connect();
+            List<String> requests = List.of("GET k", requestFor(command));
+            client.send("MULTI");
+            (isReadFirst ? requests : requests.reversed()).forEach(client::send);
+            server.run("CLIENT PAUSE 10 WRITE");
+
+            client.send("EXEC");
+            assertThat(isPostponed(client)).as("EXEC of %s waits", command.fullName()).isEqualTo(mayWrite(command));
+            server.advance(10);
+            assertThat(isPostponed(client)).as("EXEC of %s waits after the pause", command.fullName()).isFalse();
+            client.close();
+        }
+    }
+
+    /// All commands and subcommands. Those that are disabled by default are enabled, so that they reach the pause.
+    private static List<Command> commandsOf(SteppedServer server) {
+        server.configure("enable-debug-command yes", "enable-module-command yes", "enable-xray-command yes");
+        return server.table().all().filter(command -> command.handler().isPresent()).toList();
+    }
+
+    private static boolean mayWrite(Command command) {
+        return command.has(CommandFlag.WRITE) || MAY_REPLICATE.contains(command.fullName());
+    }
+
+    /// The shortest request that has the command's arity. A pause applies before the arguments are parsed.
+    private static String requestFor(Command command) {
+        List<String> words = new ArrayList<>(List.of(command.fullName().split("\\|", -1)));
+        while (!command.accepts(words.size())) {
+            words.add("0");
+        }
+        return String.join(" ", words);
+    }
+
+    private static boolean isPostponed(TestClient client) {
+        return client.client().state().isPostponed();
+    }
 
     @Property(tries = 100)
     @Law("SRV-8")
