@@ -131,7 +131,10 @@ final class Failover {
     void onPsyncReply(Outcome reply) {
         if (state instanceof InProgress(MasterAddress target)) {
             switch (reply) {
-                case Outcome.Continue _, Outcome.FullResync _, Outcome.AlreadyMaster _ -> end();
+                case Outcome.Continue _, Outcome.FullResync _, Outcome.AlreadyMaster _ -> {
+                    notices.notice("FAILOVER to %s succeeded: this server is now its replica.".formatted(target));
+                    end();
+                }
                 case Outcome.Unsupported _, Outcome.TryLater _ -> state = new Refused(target);
                 case Outcome.Failure _ -> { }
             }
@@ -139,7 +142,7 @@ final class Failover {
     }
 
     void abort(String reason) {
-        notices.notice("FAILOVER to %s aborted: %s".formatted(targetName(), reason));
+        notices.notice("FAILOVER to %s aborted: %s. This server continues as the master.".formatted(targetName(), reason));
         end();
     }
 

@@ -67,7 +67,7 @@ final class SnapshotSharing {
         } else if (running.isPresent()) {
             notices.notice("Can't attach the replica to the current BGSAVE. Waiting for next BGSAVE for SYNC");
         } else if (isDiskless(replica) && settings.disklessDelay().value() > 0) {
-            notices.notice("Delay next BGSAVE for diskless SYNC");
+            notices.notice("Delay next BGSAVE for diskless SYNC, so that more replicas can join (repl-diskless-sync-delay)");
         } else {
             begin();
         }

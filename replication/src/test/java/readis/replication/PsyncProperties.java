@@ -5,6 +5,7 @@ import static readis.replication.ScriptedServer.MASTER_ID;
 import static readis.replication.ScriptedServer.MASTER_OFFSET;
 import static readis.replication.ScriptedServer.resp;
 
+import java.util.List;
 import java.util.Locale;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -25,6 +26,7 @@ class PsyncProperties {
 
     private static final String SNAPSHOT = "s".repeat((int) MASTER_OFFSET);
     private static final String SHARED = resp("DEL a");
+    private static final String REFUSAL = "Partial resynchronization not accepted: ";
 
     enum Id { CURRENT, CURRENT_UPPERCASE, PREVIOUS, UNRELATED, ZEROS, NONE }
 
@@ -56,6 +58,23 @@ class PsyncProperties {
                 .containsEntry("sync_full", isPartial ? "0" : "1")
                 .containsEntry("sync_partial_err", isPartial || id == Id.NONE ? "0" : "1");
         Coverage.require("accepted by the secondary ID", isPartial && id == Id.PREVIOUS, 1);
+        assertThat(server.log).filteredOn(line -> line.contains(REFUSAL)).as("the logged reason")
+                .isEqualTo(isPartial ? List.of() : List.of(REFUSAL + reason(id, offset, ours.length(), backlog)));
+    }
+
+    /// Why the model refuses, if the server's history has `length` bytes.
+    private static String reason(Id id, int offset, int length, int backlog) {
+        int fork = (SNAPSHOT + SHARED).length();
+        String tooOld = "the backlog starts at offset %s, after the replica's offset %s"
+                .formatted(Math.max(SNAPSHOT.length(), length - backlog), offset);
+        return switch (id) {
+            case NONE -> "the replica has no replication history";
+            case UNRELATED, ZEROS -> "the master does not know the replica's replication ID " + text(id, "");
+            case PREVIOUS -> offset <= fork ? tooOld
+                    : "the replica has reached offset " + offset + " of a history that the master left at offset " + fork;
+            case CURRENT, CURRENT_UPPERCASE -> offset <= length ? tooOld
+                    : "the replica's offset " + offset + " is ahead of the master's offset " + length;
+        };
     }
 
     private static String text(Id id, String current) {

@@ -7,6 +7,9 @@ import readis.protocol.command.Command;
 /// Where `redis.log` writes, and where it is told what went wrong.
 public interface ScriptLog {
 
+    /// The highest level, `redis.LOG_WARNING`.
+    int WARNING = 3;
+
     /// Writes a line.
     ///
     /// @param level from 0, which matters least, to 3

@@ -25,7 +25,7 @@ class LuaHolesTest {
     @AfterEach
     void scriptsRunOn() {
         assertThat(harness.eval("return 1")).isEqualTo(Reply.integer(1));
-        assertThat(harness.log()).isEmpty();
+        assertThat(harness.log()).filteredOn(line -> !line.startsWith("Slow script")).isEmpty();
     }
 
     private void fails(String script, String message) {

@@ -133,6 +133,9 @@ final class ReplicaRole {
 
     /// Discards even a complete snapshot, which would otherwise erase what clients write from now on.
     private void leaveMaster(long now) {
+        if (link instanceof Transferring || link instanceof Received) {
+            notices.notice("Full sync canceled: this server no longer follows " + master.orElseThrow());
+        }
         disconnect(now);
         if (link instanceof Received) {
             actions.accept(new ReplicationAction.DiscardSnapshot());
@@ -166,7 +169,7 @@ final class ReplicaRole {
     /// The connection broke. A link that worked is reopened at once, while the backlog still holds the missing bytes.
     void lost(String reason, long now) {
         boolean worked = link.isOpen() && state().compareTo(LinkState.SYNC) >= 0;
-        notices.warning(worked ? "Connection with master lost." : "Error condition on socket for SYNC: " + reason);
+        notices.warning((worked ? "Connection with master lost. Cause: " : "Error condition on socket for SYNC: ") + reason);
         disconnect(now);
         if (worked) {
             connect(now);
@@ -185,12 +188,10 @@ final class ReplicaRole {
 
     private Request psync() {
         if (!mayContinue) {
-            notices.notice("Partial resynchronization not possible (no cached master)");
             return Request.of("PSYNC", "?", "-1");
         }
         String id = history.id().digits();
         String next = String.valueOf(readOffset() + 1);
-        notices.notice("Trying a partial resynchronization (request %s:%s).".formatted(id, next));
         return failover.isInProgress() ? Request.of("PSYNC", id, next, "FAILOVER") : Request.of("PSYNC", id, next);
     }
 

@@ -52,10 +52,11 @@ class NarratorTest {
         assertThat(sentences(outage + "a> SET k 1")).singleElement().asString()
                 .matches("b continues from a with a partial resync: the backlog has the \\d+ bytes that it missed\\.");
         assertThat(sentences(outage + ("a> SET k " + "x".repeat(8000) + "\n").repeat(8))).singleElement().asString()
-                .startsWith("b needs a full resync from a, because the backlog of a does not reach back");
+                .matches("b needs a full resync from a, because the backlog starts at offset \\d+, after the replica's .*");
         assertThat(sentences("replication a b\nb> REPLICAOF NO ONE\na> SET k 1\na> REPLICAOF b 6379\nwait 2s"))
                 .singleElement().asString()
-                .matches("a needs a full resync from b, because it has reached offset \\d+ of a history that b left at .*");
+                .matches("a needs a full resync from b, because the replica has reached offset \\d+ of a history that "
+                        + "the master left at .*");
     }
 
     @Test

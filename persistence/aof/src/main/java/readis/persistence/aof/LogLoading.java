@@ -38,7 +38,7 @@ public final class LogLoading {
         this.settings = settings;
         notices = house.notices();
         loading = house.loading();
-        clock = house.clock();
+        clock = loading.clock();
         rest = new ArrayDeque<>(files.manifest().files());
         total = size();
         lastWord = clock.millis();

@@ -147,8 +147,9 @@ final class Rewrite {
     }
 
     /// Ends the one that goes on: nobody wants it any more.
-    void cancel() {
+    void cancel(String reason) {
         if (isRunning()) {
+            notices.notice("Background AOF rewrite canceled: " + reason);
             snapshots.cancel();
             finish();
         }

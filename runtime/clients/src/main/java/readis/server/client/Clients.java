@@ -137,8 +137,8 @@ public final class Clients implements ClientNames {
     public void closeOverLimit() {
         List<Client> slow = connected.values().stream().filter(client -> client.connection().isOverLimit()).toList();
         slow.forEach(client -> {
-            LOG.warning("Client id={} addr={} closed for overcoming of output buffer limits.", client.id(),
-                    client.connection().address());
+            LOG.warning("Client id={} addr={} closed for overcoming of output buffer limits (client-output-buffer-limit).",
+                    client.id(), client.connection().address());
             client.connection().close();
         });
     }

@@ -212,6 +212,9 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
 
     /// Flushes and closes the AOF at shutdown.
     public void close() {
+        if (saving.saves().isRunning()) {
+            NOTICES.notice("Background saving canceled: the server is shutting down");
+        }
         snapshots.cancel();
         aof.log().close();
     }

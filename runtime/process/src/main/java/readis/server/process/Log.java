@@ -35,7 +35,12 @@ public final class Log {
     public static Log of(Class<?> writer) {
         LogWriter output = LogWriter.named(writer);
         return new Log((level, text, values) -> Objects.requireNonNullElse(CAPTURE.get(), output)
-                .write(level, text, values));
+                .write(level, text, Stream.of(values).map(Log::onOneLine).toArray()));
+    }
+
+    /// A value may hold a client's text, which must not begin a line that looks like an entry.
+    private static Object onOneLine(Object value) {
+        return value instanceof Throwable ? value : String.valueOf(value).replaceAll("\\R", " ");
     }
 
     /// Runs `work`, passing what this thread logs meanwhile to `sink`: the text with its `{}`, and the values.

@@ -27,6 +27,7 @@ final class ReplicaConnections {
     private final Replication module;
     private final Consumer<ReplicationEvent> events;
     private final Map<Long, SnapshotTransfer> transfers = new HashMap<>();
+    private boolean hasLoggedDelay;
 
     ReplicaConnections(Clients clients, ReplicationFiles files, Replication module, Consumer<ReplicationEvent> events,
             long pid) {
@@ -111,6 +112,7 @@ final class ReplicaConnections {
     }
 
     void forget(long client) {
+        hasLoggedDelay = false;
         SnapshotTransfer transfer = transfers.remove(client);
         if (transfer != null) {
             transfer.close();
@@ -120,8 +122,13 @@ final class ReplicaConnections {
     /// If another snapshot is running, does nothing: the state machine asks again at the next tick.
     void beginSnapshot(boolean isDiskless, SnapshotFilter filter) {
         if (!files.canSnapshot()) {
+            if (!hasLoggedDelay) {
+                LOG.notice("BGSAVE for replication delayed: a save, an AOF rewrite or a load is running");
+            }
+            hasLoggedDelay = true;
             return;
         }
+        hasLoggedDelay = false;
         Optional<String> obstacle = files.snapshotObstacle();
         ReplicaSnapshotTarget replicas = new ReplicaSnapshotTarget(module);
         if (obstacle.isPresent()) {
