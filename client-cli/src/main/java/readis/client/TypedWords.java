@@ -21,8 +21,13 @@ final class TypedWords {
 
     /// @param decoded the arguments of `main`, used if the original bytes are unavailable
     static String[] of(String... decoded) {
+        return read(COMMAND_LINE, decoded);
+    }
+
+    /// @param commandLine a file with the JVM's own arguments, followed by those of `main`
+    static String[] read(Path commandLine, String... decoded) {
         try {
-            List<String> all = split(Files.readAllBytes(COMMAND_LINE));
+            List<String> all = split(Files.readAllBytes(commandLine));
             return all.size() < decoded.length ? decoded
                     : all.subList(all.size() - decoded.length, all.size()).toArray(String[]::new);
         } catch (IOException elsewhere) {

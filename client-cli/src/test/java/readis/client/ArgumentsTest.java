@@ -31,18 +31,6 @@ class ArgumentsTest {
     }
 
     @Test
-    void whatFollowsTheCommandBelongsToIt() {
-        assertThat(parse("ECHO -h --raw -- @file").command()).containsExactly("ECHO", "-h", "--raw", "--", "@file");
-    }
-
-    @Test
-    void thePasswordIsThatOfTheOptionThenThatOfTheEnvironment() {
-        assertThat(password("", "secret")).contains("secret");
-        assertThat(password("-a mine", "secret")).contains("mine");
-        assertThat(password("--user bob --pass mine", "secret")).contains("mine");
-    }
-
-    @Test
     void onlyAPasswordThatOthersCanSeeIsWarnedOf() {
         assertThat(parse("-a x").showPassword()).isTrue();
         assertThat(parse("-u redis://:x@h").showPassword()).isTrue();
@@ -96,11 +84,6 @@ class ArgumentsTest {
         assertThat(parse("-v").has("-v")).isTrue();
         assertThat(parse("--version").has("-v")).isTrue();
         assertThat(parse("GET -v").has("-v")).isFalse();
-    }
-
-    private static Optional<String> password(String words, String environment) {
-        String[] split = words.isEmpty() ? new String[0] : words.split(" ");
-        return Arguments.parse(split, Optional.of(environment)).target().login().map(Target.Login::password);
     }
 
     private static Arguments parse(String... words) {

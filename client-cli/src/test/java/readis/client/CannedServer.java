@@ -15,9 +15,6 @@ import readis.client.RealRedis.Outcome;
 /// A server for one connection, which answers with fixed bytes and then ends its output.
 final class CannedServer {
 
-    /// At the start of `awaited`: no other bytes may come first.
-    static final String NEXT = "\u0100";
-
     /// Once the client has sent `awaited`, the server sends `answer`.
     record Step(String awaited, String answer) {
     }
@@ -49,7 +46,7 @@ final class CannedServer {
     }
 
     private static void skipPast(String text, InputStream input) throws IOException {
-        StringBuilder received = new StringBuilder(NEXT);
+        StringBuilder received = new StringBuilder();
         while (received.indexOf(text) < 0) {
             int next = input.read();
             if (next < 0) {

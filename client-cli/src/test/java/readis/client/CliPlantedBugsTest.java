@@ -98,7 +98,14 @@ class CliPlantedBugsTest {
     @Rejects("CLI-8")
     void aLostWatchIsForgotten() {
         PlantedBug.in(SessionGuard.class).replace("lostWatches.addAll(watched);", "")
-                .assertCaughtBy(SessionGuardTest.class, "aTransactionIsNotSentWithoutItsWatch");
+                .assertCaughtBy(LostTransactionProperties.class, "everyKeyMustBeWatchedAgain");
+    }
+
+    @Test
+    @Rejects("CLI-8")
+    void aFailedLoginHoldsNothingBack() {
+        PlantedBug.in(SessionGuard.class).replace("!actual.user().equals(wanted.user())", "false")
+                .assertCaughtBy(RestoredStateProperties.class, "aCommandIsSentExactlyIfItHasItsUserAndDatabase");
     }
 
     @Test
@@ -114,5 +121,75 @@ class CliPlantedBugsTest {
     void anUnknownEscapeSequenceEndsAsText() {
         PlantedBug.in(KeyReader.class).replace("!SEQUENCE.matcher(key).matches() &&", "")
                 .assertCaughtBy(ReplTest.class, "noKeyIsLostOrReadAsAnother");
+    }
+
+    @Test
+    @Rejects("CLI-12")
+    void aRedirectionDropsResp3() {
+        PlantedBug.in(Dialogue.class).replace("0, target.version());", "0, Target.DEFAULT.version());")
+                .assertCaughtBy(RestoredStateProperties.class, "aCommandRunsAsIfTheConnectionHadLasted");
+    }
+
+    @Test
+    @Rejects("CLI-13")
+    void aSubscriptionIsNotRedirected() {
+        PlantedBug.in(Dialogue.class).replace("redirectionsLeft > 0", "false")
+                .assertCaughtBy(RedirectionProperties.class, "eachNodeOfTheRouteGetsTheRequestOnce");
+    }
+
+    @Test
+    @Rejects("CLI-14")
+    void theFirstOptionWins() {
+        PlantedBug.in(Arguments.class).replace("(_, later) -> later", "(earlier, _) -> earlier")
+                .assertCaughtBy(OptionProperties.class, "theLastSettingOfEachPartChoosesTheTarget");
+    }
+
+    @Test
+    @Rejects("CLI-15")
+    void anEmptyArgumentIsSkipped() {
+        PlantedBug.in(TypedWords.class).replace("commandLine[i] == 0", "commandLine[i] == 0 && i > start")
+                .assertCaughtBy(InputProperties.class, "argumentsArriveAsTheShellPassedThem");
+    }
+
+    @Test
+    @Rejects("CLI-16")
+    void csvOmitsTheKeysOfAMap() {
+        PlantedBug.in(CsvFormat.class).replace("entry.key(), entry.value()", "entry.value()")
+                .assertCaughtBy(OutputProperties.class, "csvHasOneFlatLinePerReply");
+    }
+
+    @Test
+    @Rejects("CLI-17")
+    void aScanEndsAtAnEmptyPage() {
+        PlantedBug.in(ScanMode.class).replace("found += keys.size();", "if (keys.isEmpty()) { break; }")
+                .assertCaughtBy(ScanProperties.class, "scanPrintsTheKeysOfEveryPage");
+    }
+
+    @Test
+    @Rejects("CLI-18")
+    void aFailedDownloadReplacesTheBackup() {
+        PlantedBug.in(OutputFile.class).replace("Files.deleteIfExists(temporary.get());", "commit();")
+                .assertCaughtBy(SnapshotProperties.class, "aFailedDownloadChangesNoFile");
+    }
+
+    @Test
+    @Rejects("CLI-19")
+    void aPipeIgnoresErrors() {
+        PlantedBug.in(PipeMode.class).replace("errors.get() == 0 ? 0 : 1", "0")
+                .assertCaughtBy(ExitStatusProperties.class, "aPipeSucceedsOnlyIfEveryCommandDoes");
+    }
+
+    @Test
+    @Rejects("CLI-20")
+    void aSharedHistoryIsOverwritten() {
+        PlantedBug.in(SharedHistory.class).replace("StandardOpenOption.APPEND", "StandardOpenOption.WRITE")
+                .assertCaughtBy(HistoryProperties.class, "aSharedFileGrowsByTheLinesAsTyped");
+    }
+
+    @Test
+    @Rejects("CLI-21")
+    void aPublicCertificateOfAnyHostIsAccepted() {
+        PlantedBug.in(TlsOptions.class).replace("verification.checksName()", "false")
+                .assertCaughtBy(TrustProperties.class, "onlyATrustedServerGetsARequest");
     }
 }

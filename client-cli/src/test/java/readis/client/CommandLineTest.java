@@ -3,7 +3,6 @@ package readis.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,27 +59,5 @@ class CommandLineTest {
         assertThat(outcome.err()).contains(reason).doesNotContain("Q7");
         assertThat(outcome.out()).isEmpty();
         assertThat(outcome.status()).isOne();
-    }
-
-    @Test
-    void resp3WinsOverResp2() {
-        assertThat(List.of(target("-2", "-3"), target("-3", "-2"))).containsOnly(target("-3"));
-    }
-
-    @Test
-    void noPartOfAPasswordBecomesTheHost() {
-        assertThat(target("-u", "redis://ann:a@b/c@cache")).isEqualTo(target("-h", "cache", "--user", "ann", "-a", "a@b/c"));
-        assertThat(target("-u", "redis://cache?password=x")).isEqualTo(target("-h", "cache"));
-    }
-
-    @Test
-    void anEmptyPartOfAUriLeavesTheOtherSourcesInEffect() {
-        assertThat(target("--user", "ann", "-u", "redis://:pw@cache").login())
-                .contains(new Target.Login(Optional.of("ann"), "pw"));
-        assertThat(target("-u", "redis://ann:@cache").login()).contains(new Target.Login(Optional.of("ann"), "variable"));
-    }
-
-    private static Target target(String... words) {
-        return Arguments.parse(words, Optional.of("variable")).target();
     }
 }

@@ -10,19 +10,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import readis.client.CannedServer.Step;
 import readis.client.RealRedis.Outcome;
 
-/// A script must be able to tell that the output is incomplete.
+/// The messages that explain a failure. [ExitStatusProperties] has the rules for the status.
 class LostConnectionTest {
 
     private static final String LOST = "Error: Server closed the connection\n";
-
-    @ParameterizedTest
-    @ValueSource(strings = {"SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "MONITOR"})
-    void aLostStreamFails(String command) throws IOException {
-        List<Step> steps = List.of(new Step(command, "+one\r\n+two\r\n"));
-        Outcome expected = new Outcome("one\ntwo\n", LOST, 1);
-        assertThat(CannedServer.run(steps, "", "-r", "-1", command)).isEqualTo(expected);
-        assertThat(CannedServer.run(steps, command + "\nPING\n")).isEqualTo(expected);
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"WATCH k", "MULTI"})
@@ -41,25 +32,6 @@ class LostConnectionTest {
         Outcome outcome = CannedServer.run(steps, "", "-n", "99", command);
         assertThat(outcome.out()).isEmpty();
         assertThat(outcome.err()).contains("Not sent: SELECT 99 has failed");
-        assertThat(outcome.status()).isOne();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"SELECT 99", "AUTH ann 99"})
-    void linesStopAfterTheirOwnSelectOrLoginHasFailed(String first) throws IOException {
-        List<Step> steps = List.of(new Step("99", "-ERR refused\r\n"), new Step("FLUSHDB", "+OK\r\n"));
-        Outcome outcome = CannedServer.run(steps, first + "\nFLUSHDB\n");
-        assertThat(outcome.out()).doesNotContain("OK");
-        assertThat(outcome.status()).isOne();
-    }
-
-    /// An unset shell variable leaves SELECT without its argument.
-    @ParameterizedTest
-    @ValueSource(strings = {"SELECT", "SELECT 1 # the cache"})
-    void linesStopAfterAMalformedSelect(String first) throws IOException {
-        List<Step> steps = List.of(new Step("SELECT", "-ERR refused\r\n"), new Step("FLUSHDB", "+OK\r\n"));
-        Outcome outcome = CannedServer.run(steps, first + "\nFLUSHDB\n");
-        assertThat(outcome.out()).doesNotContain("OK");
         assertThat(outcome.status()).isOne();
     }
 

@@ -3,6 +3,7 @@ package readis.client;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -13,6 +14,12 @@ import readis.client.RealRedis.Outcome;
 final class OurClient {
 
     private OurClient() {
+    }
+
+    /// The REPL of `readis cli -c`, not connected yet. Its output is discarded.
+    static ReplSession repl(Dialogue.Connector server, ReplyFormatter form) {
+        PrintStream ignored = new PrintStream(OutputStream.nullOutputStream());
+        return new ReplSession(Target.DEFAULT, server, true, form, new Screen(ignored, ignored), () -> 0);
     }
 
     static Outcome run(String... words) {

@@ -11,19 +11,14 @@ class ProgressTest {
 
     @Test
     void usage() {
-        assertThat(output(true)).isEqualTo("\r\033[K2,000 keys\r" + "\r\033[K" + "result\n");
+        assertThat(output()).isEqualTo("\r\033[K2,000 keys\r" + "\r\033[K" + "result\n");
     }
 
-    @Test
-    void aScriptSeesNoStatusLine() {
-        assertThat(output(false)).isEqualTo("result\n");
-    }
-
-    private static String output(boolean atTerminal) {
+    private static String output() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream both = new PrintStream(bytes);
         AtomicLong nanoTime = new AtomicLong();
-        try (Progress progress = new Progress(new Screen(both, both), atTerminal, nanoTime::get)) {
+        try (Progress progress = new Progress(new Screen(both, both), true, nanoTime::get)) {
             progress.update("%,d keys", 1000);
             nanoTime.set(1_000_000_000);
             progress.update("%,d keys", 2000);

@@ -7,12 +7,14 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
 import readis.protocol.Bytes;
 import readis.protocol.InlineWords;
 import readis.protocol.ProtocolArbitraries;
+import readis.protocol.Reply;
 
 /// What the screen shows of a value can be typed in again.
 class QuotedProperties {
@@ -29,6 +31,31 @@ class QuotedProperties {
         String shown = quoted(Quoted.UNICODE, value);
         assertThat(shown).as("on one line").doesNotContainPattern("\\p{Cntrl}");
         assertThat(InlineWords.split(Bytes.ofLatin1(shown))).contains(List.of(value));
+    }
+
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("CLI-1")
+    void everyByteCanBeTypedInAgain(@ForAll byte value) {
+        canBeTypedAgain(Bytes.owning(new byte[] {value}));
+    }
+
+    /// Two control characters, a no-break space, a zero-width space, two separators, and a change of direction.
+    @Provide
+    Arbitrary<Integer> invisibleCharacters() {
+        return Arbitraries.of(0x85, 0x9b, 0xa0, 0x200b, 0x2028, 0x2029, 0x202e);
+    }
+
+    @Property
+    @Law("CLI-1")
+    void anInvisibleCharacterIsEscaped(@ForAll("invisibleCharacters") int character) {
+        assertThat(shown(Character.toString(character))).matches("[ -~]*");
+    }
+
+    @Property(tries = 100)
+    @Law("CLI-1")
+    void theTerminalFormatsQuoteEveryValue(@ForAll("values") Bytes value, @ForAll boolean showsUnicode) {
+        ReplyFormatter form = showsUnicode ? ReplyFormatter.UNICODE_TERMINAL : ReplyFormatter.TERMINAL;
+        assertThat(InlineWords.split(form.format(Reply.bulk(value)))).contains(List.of(value));
     }
 
     @Example
@@ -68,6 +95,6 @@ class QuotedProperties {
 
     @Provide
     Arbitrary<Bytes> values() {
-        return ProtocolArbitraries.bytes();
+        return Arbitraries.oneOf(ProtocolArbitraries.bytes(), Inputs.binary().map(Bytes::ofLatin1));
     }
 }

@@ -50,21 +50,6 @@ class ReplSessionTest {
     }
 
     @Test
-    void ctrlCBetweenTwoRepetitionsEndsThem() {
-        ScriptedServer server = new ScriptedServer(_ -> List.of(Reply.OK));
-        AtomicReference<ReplSession> running = new AtomicReference<>();
-        ReplyFormatter interrupting = reply -> {
-            running.get().interrupt();
-            return ReplyFormatter.TERMINAL.format(reply);
-        };
-        try (ReplSession session = session(server, interrupting)) {
-            running.set(session);
-            session.run("100 INCR x");
-        }
-        assertThat(server.heard()).containsExactly("INCR x");
-    }
-
-    @Test
     void aMistypedConnectKeepsTheHints() {
         ScriptedServer server = new ScriptedServer(_ -> List.of(SampleDocs.reply()));
         try (ReplSession session = session(address -> {

@@ -40,10 +40,14 @@ class SecretsProperties {
                 "ACL SETUSER alice on >hunter2", "CONFIG SET requirepass hunter2", "CONFIG SET admin-token hunter2",
                 "CONFIG SET port 1 masterauth hunter2", "CONFIG SET admin-token \"hunter2",
                 "MIGRATE h 1 k 0 9 AUTH hunter2", "MIGRATE h 1 k 0 9 AUTH2 alice hunter2", "\"AUTH\" hunter2",
-                "'auth' hunter2", "AUTH \"hunter2", "AUTH", "SENTINEL SET m auth-pass hunter2",
+                "'auth' hunter2", "AUTH \"hunter2", "AUTH",
+                "CONFIG SET tls-key-file-pass hunter2", "CONFIG SET tls-client-key-file-pass hunter2",
+                "CONFIG SET primaryauth hunter2", "HELLO 3 SETNAME x AUTH alice hunter2",
+                "ACL SETUSER alice \">hunter2", "CONFIG SET requirepass 'hunter2",
+                "SENTINEL SET m auth-pass hunter2",
                 "SENTINEL CONFIG SET sentinel-pass hunter2", "CONNECT redis://alice:hunter2@host",
                 "CONNECT \"redis://alice:hunter2@host");
-        return Combinators.combine(Arbitraries.of("", " ", "2 ", "2  ", "XRAY ", "\uFEFF"), commands,
+        return Combinators.combine(Arbitraries.of("", " ", "2 ", "12  ", "XRAY ", "\uFEFF"), commands,
                         Arbitraries.of(true, false))
                 .as((before, command, small) -> before + (small ? command.toLowerCase(Locale.ROOT) : command));
     }

@@ -18,7 +18,6 @@ class SessionGuardTest {
 
     private static final List<Reply> NO_REPLY = List.of();
     private static final List<Reply> REFUSED = List.of(Reply.error("ERR refused"));
-    private static final List<Reply> QUEUED = List.of(Reply.simple("QUEUED"));
     private static final List<Reply> MOVED = List.of(Reply.error("MOVED 1 127.0.0.1:7001"));
 
     /// Each is used once. All other requests get OK.
@@ -48,22 +47,6 @@ class SessionGuardTest {
         loseTheDatabase();
         assertThat(type("FLUSHDB", "SCRIPT KILL")).containsExactly("SELECT 3", "SCRIPT KILL");
         assertThat(type(login, "FLUSHDB")).containsExactly(login, "SELECT 3", "FLUSHDB");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"PUBLISH news hi", "info", "CONFIG GET databases", "CLUSTER KEYSLOT a", "NSCREATE shop",
-        "MEMORY STATS"})
-    void aCommandThatUsesNoDatabaseIsSentWithoutIt(String line) {
-        loseTheDatabase();
-        assertThat(type(line, "FLUSHDB")).containsExactly("SELECT 3", line);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"EVAL s 0", "FCALL f 0", "UNKNOWN", "MEMORY Usage k", "XRAY DEL k", "DEBUG POPULATE 1",
-        "MULTI;PUBLISH news hi;DEL k;EXEC"})
-    void aCommandThatMayUseTheDatabaseIsHeldBack(String lines) {
-        loseTheDatabase();
-        assertThat(type(lines.split(";", -1))).containsExactly("SELECT 3");
     }
 
     private void loseTheDatabase() {
@@ -98,28 +81,12 @@ class SessionGuardTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UNWATCH", "RESET", "MULTI;DISCARD", "MULTI;EXEC"})
-    void aWatchThatHasEndedIsNotMissed(String ending) {
-        type(("WATCH k;" + ending).split(";", -1));
-        loseTheConnection();
-        assertThat(type("MULTI")).containsExactly("MULTI");
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {"MULTI", "SELECT 3", "AUTH ann pw"})
     void aRequestWithoutAReplyStillCountsAsAskedFor(String request) {
         type("SELECT 1");
         nextReplies.put(request, NO_REPLY);
         assertThat(type(request, "FLUSHDB", "FLUSHDB")).doesNotContain("FLUSHDB");
         assertThat(type(request, "FLUSHDB")).containsExactly(request, "FLUSHDB");
-    }
-
-    @Test
-    void connectKeepsTheDatabaseUntilTheUserGivesItUp() {
-        type("SELECT 3");
-        nextReplies.putAll(Map.of("SELECT 3", REFUSED, "SELECT 0", REFUSED));
-        assertThat(type("connect localhost 26379", "DBSIZE", "SELECT 0", "DBSIZE"))
-                .containsExactly("SELECT 3", "SELECT 0", "DBSIZE");
     }
 
     @Test
@@ -137,18 +104,5 @@ class SessionGuardTest {
         nextReplies.put("EXEC", MOVED);
         assertThat(type("MULTI", "EXEC")).containsExactly("MULTI", "EXEC");
         assertThat(session.nextPrompt()).isEqualTo("127.0.0.1:6379> ");
-    }
-
-    @Test
-    void aSelectWhoseResultFollowsTheArrayOfExecIsRestored() {
-        Reply confirmations = Reply.array(confirmation("a", 1), confirmation("b", 2));
-        nextReplies.putAll(Map.of("SUBSCRIBE a b", QUEUED, "SELECT 2", QUEUED, "EXEC", List.of(confirmations, Reply.OK)));
-        type("MULTI", "SUBSCRIBE a b", "SELECT 2", "EXEC");
-        loseTheConnection();
-        assertThat(type("FLUSHDB")).containsExactly("SELECT 2", "FLUSHDB");
-    }
-
-    private static Reply confirmation(String channel, int count) {
-        return Reply.array(Reply.bulk("subscribe"), Reply.bulk(channel), new Reply.Int(count));
     }
 }

@@ -1,0 +1,59 @@
+package readis.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Iterator;
+import java.util.List;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import readis.protocol.Bytes;
+import readis.protocol.Reply;
+
+/// The role in the prompt is that of the last reply which revealed it.
+class ServerRoleProperties {
+
+    private static final String UNCHANGED = "unchanged";
+
+    record Exchange(String line, Reply reply, String revealed) {
+    }
+
+    @Property(tries = 100)
+    void thePromptMarksAReplica(@ForAll boolean startsAsReplica, @ForAll("exchanges") List<Exchange> exchanges) {
+        Iterator<Exchange> rest = exchanges.iterator();
+        ScriptedServer server = new ScriptedServer(line -> List.of(switch (line) {
+            case "COMMAND DOCS" -> Reply.EMPTY_ARRAY;
+            case "INFO replication" -> Reply.bulk(startsAsReplica ? "role:slave\r\n" : "role:master\r\n");
+            default -> rest.next().reply();
+        }));
+        try (ReplSession repl = OurClient.repl(server, ReplyFormatter.RAW)) {
+            repl.connect();
+            String role = startsAsReplica ? "(replica)" : "";
+            for (Exchange exchange : exchanges) {
+                assertThat(repl.nextPrompt()).isEqualTo("127.0.0.1:6379" + role + "> ");
+                repl.run(exchange.line());
+                role = exchange.revealed().equals(UNCHANGED) ? role : exchange.revealed();
+            }
+        }
+    }
+
+    @Provide
+    Arbitrary<List<Exchange>> exchanges() {
+        return Arbitraries.of(
+                new Exchange("INFO", Reply.bulk("role:master\r\nconnected_slaves:0\r\n"), ""),
+                new Exchange("ROLE", Reply.array(Reply.bulk("master"), Reply.integer(0), Reply.EMPTY_ARRAY), ""),
+                new Exchange("REPLICAOF NO ONE", Reply.OK, ""),
+                new Exchange("INFO", new Reply.Verbatim(Bytes.of("txt"), Bytes.of("role:slave\r\n")), "(replica)"),
+                new Exchange("ROLE", Reply.array(Reply.bulk("slave")), "(replica)"),
+                new Exchange("SLAVEOF other 7000", Reply.OK, "(replica)"),
+                new Exchange("CLUSTER REPLICATE id", Reply.OK, "(replica)"),
+                new Exchange("DEL k", Reply.error("READONLY no writes"), "(replica)"),
+                new Exchange("REPLICAOF NO ONE", Reply.error("NOPERM"), UNCHANGED),
+                new Exchange("REPLICAOF other 7000", Reply.simple("QUEUED"), UNCHANGED),
+                new Exchange("CLUSTER SAVECONFIG", Reply.OK, UNCHANGED),
+                new Exchange("INFO keyspace", Reply.bulk("# Keyspace\r\n"), UNCHANGED),
+                new Exchange("GET k", Reply.bulk("role:slave\r\n"), UNCHANGED)).list().ofMaxSize(8);
+    }
+}
