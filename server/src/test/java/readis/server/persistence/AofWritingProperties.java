@@ -20,6 +20,8 @@ import readis.server.SteppedServer;
 class AofWritingProperties {
 
     static final Path INCREMENT = LosingDisk.root().resolve("appendonlydir/appendonly.aof.1.incr.aof");
+    /// Writes nothing. What it sets must end with the script, or the AOF would miss later writes.
+    private static final String SCRIPT_THAT_STOPS_PROPAGATION = "EVAL redis.set_repl(redis.REPL_NONE) 0";
 
     /// A client in `database` sends `commands`: one alone, several in a transaction.
     record Batch(int database, List<String> commands) {
@@ -57,8 +59,8 @@ class AofWritingProperties {
 
     @Provide
     Arbitrary<List<Batch>> batches() {
-        Arbitrary<List<String>> commands = Arbitraries.of("INCR a", "INCR b", "GET a", "SELECT 2").list().ofMinSize(1)
-                .ofMaxSize(4);
+        Arbitrary<List<String>> commands = Arbitraries
+                .of("INCR a", "INCR b", "GET a", "SELECT 2", SCRIPT_THAT_STOPS_PROPAGATION).list().ofMinSize(1).ofMaxSize(4);
         return Combinators.combine(Arbitraries.of(0, 1), commands).as(Batch::new).list().ofSize(6);
     }
 }

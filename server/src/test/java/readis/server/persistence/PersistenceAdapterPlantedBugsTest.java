@@ -26,6 +26,13 @@ class PersistenceAdapterPlantedBugsTest {
 
     @Test
     @Rejects("SRV-51")
+    void setReplOutlastsItsScript() {
+        PlantedBug.in("readis.scripting.Stage").replace("effects.addressTo(Effects.Audience.ALL);", "")
+                .assertCaughtBy(AofWritingProperties.class, "theAofHasEachBatchAsOneUnitInItsDatabase");
+    }
+
+    @Test
+    @Rejects("SRV-51")
     void aReloadDoesNotLogExpiredKeys() {
         PlantedBug.in(DatasetLoader.class).replace("deletions::add", "deletions::remove")
                 .assertCaughtBy(ReloadProperties.class, "aKeyThatExpiresInAReloadIsDeletedFromTheAof");
