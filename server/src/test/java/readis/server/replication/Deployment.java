@@ -91,7 +91,7 @@ public final class Deployment {
 
     /// Promotes the replica without waiting for it, and makes the master its replica.
     void swapRoles() {
-        replica.run("REPLICAOF NO ONE");
+        assertThat(replica.run("REPLICAOF NO ONE")).isEqualTo("OK");
         master.run("REPLICAOF " + replicaAddress + " 6379");
         SteppedServer promoted = replica;
         replica = master;

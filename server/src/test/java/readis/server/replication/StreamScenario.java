@@ -68,11 +68,12 @@ final class StreamScenario {
             case CATCH_UP -> catchUp();
             case LINK_BREAKS -> servers.toReplica.resetAfter(30); // bytes, so that a command is usually cut
             case REPLICA_RESTARTS -> {
-                stepUntil("the replica is not loading", () -> !servers.replica.files.loader().isLoading());
+                finishLoading();
                 servers.restartReplica();
             }
             case MASTER_SHUTS_DOWN -> shutDownMaster();
             case FULL_SYNC, FULL_SYNC_WITH_FAILED_SAVE, PSYNC_REFUSED -> {
+                finishLoading();
                 servers.master.run("ACL SETUSER default " + (event == Event.PSYNC_REFUSED ? "-psync" : "+psync"));
                 servers.master.disk.inject(event == Event.FULL_SYNC_WITH_FAILED_SAVE ? fault : Fault.NONE);
                 servers.divergeReplica();
@@ -81,6 +82,7 @@ final class StreamScenario {
             case ROLES_SWAP -> {
                 servers.master.disk.heal();
                 servers.toReplica.heal();
+                finishLoading();
                 servers.swapRoles();
                 beginHistory();
             }
@@ -121,6 +123,11 @@ final class StreamScenario {
         states.add(new TreeMap<>(servers.master.data()));
         states.getLast().put(database + ":jobs", "list");
         write();
+    }
+
+    /// A replica refuses SAVE and REPLICAOF while it loads a snapshot.
+    private void finishLoading() {
+        stepUntil("the replica is not loading", () -> !servers.replica.files.loader().isLoading());
     }
 
     /// The replica has data that is no state of its master, and may only replace it with the current one.
