@@ -41,6 +41,11 @@ class LineEditorTest {
     }
 
     @Test
+    void tabCompletesTheWordAfterAnEmoji() throws IOException {
+        assertThat(enter("SET mood 😀 GE\t").line()).isEqualTo("SET mood 😀 GET ");
+    }
+
+    @Test
     @Law("CLI-11")
     void upDrawsBothHalvesOfAnEmoji() throws IOException {
         assertThat(enter(UP + UP, "SET mood 😀", "SET mood 😢").output()).containsSubsequence("😢", "😀");
