@@ -66,6 +66,17 @@ quit_during_a_command() {
     check_no_server
 }
 
+# When its terminal closes, a shell sends SIGHUP to the process group of each job.
+hang_up_while_saving_fails() {
+    mkdir "$folder/dump.rdb"
+    launcher=$(pgrep --oldest -f -- "--dir $folder")
+    kill -HUP -- "-$launcher"
+    answer 'cannot save the data' ''
+    await_reply unsaved GET k
+    answer 'Ctrl-C to exit' "$ctrl_c"
+    answer 'status=129' ''
+}
+
 monitor_in_the_background() {
     printf 'MONITOR\r'
     await_reply cmd=monitor CLIENT LIST
@@ -88,6 +99,9 @@ in_terminal give_up_the_data
 step 'Ctrl-\ during a command'
 in_terminal quit_during_a_command
 grep -q unsaved "$folder/dump.rdb" || fail 'the data was not saved after Ctrl-\'
+
+step 'a failed save after SIGHUP'
+in_terminal hang_up_while_saving_fails
 
 step 'Ctrl-Z and bg during MONITOR'
 in_terminal monitor_in_the_background
