@@ -30,7 +30,7 @@ public final class TestWorld {
         return built.getLast();
     });
 
-    /// @param device how the server reaches `files`
+    /// Starts a server that reaches `files` through `device`.
     public InMemoryServer start(ServerMode mode, String ip, LosingDisk files, Disk device, List<String> settings) {
         return servers.start(mode, ip, files, settings, new Machine() {
             @Override
