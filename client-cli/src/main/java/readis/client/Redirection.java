@@ -15,14 +15,15 @@ record Redirection(boolean isForOnce, int slot, Address address) {
 
     /// Parses `reply` from the server at `asked`. An empty host, sent when the node knows no endpoint, means the same host.
     static Optional<Redirection> of(Reply reply, Address asked) {
-        if (!(reply instanceof Reply.Error(Bytes text)) || !(asked instanceof Address.Tcp here)) {
+        if (!(reply instanceof Reply.Error(Bytes text))) {
             return Optional.empty();
         }
         Matcher matcher = TEXT.matcher(text.toString());
         if (!matcher.matches()) {
             return Optional.empty();
         }
-        String host = matcher.group(3).isEmpty() ? here.host() : matcher.group(3);
+        String sameHost = asked instanceof Address.Tcp here ? here.host() : Target.DEFAULT_HOST;
+        String host = matcher.group(3).isEmpty() ? sameHost : matcher.group(3);
         return Optional.of(new Redirection(matcher.group(1).equals("ASK"), Integer.parseInt(matcher.group(2)),
                 new Address.Tcp(host, Integer.parseInt(matcher.group(4)))));
     }

@@ -63,6 +63,14 @@ class RedirectionProperties {
         assertThat(shown).containsExactly(hops > MOST_REDIRECTIONS ? hop.reply() : Reply.bulk("done"));
     }
 
+    @Property
+    @Law("CLI-13")
+    void aRouteMayBeginAtAUnixSocket(@ForAll Command command, @ForAll Kind kind, @ForAll boolean namesTheHost) {
+        start(new Address.UnixSocket("redis.sock"), List.of(new Hop(kind, 1, namesTheHost ? "other" : "", 7001)));
+        send(command);
+        assertThat(received).endsWith((namesTheHost ? "other" : "127.0.0.1") + ":7001 " + command + " k");
+    }
+
     /// Another node would run a transaction's command at once.
     @Property
     @Law("CLI-13")
@@ -130,10 +138,14 @@ class RedirectionProperties {
     }
 
     private void start(List<Hop> route) {
+        start(FIRST, route);
+    }
+
+    private void start(Address first, List<Hop> route) {
         received.clear();
         shown.clear();
         Iterator<Hop> hops = route.iterator();
-        Target target = new Target(FIRST, Optional.empty(), 0, RespVersion.RESP2);
+        Target target = new Target(first, Optional.empty(), 0, RespVersion.RESP2);
         client = new Dialogue(target, node -> open(node, hops), new ScriptedServer.Silence(), true);
     }
 
