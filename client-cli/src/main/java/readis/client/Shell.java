@@ -200,7 +200,9 @@ final class Shell {
     }
 
     private void show(Request request, Reply reply) {
-        if (!reply.equals(Reply.NONE)) {
+        if (reply instanceof Reply.Several(List<Reply> replies)) {
+            replies.forEach(each -> show(request, each));
+        } else if (!reply.equals(Reply.NONE)) {
             screen.show(formFor(request, reply).format(reply));
         }
     }

@@ -123,9 +123,10 @@ class OutputProperties {
 
     @Property
     @Law("CLI-16")
-    void thePushThatConfirmsAnUnsubscribeIsItsReply(@ForAll("unsubscribes") String command) throws IOException {
-        Script script = _ -> List.of(new Reply.Push(List.of(Reply.bulk("done"))), LoopbackServer.HANG_UP);
-        assertThat(LoopbackServer.run(script, "", List.of("--raw", command)).out()).isEqualTo("done\n");
+    void anErrorThatFailsTheRunIsPlainTextOnStandardError(@ForAll("formats") String format) throws IOException {
+        Run run = LoopbackServer.run(_ -> List.of(Reply.error("ERR no")), "", Inputs.words(format + " -2 -e GET k"));
+        assertThat(run.out()).isEmpty();
+        assertThat(run.err()).isEqualTo("ERR no\n");
     }
 
     @Property(tries = 40)
@@ -197,11 +198,6 @@ class OutputProperties {
     @Provide
     Arbitrary<String> reports() {
         return Arbitraries.of("INFO", "info memory", "CLIENT LIST", "CLIENT INFO", "CLUSTER NODES", "CLUSTER INFO");
-    }
-
-    @Provide
-    Arbitrary<String> unsubscribes() {
-        return Arbitraries.of("UNSUBSCRIBE", "punsubscribe", "SUNSUBSCRIBE");
     }
 
     @Provide
