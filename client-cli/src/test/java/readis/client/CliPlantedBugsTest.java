@@ -124,6 +124,13 @@ class CliPlantedBugsTest {
     }
 
     @Test
+    @Rejects("CLI-11")
+    void onlyTheChangedHalfOfAnEmojiIsDrawn() {
+        PlantedBug.in(KeyReader.class).replace("display.update(List.of(), 0, false);", "")
+                .assertCaughtBy(LineEditorTest.class, "upDrawsBothHalvesOfAnEmoji");
+    }
+
+    @Test
     @Rejects("CLI-12")
     void aRedirectionDropsResp3() {
         PlantedBug.in(Dialogue.class).replace("0, target.version());", "0, Target.DEFAULT.version());")

@@ -40,6 +40,17 @@ class LoginProperties {
         }
     }
 
+    @Property(tries = 30)
+    @Law("CLI-12")
+    void aTypedLoginIsRepeatedWithTheSameBytes(@ForAll("passwords") String password, @ForAll boolean usesHello)
+            throws IOException {
+        String escaped = HexFormat.of().withPrefix("\\x").formatHex(Bytes.ofLatin1(password).toArray());
+        String login = (usesHello ? "HELLO 2 " : "") + "AUTH Ann \"" + escaped + "\"";
+        Run run = LoopbackServer.run(request -> List.of(request.contains("lost") ? LoopbackServer.HANG_UP : Reply.OK),
+                login + "\nGET lost\nDEL k\n", List.of());
+        assertThat(run.requests()).endsWith(List.of("GET", "lost"), List.of("AUTH", "Ann", password), List.of("DEL", "k"));
+    }
+
     @Property
     @Law("CLI-14")
     void aFailedLoginIsReportedWithoutItsPassword(@ForAll("tasks") String task) throws IOException {

@@ -111,6 +111,7 @@ class OptionProperties {
         return Arbitraries.of(
                 new Phrase("-h one.test", Map.of("host", "one.test")),
                 new Phrase("-s redis.sock", Map.of("socket", "redis.sock")),
+                new Phrase("-p 0", Map.of("port", "0")),
                 new Phrase("-p 65535", Map.of("port", "65535")),
                 new Phrase("-p6380", Map.of("port", "6380")),
                 new Phrase("-n=0", Map.of("database", "0")),
@@ -136,7 +137,7 @@ class OptionProperties {
                 new Phrase("[2001:db8::1]", Map.of("host", "2001:db8::1")));
         Arbitrary<Phrase> ports = absentOr(new Phrase(":26379", Map.of("port", "26379")));
         Arbitrary<Phrase> paths = absentOr(new Phrase("/", Map.of()), new Phrase("/0", Map.of("database", "0")),
-                new Phrase("/12?db=3", Map.of("database", "12")));
+                new Phrase("?password=x", Map.of()), new Phrase("/12?db=3", Map.of("database", "12")));
         return Combinators.combine(List.of(schemes, logins, hosts, ports, paths)).as(OptionProperties::uriOf)
                 .withoutEdgeCases();
     }

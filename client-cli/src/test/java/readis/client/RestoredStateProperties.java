@@ -80,9 +80,12 @@ class RestoredStateProperties {
     @Law("CLI-12")
     void aSelectAfterAQueuedSubscribeIsRestored(@ForAll @IntRange(min = 1, max = 3) int channels) {
         Reply confirmation = Reply.array(Reply.bulk("subscribe"), Reply.bulk("a"), Reply.integer(1));
-        List<Reply> replies = new ArrayList<>(Collections.nCopies(channels, confirmation));
-        replies.add(Reply.OK);
-        replies.addFirst(Reply.array(replies.removeFirst(), replies.removeFirst()));
+        List<Reply> results = new ArrayList<>(Collections.nCopies(channels, confirmation));
+        results.add(Reply.OK);
+        int queuedRequests = 2;
+        List<Reply> replies = new ArrayList<>();
+        replies.add(new Reply.Array(results.subList(0, queuedRequests)));
+        replies.addAll(results.subList(queuedRequests, results.size()));
         ScriptedServer server = new ScriptedServer(line -> switch (line) {
             case "SELECT 1", "MULTI" -> List.of(Reply.OK);
             case "EXEC" -> replies;

@@ -39,6 +39,10 @@ class ScanProperties {
 
     enum Task { SCAN, BIGKEYS }
 
+    /// Options of the client, and the arguments of SCAN that they stand for.
+    record Filter(String options, String sent) {
+    }
+
     record Key(String type, long size, String suffix) {
         String name() {
             return type + ":" + size + ":" + suffix;
@@ -88,15 +92,13 @@ class ScanProperties {
                 .isEqualTo(lines.map(line -> line + "\n").collect(Collectors.joining()));
     }
 
-    @Property(tries = 40)
+    @Property
     @Law("CLI-17")
-    void everyScanHasThePatternAndTheCount(@ForAll("keyspaces") Keyspace keyspace, @ForAll Task task,
-            @ForAll boolean isQuoted) throws IOException {
-        String typed = "\"\\xff*\"";
-        String options = " --count 2 --pattern earlier " + (isQuoted ? "--quoted-pattern " : "--pattern ") + typed;
-        String ending = " MATCH " + (isQuoted ? "\u00ff*" : typed) + " COUNT 2";
-        assertThat(succeed(keyspace, optionFor(task) + options).requestLines()).filteredOn(line -> line.startsWith("SCAN"))
-                .isEqualTo(keyspace.cursors().stream().map(cursor -> "SCAN " + cursor + ending).toList());
+    void everyScanHasThePatternAndTheCount(@ForAll Task task, @ForAll("filters") Filter filter) throws IOException {
+        Keyspace keyspace = new Keyspace(List.of(List.of(new Key("set", 1, "")), List.of(), List.of()));
+        Run run = succeed(keyspace, optionFor(task) + " " + filter.options());
+        assertThat(run.requestLines()).filteredOn(line -> line.startsWith("SCAN"))
+                .isEqualTo(keyspace.cursors().stream().map(cursor -> "SCAN " + cursor + " " + filter.sent()).toList());
     }
 
     @Property(tries = 40)
@@ -168,6 +170,16 @@ class ScanProperties {
         Arbitrary<Key> keys = Combinators.combine(types, Arbitraries.of(1L, 2L, 3L, 1L << 31), Inputs.binary()).as(Key::new);
         return Arbitraries.of(0, 1, 5).flatMap(size -> keys.list().ofSize(size)).list().ofMinSize(1).ofMaxSize(5)
                 .map(Keyspace::new).withoutEdgeCases();
+    }
+
+    @Provide
+    Arbitrary<Filter> filters() {
+        return Arbitraries.of(
+                new Filter("", "COUNT 10"),
+                new Filter("--count 2", "COUNT 2"),
+                new Filter("--pattern User:" + Inputs.argument("\u00ff*"), "MATCH User:\u00ff* COUNT 10"),
+                new Filter("--count 2 --pattern earlier --quoted-pattern \"\\xff*\"", "MATCH \u00ff* COUNT 2"),
+                new Filter("--quoted-pattern earlier --pattern \"\\xff*\"", "MATCH \"\\xff*\" COUNT 10"));
     }
 
     @Provide

@@ -51,8 +51,7 @@ class SubscriberProperties {
     }
 
     @Property(tries = 200)
-    @Law("CLI-7")
-    void theReplKnowsWhetherItIsSubscribed(@ForAll("lines") List<String> lines) {
+    void thePromptShowsWhetherTheReplIsSubscribed(@ForAll("lines") List<String> lines) {
         for (String line : lines) {
             repl.run(line);
             assertThat(repl.nextPrompt()).as("after %s", line)
