@@ -215,12 +215,4 @@ class ClusterBusProperties {
         }
         assertThat(sentEpochs).as("the epochs that were checked").hasSizeGreaterThanOrEqualTo(turns.size());
     }
-
-    // Released pages give the names below, so each still runs the tests that have replaced it.
-
-    @Example
-    void aFasterTickSendsNoMorePingsAndPongsAreTimedOnArrival() {
-        new HeartbeatProperties().aFasterTickAtMostDoublesThePings(100);
-        new HeartbeatProperties().aPongIsTimedWhenItArrives();
-    }
 }

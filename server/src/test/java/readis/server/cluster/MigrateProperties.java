@@ -185,8 +185,8 @@ class MigrateProperties {
     @Provide
     Arbitrary<Move> failingMoves() {
         Arbitrary<Condition> faults = Arbitraries.of(Condition.SLOW, Condition.CUT, Condition.NO_LISTENER);
-        return Combinators.combine(Arbitraries.of(false, true), faults)
-                .as((isLarge, fault) -> new Move(0, 0, isLarge, SHORT_TIMEOUT_MS, fault));
+        return Combinators.combine(Arbitraries.of(false, true), Arbitraries.of(SHORT_TIMEOUT_MS, LONG_TIMEOUT_MS), faults)
+                .as((isLarge, timeout, fault) -> new Move(0, 0, isLarge, timeout, fault)).filter(move -> !move.succeeds());
     }
 
     /// Compression would make a large value small.

@@ -184,17 +184,4 @@ class PipeliningProperties {
     Arbitrary<Integer> windows() {
         return Arbitraries.of(1, 7, 1000);
     }
-
-    // Released pages give the names below, so each still runs the tests that have replaced it.
-
-    @Property
-    void theEndOfAConnectionAffectsOnlyItsLaterRequests(@ForAll ConnectionEndProperties.Ending ending,
-            @ForAll("windows") int replyWindow) throws IOException {
-        new ConnectionEndProperties().theEndOfAConnectionAffectsOnlyItsLaterRequests(2, ending, replyWindow);
-    }
-
-    @Property
-    void aMessageThatAClientCausesFollowsItsReply(@ForAll @Size(2) List<Boolean> publishesItself) {
-        new PushOrderProperties().aMessageThatAClientCausesFollowsItsReply(publishesItself);
-    }
 }

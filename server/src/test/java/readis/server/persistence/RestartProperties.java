@@ -254,26 +254,4 @@ class RestartProperties {
         assertThat(SteppedServer.on(server.machine).data()).hasSize(hasSavePoints ? 0 : 1);
         assertThat(SteppedServer.on(server.machine, "dbfilename").data()).isEmpty();
     }
-
-    // Released pages give the names below, so each still runs the tests that have replaced it.
-
-    @Property(tries = 10)
-    void theAofHasEachBatchAsOneUnitInItsDatabase(@ForAll("batches") List<AofWritingProperties.Batch> batches) {
-        new AofWritingProperties().theAofHasEachBatchAsOneUnitInItsDatabase(batches);
-    }
-
-    @Provide
-    Arbitrary<List<AofWritingProperties.Batch>> batches() {
-        return new AofWritingProperties().batches();
-    }
-
-    @Property
-    void aReplayedCommandThatFailsIsReported(@ForAll boolean isInTransaction, @ForAll boolean panics) {
-        new ReplayErrorProperties().aReplayedCommandThatFailsIsReported(isInTransaction, panics);
-    }
-
-    @Example
-    void aCommandThatCannotBeReplayedStopsTheStart() {
-        new ReplayErrorProperties().aCommandThatCannotBeReplayedStopsTheStart();
-    }
 }

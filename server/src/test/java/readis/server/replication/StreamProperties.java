@@ -142,26 +142,4 @@ class StreamProperties {
         assertThat(servers.master.info("sync_full")).isEqualTo("2");
         assertThat(servers.master.info("sync_partial_ok")).isEqualTo("0");
     }
-
-    // Released pages give the names below, so each still runs the tests that have replaced it.
-
-    @Property
-    void aPauseDelaysTheStream(@ForAll boolean pausesAll, @ForAll boolean isPublish) {
-        new ReplicaWriteProperties().aPauseDelaysTheStream(pausesAll, isPublish);
-    }
-
-    @Property
-    void aReplicaThatCannotPersistAWriteExits(@ForAll boolean ignoresErrors) {
-        new ReplicaWriteProperties().aReplicaThatCannotPersistAWriteExits(ignoresErrors);
-    }
-
-    @Property
-    void aFailedSyncLeavesTheAofOfTheOldData(@ForAll boolean fails) {
-        new ReplicaWriteProperties().aFailedSyncLeavesTheAofOfTheOldData(fails);
-    }
-
-    @Property
-    void aReplicaConfirmsAWriteOnlyIfItsAofHasIt(@ForAll boolean shutsDown) {
-        new WaitProperties().aReplicaConfirmsAWriteOnlyIfItsAofHasIt(shutsDown);
-    }
 }

@@ -13,7 +13,6 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.EdgeCasesMode;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -177,7 +176,7 @@ class SentinelAdapterProperties {
         assertThat(reply).startsWith(isSaved ? "OK" : "ERR Failed to save");
         assertThat(numberAfter("quorum ", ask(restarted, "SENTINEL MASTER m"))).as("the quorum after the crash")
                 .isIn(isSaved ? List.of(7L) : List.of(2L, 7L));
-        assertThat(restarted.text("SENTINEL MYID")).as("the ID after the crash").isNotEmpty().isEqualTo(id);
+        assertThat(restarted.text("SENTINEL MYID")).as("the ID after the crash").matches("[0-9a-f]{40}").isEqualTo(id);
     }
 
     @Property
@@ -197,19 +196,5 @@ class SentinelAdapterProperties {
     /// Starts another sentinel from what a power loss would leave of this one's files.
     private InMemoryServer restartAfterACrash() {
         return world.servers.start(ServerMode.SENTINEL, "192.0.2.11", sentinel.disk().crash(_ -> 0), List.of());
-    }
-
-    // Released pages give the names below, so each still runs the tests that have replaced it.
-
-    @Example
-    void aReplyIsTimedWhenItArrivesAndTheTickRateVaries() {
-        new SentinelTimerProperties().aReplyIsTimedWhenItArrives();
-        new SentinelTimerProperties().theTickRateVariesWhateverIsConfigured(10);
-    }
-
-    @Example
-    void onlyASentinelIsUnprotectedAndHasFewCommands() {
-        new SentinelAccessProperties().onlyASentinelIsUnprotectedByDefault();
-        new SentinelDataProperties().aSentinelHasNoCommandOnKeys();
     }
 }
