@@ -151,7 +151,7 @@ final class SnapshotSharing {
         Running snapshot = running.orElseThrow();
         running = Optional.empty();
         if (snapshot.isDiskless()) {
-            notices.notice("Diskless rdb transfer, done reading from pipe, %s replicas still up."
+            notices.notice("Diskless rdb transfer, done writing the snapshot, %s replicas still up."
                     .formatted(in(State.SNAPSHOT).size()));
         }
         for (AttachedReplica replica : in(State.SNAPSHOT)) {
@@ -204,7 +204,7 @@ final class SnapshotSharing {
         }
         boolean isDiskless = running.get().isDiskless();
         if (isDiskless) {
-            notices.warning("Diskless rdb transfer, last replica dropped, killing fork child.");
+            notices.warning("Diskless rdb transfer, last replica dropped, canceling the snapshot.");
             running = Optional.empty();
         }
         actions.accept(new CancelSnapshot(isDiskless));

@@ -40,6 +40,11 @@ class ClusterLogTest {
     }
 
     @Test
+    void aNodeThatKnowsNoOwnerOfSlotsDoesNotBlameTheMajority() {
+        assertThat(CapturedLog.of(servers, IP, () -> node.call("CLUSTER RESET"))).contains("fail (a slot is unassigned");
+    }
+
+    @Test
     void anUnservedSlotIsAWarning() {
         assertThat(CapturedLog.of(servers, IP, () -> node.call("CLUSTER DELSLOTS 0")))
                 .isEqualTo("Cluster state changed: fail (a slot is unassigned, or its master has failed)\n");

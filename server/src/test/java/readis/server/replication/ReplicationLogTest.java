@@ -51,6 +51,15 @@ class ReplicationLogTest {
     }
 
     @Test
+    void aDisklessLoadNamesNeitherADiskNorATotalSize() {
+        master.call("CONFIG SET repl-diskless-sync-delay 0 rdbcompression no rdb-key-save-delay 100000");
+        master.call("DEBUG POPULATE 70 key 20000");
+        replica.call("CONFIG SET repl-diskless-load swapdb");
+        assertThat(log(REPLICA, this::sync)).containsPattern("Loading the RDB: \\d+ bytes")
+                .contains("DB loaded from the master's socket");
+    }
+
+    @Test
     void aNewReplicaIsNamedAsTheReasonForAFullSync() {
         assertThat(log(MASTER, this::follow)).contains("not accepted: the replica is new");
     }
@@ -79,6 +88,8 @@ class ReplicationLogTest {
         sync();
         assertThat(log(REPLICA, () -> replica.call("CLIENT KILL TYPE master")))
                 .startsWith("Connection with master lost. Cause: closed by a client");
+        assertThat(log(REPLICA, () -> master.call("CLIENT KILL TYPE replica")))
+                .startsWith("Connection with master lost. Cause: closed by the peer");
         assertThat(log(MASTER, replica::kill)).isEqualTo("Connection with replica 192.0.2.2:6379 lost.\n");
     }
 
@@ -104,7 +115,7 @@ class ReplicationLogTest {
         servers.start("192.0.2.3", "replicaof " + REPLICA + " 6379");
         servers.runUntil(() -> replica.text("INFO replication").contains("state=online"));
         assertThat(log(REPLICA, () -> replica.call("REPLICAOF NO ONE")))
-                .contains("Disconnecting replica 192.0.2.3:6379: it must learn this server's new replication ID");
+                .contains("Disconnecting replica 192.0.2.3:6379: this server's replication ID or data is replaced");
     }
 
     @Test
@@ -122,6 +133,16 @@ class ReplicationLogTest {
         servers.runUntil(() -> replica.text("INFO replication").contains("master_sync_in_progress:1"));
         assertThat(log(REPLICA, () -> replica.call("REPLICAOF NO ONE")))
                 .startsWith("Full sync canceled: this server no longer follows 192.0.2.1:6379");
+    }
+
+    @Test
+    void theMasterLogsHowADisklessSnapshotEnded() {
+        makeSnapshotsTakeThreeSeconds();
+        follow();
+        servers.runUntil(() -> replica.text("INFO replication").contains("master_sync_in_progress:1"));
+        assertThat(log(MASTER, () -> replica.call("REPLICAOF NO ONE")))
+                .contains("last replica dropped, canceling the snapshot");
+        assertThat(log(MASTER, this::sync)).contains("done writing the snapshot");
     }
 
     @Test

@@ -115,7 +115,8 @@ public final class SnapshotLoading {
     private void tellProgress() {
         if (house.clock().millis() - lastWord >= SILENCE_MS) {
             lastWord = house.clock().millis();
-            house.notices().notice("Loading the RDB: %s of %s bytes".formatted(reader.position(), total));
+            house.notices().notice("Loading the RDB: %s%s bytes"
+                    .formatted(reader.position(), isDiskless() ? "" : " of " + total));
         }
     }
 
@@ -125,7 +126,12 @@ public final class SnapshotLoading {
         reader.warnings().forEach(house.notices()::warning);
         house.notices().notice("Done loading RDB, keys loaded: %s, keys expired: %s."
                 .formatted(reader.loaded(), reader.dead()));
-        house.notices().notice(String.format(Locale.ROOT, "DB loaded from disk: %.3f seconds",
-                (house.clock().millis() - start) / 1000.0));
+        house.notices().notice(String.format(Locale.ROOT, "DB loaded from %s: %.3f seconds",
+                isDiskless() ? "the master's socket" : "disk", (house.clock().millis() - start) / 1000.0));
+    }
+
+    /// A diskless load starts without a size.
+    private boolean isDiskless() {
+        return total == 0;
     }
 }

@@ -83,7 +83,7 @@ public final class ServerConnection {
             ByteBuffer input = loop.input().clear();
             count = socket.read(input);
             if (count < 0) {
-                lose("connection lost");
+                lose("closed by the peer");
             } else if (count > 0) {
                 listener.received(input.flip());
             }

@@ -110,7 +110,7 @@ class ServerConnectionProperties {
         peer.disconnect();
         server.settle();
         link.lose("a second time");
-        assertThat(near.lifecycle).containsExactly("connected from 127.0.0.1", "lost: connection lost");
+        assertThat(near.lifecycle).containsExactly("connected from 127.0.0.1", "lost: closed by the peer");
         assertThat(far.lifecycle).isEmpty();
         assertThat(server.host.openSockets()).isEmpty();
     }
