@@ -176,7 +176,7 @@ class CliPlantedBugsTest {
     @Rejects("CLI-18")
     void aFailedDownloadReplacesTheBackup() {
         PlantedBug.in(OutputFile.class).replace("Files.deleteIfExists(temporary.get());", "commit();")
-                .assertCaughtBy(SnapshotProperties.class, "aFailedDownloadChangesNoFile");
+                .assertCaughtBy(RdbDownloadProperties.class, "aFailedDownloadChangesNoFile");
     }
 
     @Test

@@ -23,7 +23,7 @@ import readis.client.RealRedis.Outcome;
 import readis.laws.Law;
 
 /// `--rdb`, with both ways in which a server frames a snapshot. jqwik tries all combinations.
-class SnapshotProperties {
+class RdbDownloadProperties {
 
     private static final String MARK = "0123456789".repeat(4);
     private static final String FILE = "dump.rdb";
