@@ -55,7 +55,8 @@ class IntakeTest {
     }
 
     private Submission accept() throws Exception {
-        intake = new Intake(toy.course(), Submission.testsOf(toy.exercise(), Files.createTempDirectory(root, "work")));
+        intake = new Intake(toy.course(),
+                Submission.testsOf(toy.course(), toy.exercise(), Files.createTempDirectory(root, "work")));
         return intake.accept(Student.of(upload));
     }
 
@@ -115,6 +116,17 @@ class IntakeTest {
         assertThat(intake.notes()).containsExactly("Ignored Forgotten.java: the graded code does not use it.");
         assertThat(intake.notesAfterErrors()).hasSize(2).last().asString()
                 .startsWith("Ignored Main.java, Server.java, Store.java: ");
+    }
+
+    @Test
+    void onlyAnAddedServicesFileGetsANote() throws Exception {
+        String services = "src/main/resources/META-INF/services/";
+        toy.write(services + "toy.Provided", "toy.Counter");
+        submit(COUNTER, ANSWER);
+        submit(services + "toy.Provided", "toy.Counter");
+        submit(services + "toy.Added", "toy.Counter");
+        accept();
+        assertThat(intake.notes()).containsExactly("Ignored " + services + "toy.Added: only .java files are graded.");
     }
 
     @Test
