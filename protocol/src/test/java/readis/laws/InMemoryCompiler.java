@@ -38,7 +38,7 @@ final class InMemoryCompiler extends ForwardingJavaFileManager<JavaFileManager> 
         List<JavaFileObject> files = sources.entrySet().stream()
                 .map(source -> SimpleJavaFileObject.forSource(source.getKey().toUri(), source.getValue())).toList();
         boolean compiles = JAVAC.getTask(errors, output, null, List.of("-proc:none", "-parameters"), null, files).call();
-        assertThat(compiles).withFailMessage("the edit does not compile:%n%s", errors).isTrue();
+        assertThat(compiles).withFailMessage("the edit does not compile:%n%s%s", errors, PlantedBug.ADAPT).isTrue();
         return output.classes;
     }
 

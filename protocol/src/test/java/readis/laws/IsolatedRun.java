@@ -42,7 +42,7 @@ record IsolatedRun(String test, ShrinkingMode shrinking) {
                     .findAnnotatedMethods(type, Testable.class, HierarchyTraversalMode.TOP_DOWN).stream()
                     .filter(method -> !method.isAnnotationPresent(Rejects.class))
                     .filter(method -> names.length == 1 || method.getName().equals(names[1])).toList();
-            assertThat(methods).as("tests named %s", test).isNotEmpty();
+            assertThat(methods).as("tests named %s%n%s", test, PlantedBug.ADAPT).isNotEmpty();
             return methods.stream().flatMap(method -> run(type, method).stream()
                     .filter(failure -> !isMissedCoverage(failure))
                     .map(failure -> new FailureReport(type, Optional.of(method), failure, "./readis test '%s'")))

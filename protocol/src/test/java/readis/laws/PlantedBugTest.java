@@ -53,9 +53,14 @@ class PlantedBugTest {
 
     @Test
     void anOutdatedEditFails() {
-        assertThatThrownBy(() -> PlantedBug.in(TEST).replace("gone", "")).hasMessageContaining("occurrences");
-        assertThatThrownBy(() -> PlantedBug.in(TEST).replace("number", "")).hasMessageContaining("occurrences");
-        assertThatThrownBy(() -> returning("gone").assertCaughtBy(TEST)).hasMessageContaining("does not compile");
-        assertThatThrownBy(() -> returning("number").assertCaughtBy(TEST + "#gone")).hasMessageContaining("tests named");
+        assertOutdated("occurrences", () -> PlantedBug.in(TEST).replace("gone", ""));
+        assertOutdated("occurrences", () -> PlantedBug.in(TEST).replace("number", ""));
+        assertOutdated("source files", () -> PlantedBug.in("Gone"));
+        assertOutdated("does not compile", () -> returning("gone").assertCaughtBy(TEST));
+        assertOutdated("tests named", () -> returning("number").assertCaughtBy(TEST + "#gone"));
+    }
+
+    private static void assertOutdated(String reason, Runnable planting) {
+        assertThatThrownBy(planting::run).hasMessageContainingAll(reason, "adapt this planted bug");
     }
 }

@@ -24,7 +24,7 @@ final class SourceTree {
     static Path file(String type) {
         String path = type.endsWith(".lua") ? type : type.replace('.', '/') + ".java";
         List<Path> found = FILES.stream().filter(file -> file.endsWith(path)).toList();
-        assertThat(found).as("source files of %s", type).hasSize(1);
+        assertThat(found).as("source files of %s%n%s", type, PlantedBug.ADAPT).hasSize(1);
         return found.getFirst();
     }
 
