@@ -60,6 +60,9 @@ final class TranscriptRunner {
                     throw new IllegalStateException("nobody turns the clock of a real server by " + time);
                 });
             }
+        } catch (AssertionError different) {
+            throw new AssertionError(different.getMessage() + "\nIf Redis 7.2 lacks this command, option or setting, "
+                    + "begin the transcript with the line: -- Readis only --", different);
         }
     }
 

@@ -39,7 +39,8 @@ class TranscriptRunnerTest {
         Assumptions.assumeTrue(Oracle.isThere());
         assertThatThrownBy(() -> TranscriptRunner.runOnOracle(parse("> PING\nBONG")))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("page.md:1: what redis-server answers to").hasMessageContaining("> PING");
+                .hasMessageContaining("page.md:1: what redis-server answers to").hasMessageContaining("> PING")
+                .hasMessageEndingWith("-- Readis only --");
     }
 
     @Test

@@ -21,9 +21,10 @@ class SentinelDataProperties {
     @Law("SRV-81")
     void aSentinelHasNoCommandOnKeys() {
         CommandTable table = new TestWorld().servers.start(ServerMode.SENTINEL, IP).inspector().table();
-        assertThat(table.commands()).map(Command::name).containsExactlyInAnyOrder("acl", "auth", "client", "command",
-                "hello", "info", "ping", "psubscribe", "publish", "punsubscribe", "role", "sentinel", "shutdown",
-                "subscribe", "unsubscribe");
+        assertThat(table.commands()).map(Command::name)
+                .as("if a sentinel is meant to have a new command, add it to this list in SentinelDataProperties.java")
+                .containsExactlyInAnyOrder("acl", "auth", "client", "command", "hello", "info", "ping", "psubscribe",
+                        "publish", "punsubscribe", "role", "sentinel", "shutdown", "subscribe", "unsubscribe");
         assertThat(table.all()).map(Command::fullName).contains("client|no-evict").doesNotContain("client|no-touch");
     }
 

@@ -40,7 +40,8 @@ class CommandMixTest {
             mix = i % 2000 == 0 ? newMix() : mix;
             mix.next(random).requests().forEach(this::send);
         }
-        assertThat(withoutEffect).as("write commands that never changed data").isEmpty();
+        assertThat(withoutEffect)
+                .as("these writes never changed data: give their arguments better values in domains.txt").isEmpty();
         server.call("SELECT 0");
         assertThat(server.text("GET list0")).as("a key of the history").isEqualTo("checked");
     }

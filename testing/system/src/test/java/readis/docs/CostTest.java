@@ -112,7 +112,8 @@ class CostTest {
             }
         }
 
-        assertThat(expensive.values()).isEmpty();
+        assertThat(expensive.values()).as("if a command must examine the whole value, add it to LINEAR in CostTest.java")
+                .isEmpty();
         assertThat(compared).isGreaterThan(REQUESTS / 2);
     }
 

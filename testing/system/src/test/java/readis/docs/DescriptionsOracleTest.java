@@ -4,81 +4,55 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
+import readis.protocol.command.Argument;
 import readis.protocol.command.Command;
-import readis.seed.Seed;
-import readis.server.Oracle;
-import readis.server.Server;
-import readis.server.TestServer;
 import readis.server.WireClient;
-import readis.storage.HandClock;
 
 /// Each command describes itself as Redis's does: COMMAND INFO and COMMAND DOCS, field by field.
 ///
 /// A container's subcommands are compared one by one, each under its own name, since not all of them are built.
-class DescriptionsOracleTest {
+class DescriptionsOracleTest extends OnBothServers {
 
     private static final List<String> FIELDS = List.of("name", "arity", "flags", "first key", "last key", "step",
             "categories", "tips", "key specifications", "subcommands");
     private static final String SUBCOMMANDS = "subcommands";
 
-    private static Oracle oracle;
-    private static TestServer readis;
-    private static WireClient toRedis;
-    private static WireClient toReadis;
-
-    @BeforeAll
-    static void start() {
-        oracle = Oracle.start();
-        readis = TestServer.start();
-        toRedis = oracle.connect();
-        toReadis = readis.connect();
-        Stream.of(toRedis, toReadis).forEach(client -> client.call("HELLO 3"));
-    }
-
-    @AfterAll
-    static void stop() {
-        if (readis != null) {
-            toRedis.close();
-            toReadis.close();
-            readis.close();
-            oracle.close();
-        }
-    }
-
     @TestFactory
     Stream<DynamicTest> everyCommandDescribesItselfAsInRedis() {
-        return new Server(new HandClock(), Seed.random()).table().commands().stream()
-                .flatMap(command -> Stream.concat(Stream.of(command), command.subcommands().stream()))
+        Stream.of(toRedis, toReadis).forEach(client -> client.call("HELLO 3"));
+        return readis.server().table().all()
                 .filter(command -> !Differences.isNewerThanOracle(command) && command.module().isEmpty())
                 .map(command -> DynamicTest.dynamicTest(command.fullName(), () -> compare(command)));
     }
 
-    private static Differences differences() {
-        return Differences.read(Repository.here());
-    }
-
-    /// Those options that the oracle does not know are few, and are listed.
+    /// The comparison leaves out the options that the oracle does not know, so the page must list them.
     @Test
-    void onlyFewOptionsAreNewerThanTheOracle() {
-        List<String> grown = readis.server().table().all().filter(command -> !Differences.isNewerThanOracle(command))
-                .filter(Differences::hasGrown).map(command -> command.fullName().replace('|', ' ').toUpperCase(Locale.ROOT))
-                .toList();
-        assertThat(grown).containsExactlyInAnyOrder("HSCAN", "SET", "BITOP", "XADD", "XTRIM", "CLIENT KILL", "ZUNION",
-                "ZINTER", "ZUNIONSTORE", "ZINTERSTORE");
-        assertThat(differences().named("newer-options").what()).contains(grown);
+    void newerOptionsAreListed() {
+        String listed = differences.named("newer-options").what();
+        readis.server().table().all().filter(command -> !Differences.isNewerThanOracle(command))
+                .filter(Differences::hasGrown).forEach(command -> Stream.concat(
+                        Stream.of(Differences.asOnThePage(command)), newerTokens(command.arguments(), false))
+                .forEach(name -> assertThat(listed).as("add %s to the row newer-options of docs/differences.md", name)
+                        .containsPattern("\\b" + name + "\\b")));
     }
 
-    private static void compare(Command command) {
+    private static Stream<String> newerTokens(List<Argument> arguments, boolean isInNewerArgument) {
+        return arguments.stream().flatMap(argument -> {
+            boolean isNewer = isInNewerArgument || argument.since().filter(Differences::isNewerThanOracle).isPresent();
+            return Stream.concat(argument.token().filter(_ -> isNewer).stream(), newerTokens(argument.parts(), isNewer));
+        });
+    }
+
+    private void compare(Command command) {
+        assertThat(oracleLacks(command)).withFailMessage("redis-server 7.2 lacks %s: add it to the row newer-commands of "
+                + "docs/differences.md", Differences.asOnThePage(command)).isFalse();
         List<String> complaints = new ArrayList<>();
         differ("INFO", info(toRedis, command), info(toReadis, command), complaints);
         differ("DOCS", docs(toRedis, command), docs(toReadis, command), complaints);

@@ -1,9 +1,10 @@
 package readis.docs;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import readis.protocol.Request;
@@ -13,8 +14,11 @@ import readis.protocol.command.Command;
 /// The list `docs/differences.md`: where redis-server 7.2 and Readis may, and must, answer differently.
 record Differences(List<Difference> all) {
 
-    private static final Set<String> NOT_IN_REDIS = Set.of("hotkeys", "lmpush", "meminfo", "stralgo", "xray");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
+    private static final Pattern NAME = Pattern.compile("\\b[A-Z][A-Z0-9_.-]+( [A-Z][A-Z0-9_.-]+)?\\b");
+    private static final Difference NEWER_COMMANDS = read(Repository.here()).named("newer-commands");
+    private static final List<String> RELEASED_COMMANDS = Repository.read(
+            Repository.here().root().resolve("testing/system/src/test/resources/released/commands.txt")).lines().toList();
 
     /// One row.
     ///
@@ -25,6 +29,11 @@ record Differences(List<Difference> all) {
         Optional<String> fieldIn(Request request) {
             boolean concerned = seenIn.size() == 2 && request.name().equalsIgnoreCase(seenIn.getFirst());
             return concerned ? Optional.of(seenIn.getLast()) : Optional.empty();
+        }
+
+        /// The names in capitals in the column *what*. A subcommand has two words, as in `CLIENT KILL`.
+        List<String> names() {
+            return NAME.matcher(what).results().map(MatchResult::group).toList();
         }
     }
 
@@ -49,8 +58,21 @@ record Differences(List<Difference> all) {
     }
 
     /// Whether the redis-server that is asked knows nothing of `command`: it came later, had gone by then, or is only here.
+    ///
+    /// The last release had every command of the oracle. So a command that was added since is left out of the comparisons
+    /// even before the page lists it, and only [DifferencesOracleTest] fails, with the remedy.
     static boolean isNewerThanOracle(Command command) {
-        return isNewerThanOracle(command.since()) || NOT_IN_REDIS.contains(command.fullName().replaceFirst("\\|.*", ""));
+        return isListedAsNewer(command) || !RELEASED_COMMANDS.contains(command.fullName());
+    }
+
+    /// Whether the row `newer-commands` names this command, or its container.
+    static boolean isListedAsNewer(Command command) {
+        return NEWER_COMMANDS.names().stream().anyMatch(name -> (asOnThePage(command) + " ").startsWith(name + " "));
+    }
+
+    /// Turns `client|kill` into `CLIENT KILL`.
+    static String asOnThePage(Command command) {
+        return command.fullName().replace('|', ' ').toUpperCase(Locale.ROOT);
     }
 
     /// Whether `command` has an option that came after the redis-server that is asked.

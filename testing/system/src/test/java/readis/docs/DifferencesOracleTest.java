@@ -39,17 +39,15 @@ class DifferencesOracleTest extends OnBothServers {
 
     @Test
     void someCommandsAreNewerThanTheOracle() {
-        String told = differences.named("newer-commands").what();
-        List<Command> newer = readis.server().table().all().filter(Differences::isNewerThanOracle).toList();
-        assertThat(newer).extracting(Command::fullName).containsExactlyInAnyOrder(
-                "hexpire", "hexpireat", "hpexpire", "hpexpireat", "httl", "hpttl", "hexpiretime", "hpexpiretime", "hpersist",
-                "hgetdel", "hgetex", "hsetex", "hotkeys", "hotkeys|count", "hotkeys|reset", "hotkeys|help",
-                "xray", "lmpush", "meminfo", "stralgo", "delex", "digest", "delifeq", "msetex", "xdelex", "xackdel");
-        assertThat(told).contains("HEXPIRE and HTTL families", "HPERSIST", "HSETEX",
-                "HOTKEYS", "XRAY", "LMPUSH", "MEMINFO", "STRALGO", "DELEX", "DIGEST", "DELIFEQ", "MSETEX", "XDELEX",
-                "XACKDEL");
-        newer.forEach(command -> assertThat(toRedis.call(command.fullName().replace('|', ' ')).toString())
-                .containsPattern("unknown (sub)?command"));
+        List<Command> lacking = readis.server().table().all().filter(this::oracleLacks).toList();
+        assertThat(lacking.stream().filter(command -> command.module().isEmpty() && !Differences.isListedAsNewer(command)))
+                .map(Differences::asOnThePage)
+                .as("redis-server 7.2 lacks these: add them to the row newer-commands of docs/differences.md").isEmpty();
+        assertThat(differences.named("newer-commands").names())
+                .as("the row newer-commands of docs/differences.md must name only commands that Readis adds")
+                .isSubsetOf(lacking.stream().map(Differences::asOnThePage).toList());
+        assertThat(readis.server().table().all().filter(Differences::isNewerThanOracle))
+                .as("commands that the comparisons leave out").isSubsetOf(lacking);
     }
 
     @Test

@@ -17,20 +17,12 @@ class InfoDifferencesOracleTest extends OnBothServers {
 
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
-    /// Each figure of redis-server is there, unless the list says that it is not.
+    /// Both servers have the same fields, except for those that the page lists.
     @Test
     void infoShowsWhatIsMeasured() {
         Stream.of(toRedis, toReadis).forEach(InfoDifferencesOracleTest::doSomething);
-        Set<String> expected = figures(toRedis);
-        Set<String> missing = new TreeSet<>(expected);
-        Set<String> actual = figures(toReadis);
-        missing.removeAll(actual);
-        assertThat(missing).isEqualTo(leftOut());
-        actual.removeAll(expected);
-        assertThat(actual).containsExactlyInAnyOrder("readis_version", "java_version",
-                "java_heap_used", "java_heap_used_human", "java_heap_limit", "java_heap_limit_human",
-                "expired_subkeys", "watching_clients", "total_watched_keys",
-                "module", "tagging_tags", "tagging_keys", "tagging_memory");
+        assertListed("Fields that INFO leaves out", figures(toRedis), figures(toReadis));
+        assertListed("Fields that INFO adds", figures(toReadis), figures(toRedis));
     }
 
     private static void doSomething(WireClient client) {
@@ -46,12 +38,14 @@ class InfoDifferencesOracleTest extends OnBothServers {
                 .map(line -> line.substring(0, line.indexOf(':'))).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /// All that stands in code in the section to which the row leads.
-    private Set<String> leftOut() {
-        assertThat(differences.named("info-fields").readis()).contains("(#fields-that-info-leaves-out)");
+    /// The code spans under `heading` must be exactly the `fields` that are not among `others`.
+    private void assertListed(String heading, Set<String> fields, Set<String> others) {
+        differences.named("info-fields");
         String page = Repository.read(Repository.here().docs().resolve("differences.md"));
-        String section = page.replaceFirst("(?s).*\n### Fields that INFO leaves out\n", "").replaceFirst("(?s)\n#.*", "");
-        return new TreeSet<>(CODE.matcher(section).results().map(found -> found.group(1)).toList());
+        String section = page.replaceFirst("(?s).*\n### " + heading + "\n", "").replaceFirst("(?s)\n#.*", "");
+        assertThat(CODE.matcher(section).results().map(found -> found.group(1)))
+                .as("list exactly these fields, each in backticks, under '%s' in docs/differences.md", heading)
+                .hasSameElementsAs(fields.stream().filter(field -> !others.contains(field)).toList());
     }
 
     /// The sections, and their order.

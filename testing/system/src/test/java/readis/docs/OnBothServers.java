@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
+import readis.protocol.Reply;
+import readis.protocol.command.Command;
 import readis.server.Oracle;
 import readis.server.TestServer;
 import readis.server.WireClient;
@@ -45,6 +47,10 @@ abstract class OnBothServers {
             readis.close();
             oracle.close();
         }
+    }
+
+    boolean oracleLacks(Command command) {
+        return toRedis.call("COMMAND INFO " + command.fullName()).equals(Reply.array(Reply.NULL));
     }
 
     /// What is answered to `bytes` until the connection ends. A server that ends it while bytes still come resets it.

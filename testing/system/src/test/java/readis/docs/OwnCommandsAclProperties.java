@@ -25,12 +25,14 @@ import readis.storage.HandClock;
 
 /// Every command that Readis adds to Redis 7.2 obeys the ACL rules for each key that it reads, changes or lists.
 ///
-/// Databases 0 and 1 hold a string, a list, a hash and a stream for each of two owners. The owner's name is part of each
-/// key and value, so a leak shows in the text of a reply.
+/// Databases 0 and 1 hold a key of each type for each of two owners. The owner's name is part of each key, and of each
+/// value except the number, so a leak shows in the text of a reply.
 @Tag("ci")
 class OwnCommandsAclProperties {
 
-    /// Requests for each command that Redis 7.2 lacks; `OwnCommandsOracleTest` checks that none is missing. `@` is an owner.
+    /// Requests for each command that Redis 7.2 lacks; `OwnCommandsOracleTest` checks that none is missing. `@` is an owner,
+    /// whose keys are `@:s` (string), `@:n` (number), `@:l` (list), `@:h` (hash), `@:m` (set), `@:z` (sorted set)
+    /// and `@:x` (stream).
     static final List<String> TEMPLATES = List.of("invalidate t", "tagdel t", "tagkeys t", "tagkeys t 0 COUNT 100",
             "tagscan 0 COUNT 100",
             "tagcount t", "taginfo t", "settag @:s x u", "tag @:s u", "untag @:s t", "tags @:s", "namespaces", "nsuse one",
@@ -84,7 +86,8 @@ class OwnCommandsAclProperties {
             assertThat(changed).noneMatch(key -> key.startsWith("1 "));
         }
         if (alice == Access.RW && bob == Access.RW && maySelect) {
-            assertThat(reply).doesNotContain("Error[");
+            assertThat(reply).as("the request must succeed with full access: correct it in TEMPLATES")
+                    .doesNotContain("Error[");
         }
         Statistics.label("changed").collect(!changed.isEmpty()).coverage(seen -> seen.check(true).count(n -> n > 200));
     }
@@ -119,7 +122,8 @@ class OwnCommandsAclProperties {
             admin.select(database);
             for (String owner : OWNERS) {
                 Stream.of("SETTAG @:s @ t", "RPUSH @:l @", "TAG @:l t", "HSETEX @:h EX 100 FIELDS 1 f @", "TAG @:h t @",
-                                "XADD @:x 1-1 f @", "XGROUP CREATE @:x g 0", "XREADGROUP GROUP g c STREAMS @:x >")
+                                "XADD @:x 1-1 f @", "XGROUP CREATE @:x g 0", "XREADGROUP GROUP g c STREAMS @:x >",
+                                "SET @:n 1", "SADD @:m @", "ZADD @:z 1 @")
                         .forEach(line -> ask(admin, line.replace("@", owner)));
             }
         }
@@ -135,7 +139,8 @@ class OwnCommandsAclProperties {
         for (int database = 1; database >= 0; database--) {
             admin.select(database);
             for (String owner : OWNERS) {
-                Stream.of("GET @:s", "PTTL @:s", "TAGS @:s", "LLEN @:l", "HGET @:h f", "HPTTL @:h FIELDS 1 f", "XLEN @:x")
+                Stream.of("GET @:s", "PTTL @:s", "TAGS @:s", "LLEN @:l", "HGET @:h f", "HPTTL @:h FIELDS 1 f", "XLEN @:x",
+                                "GET @:n", "SMEMBERS @:m", "ZRANGE @:z 0 -1 WITHSCORES")
                         .map(line -> line.replace("@", owner))
                         .forEach(line -> facts.add(admin.database() + " " + line + " " + ask(admin, line)));
             }

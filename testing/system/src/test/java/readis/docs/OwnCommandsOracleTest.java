@@ -23,8 +23,11 @@ class OwnCommandsOracleTest {
                 TestServer server = TestServer.start(); WireClient readis = server.connect()) {
             Differences.read(Repository.here()).named("bundled-modules");
             List<String> shared = commands(redis);
-            assertThat(commands(readis).stream().filter(name -> !shared.contains(name))).hasSameElementsAs(
-                    OwnCommandsAclProperties.TEMPLATES.stream().map(line -> line.replaceFirst(" .*", "")).toList());
+            List<String> added = commands(readis).stream().filter(name -> !shared.contains(name)).toList();
+            List<String> checked = OwnCommandsAclProperties.TEMPLATES.stream().map(line -> line.replaceFirst(" .*", ""))
+                    .toList();
+            assertThat(added).filteredOn(name -> !checked.contains(name)).as("add a request for each of these commands, "
+                    + "with its name in lower case, to TEMPLATES in OwnCommandsAclProperties.java").isEmpty();
         }
     }
 

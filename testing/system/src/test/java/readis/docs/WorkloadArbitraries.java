@@ -24,6 +24,8 @@ import readis.workload.Workload;
 /// @param isKept which of the workload's requests are used
 record WorkloadArbitraries(Workload workload, Predicate<Request> isKept) {
 
+    private static final String CHANGED = "changed data (if a write never does, give it better values in domains.txt)";
+
     static final CommandTable TABLE = new Server(InstantSource.system(), Seed.random()).table();
 
     static final WorkloadArbitraries ALL = new WorkloadArbitraries(Workload.of(TABLE), _ -> true);
@@ -72,13 +74,13 @@ record WorkloadArbitraries(Workload workload, Predicate<Request> isKept) {
 
     /// Counts a request for [#requireChangesByEveryWrite].
     static void changedData(Request request) {
-        TABLE.find(request).ifPresent(command -> Statistics.label("changed data").collect(command.fullName()));
+        TABLE.find(request).ifPresent(command -> Statistics.label(CHANGED).collect(command.fullName()));
     }
 
     /// Fails the running property unless each write command of the workload has changed data in some try. Only
     /// MIGRATE is not in the workload: it needs a second server, and the simulator runs it.
     void requireChangesByEveryWrite() {
-        Statistics.label("changed data").coverage(changed -> workload.commands().stream()
+        Statistics.label(CHANGED).coverage(changed -> workload.commands().stream()
                 .filter(command -> command.has(CommandFlag.WRITE)).map(Command::fullName)
                 .forEach(name -> changed.check(name).count(count -> count > 0)));
     }
