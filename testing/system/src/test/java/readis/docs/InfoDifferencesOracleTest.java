@@ -43,9 +43,11 @@ class InfoDifferencesOracleTest extends OnBothServers {
         differences.named("info-fields");
         String page = Repository.read(Repository.here().docs().resolve("differences.md"));
         String section = page.replaceFirst("(?s).*\n### " + heading + "\n", "").replaceFirst("(?s)\n#.*", "");
-        assertThat(CODE.matcher(section).results().map(found -> found.group(1)))
-                .as("list exactly these fields, each in backticks, under '%s' in docs/differences.md", heading)
-                .hasSameElementsAs(fields.stream().filter(field -> !others.contains(field)).toList());
+        List<String> listed = CODE.matcher(section).results().map(found -> found.group(1)).toList();
+        assertThat(fields).filteredOn(field -> !others.contains(field) && !listed.contains(field))
+                .as("add these, in backticks, to the table '%s' in docs/differences.md", heading).isEmpty();
+        assertThat(listed).filteredOn(field -> others.contains(field) || !fields.contains(field))
+                .as("remove these from the table '%s' in docs/differences.md", heading).isEmpty();
     }
 
     /// The sections, and their order.
