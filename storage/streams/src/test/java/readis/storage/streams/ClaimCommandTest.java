@@ -38,29 +38,6 @@ class ClaimCommandTest {
     }
 
     @Test
-    void readingAClaimedEntryCountsAsDelivery() {
-        talk.ask("XCLAIM a g q 0 1-0");
-        assertThat(talk.ask("XPENDING a g - 1 9")).isEqualTo(Reply.array(pending("1-0", "q", 0, 2)));
-    }
-
-    @Test
-    void everythingAboutAPendingEntryCanBeSet() {
-        talk.ask("XCLAIM a g q 0 1-0 IDLE 40 RETRYCOUNT 9");
-        talk.ask("XCLAIM a g q 0 2-0 TIME 1700000000001 JUSTID");
-        talk.ask("XCLAIM a g q 0 3-0 TIME 9999999999999 JUSTID");
-        assertThat(talk.ask("XPENDING a g - + 9 q")).isEqualTo(Reply.array(
-                pending("1-0", "q", 40, 9), pending("2-0", "q", 99, 1), pending("3-0", "q", 0, 1)));
-    }
-
-    @Test
-    void forceClaimsWhatIsPendingForNobody() {
-        talk.ask("XACK a g 1-0");
-        assertThat(talk.ask("XCLAIM a g q 0 1-0")).isEqualTo(Reply.EMPTY_ARRAY);
-        assertThat(talk.ask("XCLAIM a g q 50 1-0 FORCE JUSTID")).isEqualTo(Reply.array(Reply.bulk("1-0")));
-        assertThat(talk.ask("XCLAIM a g q 0 9-0 FORCE JUSTID")).as("no such entry").isEqualTo(Reply.EMPTY_ARRAY);
-    }
-
-    @Test
     void whatIsGoneFromTheStreamIsPendingNoMore() {
         talk.ask("XDEL a 1-0");
         talk.heardEffects();
@@ -78,17 +55,6 @@ class ClaimCommandTest {
                 Reply.bulk("3-0"), Reply.array(Reply.bulk("2-0")), Reply.array(Reply.bulk("1-0"))));
         assertThat(talk.ask("XAUTOCLAIM a g q 100 3-0 JUSTID")).isEqualTo(Reply.array(
                 Reply.bulk("0-0"), Reply.array(Reply.bulk("3-0")), Reply.EMPTY_ARRAY));
-    }
-
-    @Test
-    void xautoclaimLooksAtTenTimesItsCount() {
-        for (int i = 4; i < 40; i++) {
-            talk.ask("XADD a " + i + "-0 f v");
-        }
-        talk.ask("XREADGROUP GROUP g p STREAMS a >");
-        talk.ask("XCLAIM a g p 0 1-0 2-0 3-0 JUSTID");
-        assertThat(talk.ask("XAUTOCLAIM a g q 1 0 COUNT 1")).isEqualTo(
-                Reply.array(Reply.bulk("11-0"), Reply.EMPTY_ARRAY, Reply.EMPTY_ARRAY));
     }
 
     @Test

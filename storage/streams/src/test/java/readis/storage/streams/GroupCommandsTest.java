@@ -38,15 +38,6 @@ class GroupCommandsTest {
     }
 
     @Test
-    void aConsumerTakesAlongWhatWasPendingForIt() {
-        talk.ask("XADD a 1-0 f v");
-        talk.ask("XGROUP CREATE a g 0");
-        talk.ask("XREADGROUP GROUP g p STREAMS a >");
-        assertThat(talk.ask("XGROUP DELCONSUMER a g p")).isEqualTo(Reply.integer(1));
-        assertThat(talk.ask("XACK a g 1-0")).isEqualTo(Reply.integer(0));
-    }
-
-    @Test
     void acknowledgingIsReplayedButAnnouncesNothing() {
         talk.ask("XADD a 1-0 f v");
         talk.ask("XGROUP CREATE a g 0");

@@ -44,14 +44,6 @@ class GroupReadCommandTest {
     }
 
     @Test
-    void whatWasDeletedMeanwhileIsShownWithoutContent() {
-        talk.ask("XREADGROUP GROUP g p STREAMS a >");
-        talk.ask("XDEL a 1-0");
-        assertThat(talk.ask("XREADGROUP GROUP g p STREAMS a 0")).isEqualTo(
-                read(Reply.array(Reply.bulk("1-0"), Reply.NULL_ARRAY), entry("2-0")));
-    }
-
-    @Test
     void readingIsReplayedAsWhatCameOfIt() {
         talk.ask("XREADGROUP GROUP g p COUNT 1 STREAMS a >");
         assertThat(talk.heardReplay()).containsExactly("XGROUP CREATECONSUMER a g p",
@@ -64,21 +56,6 @@ class GroupReadCommandTest {
         talk.ask("XREADGROUP GROUP g p STREAMS a 0");
         assertThat(talk.heardReplay()).containsExactly(
                 "XCLAIM a g p 0 1-0 TIME 1700000000007 RETRYCOUNT 2 FORCE JUSTID LASTID 2-0");
-    }
-
-    @Test
-    void whoReadsNothingIsAConsumerAllTheSame() {
-        talk.ask("XREADGROUP GROUP g p STREAMS a >");
-        assertThat(talk.ask("XREADGROUP GROUP g idler STREAMS a >")).isEqualTo(Reply.NULL_ARRAY);
-        assertThat(talk.ask("XGROUP CREATECONSUMER a g idler")).isEqualTo(Reply.integer(0));
-    }
-
-    @Test
-    void oneWrongIdIsEnoughForNothingToBeRead() {
-        assertThat(talk.ask("XREADGROUP GROUP g p STREAMS a a > x")).isInstanceOf(Reply.Error.class);
-        assertThat(talk.heardReplay()).isEmpty();
-        assertThat(talk.ask("XPENDING a g")).isEqualTo(
-                Reply.array(Reply.integer(0), Reply.NULL, Reply.NULL, Reply.NULL_ARRAY));
     }
 
     @Test

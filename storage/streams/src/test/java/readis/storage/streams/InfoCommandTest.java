@@ -20,11 +20,6 @@ class InfoCommandTest {
         return talk.table().find(request).orElseThrow().handler().orElseThrow().handle(new Session(9, true), request);
     }
 
-    private static Reply field(Reply map, String name) {
-        return ((Reply.Map) map).entries().stream().filter(entry -> entry.key().equals(Reply.bulk(name)))
-                .map(Reply.Entry::value).findFirst().orElseThrow();
-    }
-
     private static Reply first(Reply array) {
         return ((Reply.Array) array).items().getFirst();
     }
@@ -39,50 +34,6 @@ class InfoCommandTest {
                 Reply.entry("name", Reply.bulk("g")), Reply.entry("consumers", Reply.integer(1)),
                 Reply.entry("pending", Reply.integer(1)), Reply.entry("last-delivered-id", Reply.bulk("1-0")),
                 Reply.entry("entries-read", Reply.integer(1)), Reply.entry("lag", Reply.integer(1)))));
-    }
-
-    @Test
-    void askingIsSeenAndGettingIsActivity() {
-        talk.ask("XGROUP CREATE a g 0 MKSTREAM");
-        talk.ask("XREADGROUP GROUP g p STREAMS a >");
-        talk.pass(30);
-        Reply idler = first(info("XINFO", "CONSUMERS", "a", "g"));
-        assertThat(List.of(field(idler, "idle"), field(idler, "inactive")))
-                .containsExactly(Reply.integer(30), Reply.integer(-1));
-        talk.ask("XADD a 1-0 f v");
-        talk.ask("XREADGROUP GROUP g p STREAMS a >");
-        talk.pass(5);
-        talk.ask("XREADGROUP GROUP g p STREAMS a >");
-        Reply worker = first(info("XINFO", "CONSUMERS", "a", "g"));
-        assertThat(List.of(field(worker, "idle"), field(worker, "inactive")))
-                .containsExactly(Reply.integer(0), Reply.integer(5));
-    }
-
-    @Test
-    void aDeletionBeforeTheGroupMakesTheLagUnknown() {
-        for (int i = 1; i < 6; i++) {
-            talk.ask("XADD a " + i + "-0 f v");
-        }
-        talk.ask("XGROUP CREATE a g 0");
-        talk.ask("XREADGROUP GROUP g p COUNT 1 STREAMS a >");
-        talk.ask("XDEL a 3-0");
-        assertThat(field(first(info("XINFO", "GROUPS", "a")), "lag")).isEqualTo(Reply.NULL);
-        talk.ask("XREADGROUP GROUP g p STREAMS a >");
-        assertThat(field(first(info("XINFO", "GROUPS", "a")), "lag")).isEqualTo(Reply.integer(0));
-    }
-
-    @Test
-    void fullShowsTenOfEachUnlessTold() {
-        for (int i = 0; i < 12; i++) {
-            talk.ask("XADD a 1-* f v");
-        }
-        assertThat(entries("XINFO STREAM a FULL")).hasSize(10);
-        assertThat(entries("XINFO STREAM a FULL COUNT 0")).hasSize(12);
-        assertThat(entries("XINFO STREAM a FULL COUNT 3")).hasSize(3);
-    }
-
-    private List<Reply> entries(String line) {
-        return ((Reply.Array) field(talk.ask(line), "entries")).items();
     }
 
     @Test

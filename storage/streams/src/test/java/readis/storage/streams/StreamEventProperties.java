@@ -101,6 +101,8 @@ class StreamEventProperties {
             }
             case "XDEL", "XTRIM" ->
                     events.addAll(counted ? List.of(words[0].toLowerCase(Locale.ROOT) + " " + words[1]) : List.of());
+            case "XDELEX", "XACKDEL" ->
+                    events.addAll(after.lengths() < before.lengths() ? List.of("xdel " + words[1]) : List.of());
             case "XSETID" -> events.add("xsetid " + words[1]);
             case "XGROUP" -> {
                 boolean left = !after.consumers().containsAll(before.consumers());
@@ -117,6 +119,8 @@ class StreamEventProperties {
     @Provide
     Arbitrary<List<Step>> conversations() {
         return StreamSteps.conversations(Arbitraries.oneOf(StreamSteps.mistakes(),
-                Arbitraries.just(Step.of("XDEL a 1-0 x"))));
+                Arbitraries.just(Step.of("XDEL a 1-0 x")),
+                Arbitraries.of("XDELEX a IDS 2 1-0 2-0", "XDELEX a ACKED IDS 1 1-0", "XACKDEL a g DELREF IDS 1 1-0",
+                        "XTRIM a MAXLEN 0 ACKED").map(Step::of)));
     }
 }

@@ -11,6 +11,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
@@ -31,7 +32,7 @@ class StreamLogProperties {
     @Law("STO-50")
     @StatisticsReport(onFailureOnly = true)
     void aStreamIsAList(@ForAll("conversations") List<Step> conversation, @ForAll("nodes") int nodes) {
-        int most = isAList(conversation, SmallNodes.rooms(nodes));
+        int most = isAList(conversation, SmallNodes.configurable(nodes));
         Statistics.label("several nodes").collect(most > 1);
         Statistics.label("several nodes").coverage(several -> several.check(true).percentage(share -> share >= 10));
     }
@@ -58,6 +59,8 @@ class StreamLogProperties {
             Reply expected = model.answer(step.toString());
             assertThat(StreamModel.withoutNodes(talk.take(step).orElseThrow())).as("after %s of %s", said, model)
                     .isEqualTo(expected);
+            assertThat(StreamModel.withoutNodes(talk.ask("XINFO STREAM a"))).as("XINFO STREAM after %s", said)
+                    .isEqualTo(model.answer("XINFO STREAM a"));
             most = Math.max(most, talk.keyspace().databases().getFirst().find(Bytes.of("a"))
                     .map(stream -> ((StreamValue) stream).nodes()).orElse(0));
         }
@@ -90,13 +93,25 @@ class StreamLogProperties {
                 ids.map("XDEL a %s"::formatted), ids.map("XTRIM a MINID %s"::formatted),
                 Combinators.combine(ids, ids).as("XDEL a %s %s"::formatted),
                 Arbitraries.integers().between(0, 5).map("XTRIM a MAXLEN %s"::formatted));
-        Arbitrary<String> counts = Arbitraries.of("", "", " COUNT 1", " COUNT 3");
-        Arbitrary<String> starts = Arbitraries.oneOf(Arbitraries.of("-"), ids);
-        Arbitrary<String> ends = Arbitraries.oneOf(Arbitraries.of("+"), ids);
-        Arbitrary<String> looks = Arbitraries.oneOf(Arbitraries.of("XLEN a", "XINFO STREAM a"),
+        Arbitrary<String> counts = Arbitraries.of("", "", " COUNT 0", " COUNT 1", " COUNT 3");
+        Arbitrary<String> bounds = Combinators.combine(Arbitraries.of("", "("), Arbitraries.oneOf(ids, digits))
+                .as(String::concat);
+        Arbitrary<String> starts = Arbitraries.oneOf(Arbitraries.of("-"), bounds);
+        Arbitrary<String> ends = Arbitraries.oneOf(Arbitraries.of("+"), bounds);
+        Arbitrary<String> seen = Arbitraries.oneOf(Arbitraries.of("$", "+"), ids, digits);
+        Arbitrary<String> looks = Arbitraries.oneOf(Arbitraries.just("XLEN a"),
                 Combinators.combine(starts, ends, counts).as("XRANGE a %s %s%s"::formatted),
                 Combinators.combine(ends, starts, counts).as("XREVRANGE a %s %s%s"::formatted));
-        return Arbitraries.frequencyOf(Tuple.of(5, additions), Tuple.of(2, removals), Tuple.of(3, looks))
-                .map(Step::of).list().ofMinSize(1).ofMaxSize(30).withoutEdgeCases();
+        Arbitrary<String> reads = Combinators.combine(counts, Arbitraries.of("a a", "a b", "b a"), seen, seen)
+                .as("XREAD%s STREAMS %s %s %s"::formatted);
+        Arbitrary<String> setIds = Combinators.combine(ids,
+                Arbitraries.of("", " ENTRIESADDED 0", " ENTRIESADDED 1", " ENTRIESADDED 2", " ENTRIESADDED 9"),
+                Arbitraries.oneOf(Arbitraries.of(""), ids.map(" MAXDELETEDID "::concat))).as("XSETID a %s%s%s"::formatted);
+        Arbitrary<String> settings = Combinators.combine(Arbitraries.of("entries", "bytes"), Arbitraries.of(0, 1, 2, 50))
+                .as("CONFIG SET stream-node-max-%s %s"::formatted);
+        return Arbitraries.frequencyOf(Tuple.of(10, additions), Tuple.of(4, removals), Tuple.of(8, looks),
+                        Tuple.of(3, reads), Tuple.of(3, setIds), Tuple.of(1, settings))
+                .map(Step::of).list().ofMinSize(1).ofMaxSize(40).withSizeDistribution(RandomDistribution.uniform())
+                .withoutEdgeCases();
     }
 }

@@ -32,14 +32,32 @@ final class StreamModel {
             case "XLEN" -> Reply.integer(entries.size());
             case "XRANGE" -> range(words[2], words[3], words, false);
             case "XREVRANGE" -> range(words[3], words[2], words, true);
+            case "XREAD" -> read(List.of(words));
+            case "XSETID" -> setId(List.of(words));
+            case "CONFIG" -> Reply.OK;
             case "XINFO" -> exists ? marks() : Reply.error("ERR no such key");
             default -> throw new IllegalArgumentException(step);
         };
     }
 
     private static int id(String word) {
+        if (word.matches("\\d")) {
+            return id(word + "-0");
+        }
         return word.equals("-") ? 0 : word.equals("+") ? A_MILLISECOND * A_MILLISECOND
                 : Integer.parseInt(word.substring(0, 1)) * A_MILLISECOND + Integer.parseInt(word.substring(2));
+    }
+
+    private static int start(String word) {
+        return word.startsWith("(") ? id(word.substring(1)) + 1 : id(word);
+    }
+
+    /// An end without a sequence number stands for the last ID of its millisecond.
+    private static int end(String word) {
+        if (word.startsWith("(")) {
+            return end(word.substring(1)) - 1;
+        }
+        return word.matches("\\d") ? id(word) + A_MILLISECOND - 1 : id(word);
     }
 
     private static Bytes name(int id) {
@@ -76,13 +94,73 @@ final class StreamModel {
     }
 
     private Reply range(String from, String to, String[] words, boolean backwards) {
+        if (end(to) < 0) {
+            return Reply.error("ERR invalid end ID for the interval");
+        }
+        if (exists && words.length > 4 && words[5].equals("0")) {
+            return Reply.NULL_ARRAY;
+        }
         List<Entry> found = new ArrayList<>(entries.stream()
-                .filter(entry -> entry.id() >= id(from) && entry.id() <= id(to)).toList());
+                .filter(entry -> entry.id() >= start(from) && entry.id() <= end(to)).toList());
         if (backwards) {
             Collections.reverse(found);
         }
         int count = words.length > 4 ? Integer.parseInt(words[5]) : found.size();
         return new Reply.Array(found.stream().limit(count).map(StreamModel::reply).toList());
+    }
+
+    /// Any key but `a` is missing. COUNT applies to each stream, and 0 means no limit.
+    private Reply read(List<String> words) {
+        int count = Integer.parseInt(option(words, "COUNT", "0"));
+        List<String> keysAndIds = words.subList(words.indexOf("STREAMS") + 1, words.size());
+        int streams = keysAndIds.size() / 2;
+        List<Reply> found = new ArrayList<>();
+        for (int i = 0; i < streams; i++) {
+            List<Reply> newer = after(keysAndIds.get(streams + i)).stream().limit(count > 0 ? count : entries.size())
+                    .map(StreamModel::reply).toList();
+            if (keysAndIds.get(i).equals("a") && !newer.isEmpty()) {
+                found.add(Reply.array(Reply.bulk("a"), new Reply.Array(newer)));
+            }
+        }
+        return found.isEmpty() ? Reply.NULL_ARRAY : new Reply.Array(found);
+    }
+
+    private List<Entry> after(String word) {
+        return switch (word) {
+            case "$" -> List.of();
+            case "+" -> entries.isEmpty() ? List.of() : List.of(entries.getLast());
+            default -> entries.stream().filter(entry -> entry.id() > id(word)).toList();
+        };
+    }
+
+    private Reply setId(List<String> words) {
+        int newLast = id(words.get(2));
+        int newAdded = Integer.parseInt(option(words, "ENTRIESADDED", "" + added));
+        int newDeleted = id(option(words, "MAXDELETEDID", "0-0"));
+        String tooSmall = "ERR The ID specified in XSETID is smaller than ";
+        if (newLast < newDeleted) {
+            return Reply.error(tooSmall + "the provided max_deleted_entry_id");
+        }
+        if (!exists) {
+            return Reply.error("ERR no such key");
+        }
+        if (newLast < deleted) {
+            return Reply.error(tooSmall + "current max_deleted_entry_id");
+        }
+        if (!entries.isEmpty() && newLast < entries.getLast().id()) {
+            return Reply.error(tooSmall + "the target stream top item");
+        }
+        if (newAdded < entries.size()) {
+            return Reply.error("ERR The entries_added specified in XSETID is smaller than the target stream length");
+        }
+        last = newLast;
+        added = newAdded;
+        deleted = newDeleted == 0 ? deleted : newDeleted;
+        return Reply.OK;
+    }
+
+    private static String option(List<String> words, String name, String otherwise) {
+        return words.contains(name) ? words.get(words.indexOf(name) + 1) : otherwise;
     }
 
     private static Reply reply(Entry entry) {

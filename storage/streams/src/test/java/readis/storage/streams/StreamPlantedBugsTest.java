@@ -97,6 +97,13 @@ class StreamPlantedBugsTest {
     }
 
     @Test
+    @Rejects("STO-58")
+    void xautoclaimSkipsTheEntryAtItsCursor() {
+        PlantedBug.in(AutoclaimCommand.class).replace("ceilingKey(options.start())", "higherKey(options.start())")
+                .assertCaughtBy(GroupMachineProperties.class, "groupsBehaveAsTheirModel");
+    }
+
+    @Test
     @Rejects("STO-19")
     void xackChangesAStreamBeforeASnapshotCopiesIt() {
         assertThat(PlantedBug.in("PendingCommands").replace("database.beforeChange(request.word(1));", "")

@@ -31,6 +31,18 @@ class StreamReplayProperties {
         replaysAlike(conversation, SmallNodes.rooms(2));
     }
 
+    /// Adds XDELEX, XACKDEL, and trimming with DELREF and ACKED, whose effects are commands of Redis 7.2.
+    @Property(tries = 100)
+    @Law("STO-7")
+    void replayLeadsToTheSameGroupsUnderEveryPolicy(@ForAll("groupScripts") List<Step> script) {
+        replaysAlike(script, SmallNodes.rooms(2));
+    }
+
+    @Provide
+    Arbitrary<List<Step>> groupScripts() {
+        return GroupScripts.scripts();
+    }
+
     static void replaysAlike(List<Step> conversation, Rooms rooms) {
         Conversation original = new Conversation(rooms);
         Conversation replica = new Conversation(Rooms.STORAGE);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -12,9 +13,12 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.Tuple.Tuple2;
+import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
+import readis.protocol.Reply;
+import readis.storage.TestDatabase;
 
 /// A trimming with `~` is cheap, since only whole nodes go.
 class TrimmingProperties {
@@ -26,6 +30,38 @@ class TrimmingProperties {
         boolean trimmed = takesWholeNodes(trimming);
         Statistics.label("something went").collect(trimmed);
         Statistics.label("something went").coverage(went -> went.check(true).percentage(share -> share >= 10));
+    }
+
+    /// The same through the commands, on a stream of full nodes. LIMIT defaults to a hundred nodes, and 0 means none.
+    @Property(tries = 200)
+    @Law("STO-53")
+    void theCommandsTrimWholeNodesUpToTheLimit(@ForAll @IntRange(min = 1, max = 3) int nodeSize,
+            @ForAll("nodeCounts") int nodes, @ForAll @IntRange(min = 1, max = 4) int kept, @ForAll("limits") String limit,
+            @ForAll boolean byId, @ForAll boolean byXadd) {
+        TestDatabase database = TestDatabase.withSettings("stream-node-max-entries", "" + nodeSize);
+        int length = nodes * nodeSize;
+        IntStream.range(1, length).forEach(id -> database.given("XADD a " + id + " f v"));
+        String trimming = (byId ? "MINID ~ " + (length - kept + 1) : "MAXLEN ~ " + kept) + limit;
+        int most = limit.isEmpty() ? 100 * nodeSize : Integer.parseInt(limit.substring(" LIMIT ".length()));
+        int removed = Math.min(length - kept, most == 0 ? length : most) / nodeSize * nodeSize;
+
+        if (byXadd) {
+            database.given("XADD a " + trimming + " " + length + " f v");
+        } else {
+            database.given("XADD a " + length + " f v");
+            assertThat(database.run("XTRIM a " + trimming)).as(trimming).isEqualTo(Reply.integer(removed));
+        }
+        assertThat(database.run("XLEN a")).as("XLEN after %s", trimming).isEqualTo(Reply.integer(length - removed));
+    }
+
+    @Provide
+    Arbitrary<Integer> nodeCounts() {
+        return Arbitraries.of(4, 105);
+    }
+
+    @Provide
+    Arbitrary<String> limits() {
+        return Arbitraries.of("", " LIMIT 0", " LIMIT 2", " LIMIT 3");
     }
 
     /// Walks the nodes that there were as their sizes say. Says whether anything had to go.
