@@ -155,7 +155,9 @@ class ExitStatusProperties {
         closed.close();
         Main client = new Main(new Screen(closed, closed), InputStream.nullInputStream());
         Reply page = Reply.array(Reply.bulk("0"), Reply.array(Reply.bulk("k")));
-        try (LoopbackServer server = new LoopbackServer(_ -> List.of(page))) {
+        Script script = request -> request.contains("SCAN") ? List.of(page) : LoopbackServer.acceptAll(request);
+        assertThat(run(script, "", task).status()).as("with output that can be written").isZero();
+        try (LoopbackServer server = new LoopbackServer(script)) {
             assertThat(client.run(("-p " + server.port() + " " + task).split(" ", -1))).isIn(1, 141);
         }
     }

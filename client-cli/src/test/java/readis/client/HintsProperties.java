@@ -30,9 +30,15 @@ class HintsProperties {
     }
 
     @Property
-    void aHintFitsItsLine(@ForAll @IntRange(min = -1, max = 70) int columns) {
-        String hint = "key [NX | XX | IFEQ value] [GET] [EX seconds | PX milliseconds]";
-        assertThat(HintWidth.fit(hint, columns)).hasSizeLessThanOrEqualTo(Math.max(0, columns));
+    void aHintTakesTheLongestFormThatFitsItsLine(@ForAll @IntRange(min = -1, max = 70) int columns) {
+        List<String> forms = List.of(
+                "key [NX | XX | IFEQ value] [GET] [EX seconds | PX milliseconds]",
+                "key [NX | XX | ...] [GET] [EX seconds | PX milliseconds]",
+                "key [NX | XX | ...] [GET] [EX seconds | ...]",
+                "key [NX | ...] [GET] [EX seconds | ...]");
+        String expected = forms.stream().filter(form -> form.length() <= columns).findFirst()
+                .orElseGet(() -> forms.getLast().substring(0, Math.max(0, columns)));
+        assertThat(HintWidth.fit(forms.getFirst(), columns)).isEqualTo(expected);
     }
 
     @Provide

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
@@ -81,6 +82,10 @@ final class LoopbackServer implements AutoCloseable {
 
     SocketConnection connect() throws IOException {
         return SocketConnection.open(new Address.Tcp(listener.getInetAddress().getHostAddress(), listener.getLocalPort()));
+    }
+
+    SocketAddress address() {
+        return listener.getLocalSocketAddress();
     }
 
     String port() {

@@ -6,22 +6,29 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
 import readis.build.Await;
 import readis.client.LoopbackServer.Script;
 import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.protocol.Request;
+import readis.protocol.RespClient;
 
 /// When the client waits, and what it notices meanwhile. No property here has an upper limit on time.
 class WaitingProperties {
@@ -49,10 +56,39 @@ class WaitingProperties {
         InputStream input = delay == Delay.INPUT ? endingAfter(thirdUpdate) : InputStream.nullInputStream();
         Script late = request -> thirdUpdate.thenApply(_ -> LoopbackServer.acceptAll(request)).join();
         try (LoopbackServer server = new LoopbackServer(late); Session session = new Session(server.connect())) {
-            new PipeMode(input, Duration.ofNanos(delay == Delay.INPUT ? 1 : 0)).run(session, completing(thirdUpdate));
+            new PipeMode(input, Duration.ofNanos(delay == Delay.INPUT ? 1 : 0)).run(session, atEachUpdate(number -> {
+                if (number == 3) {
+                    thirdUpdate.complete(null);
+                }
+            }));
             assertThat(thirdUpdate).isDone();
         } finally {
             thirdUpdate.complete(null);
+        }
+    }
+
+    /// Replies arrive just before the first checks of the timeout, and then no more. The checks are 100 ms apart.
+    @Property
+    @Law("CLI-15")
+    void aPipesTimeoutCountsFromTheLatestReply(@ForAll @IntRange(min = 1, max = 3) int checks) throws IOException {
+        Duration timeout = Duration.ofMillis(150);
+        Phaser delivery = new Phaser(2);
+        AtomicLong latestReply = new AtomicLong();
+        Progress progress = atEachUpdate(number -> {
+            if (number <= checks) {
+                latestReply.set(System.nanoTime());
+                // When the client reads the second reply, it has counted the first.
+                delivery.arriveAndAwaitAdvance();
+                delivery.arriveAndAwaitAdvance();
+            }
+        });
+        try (LoopbackServer silent = new LoopbackServer(_ -> List.of());
+                SocketChannel channel = SocketChannel.open(silent.address())) {
+            Session session = new Session(new SocketConnection(channel, oneReplyPerPhase(delivery), channel));
+            new PipeMode(InputStream.nullInputStream(), timeout).run(session, progress);
+            assertThat(Duration.ofNanos(System.nanoTime() - latestReply.get())).isGreaterThanOrEqualTo(timeout);
+        } finally {
+            delivery.forceTermination();
         }
     }
 
@@ -93,13 +129,23 @@ class WaitingProperties {
         };
     }
 
-    /// [Progress] reads its clock once at the start, and then at each update.
-    private static Progress completing(CompletableFuture<Void> thirdUpdate) {
+    private static RespClient.Input oneReplyPerPhase(Phaser delivery) {
+        byte[] reply = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
+        return buffer -> {
+            delivery.arriveAndAwaitAdvance();
+            buffer.put(reply);
+            return delivery.isTerminated() ? -1 : reply.length;
+        };
+    }
+
+    /// Gives `action` the number of each update, from 1. [Progress] reads its clock once at the start, and at each update.
+    private static Progress atEachUpdate(IntConsumer action) {
         AtomicInteger readings = new AtomicInteger();
         PrintStream ignored = new PrintStream(OutputStream.nullOutputStream());
         return new Progress(new Screen(ignored, ignored), true, () -> {
-            if (readings.getAndIncrement() == 3) {
-                thirdUpdate.complete(null);
+            int number = readings.getAndIncrement();
+            if (number > 0) {
+                action.accept(number);
             }
             return 0;
         });
