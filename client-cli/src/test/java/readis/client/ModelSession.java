@@ -9,6 +9,9 @@ import java.util.function.Consumer;
 import readis.protocol.Reply;
 
 /// A model of what a server keeps for one connection. The password of user `ann` is `ann-pw`, and so on.
+///
+/// It stores no data, and INCR is the only write that a WATCH notices. A refused command is treated as if an ACL denied it.
+/// The default user has a password but need not log in, so that one model serves for servers with and without one.
 final class ModelSession {
 
     static final int NAMESPACE_NUMBER = 7;
@@ -25,12 +28,18 @@ final class ModelSession {
     }
 
     private static final Reply REFUSED = Reply.error("ERR refused");
+    private static final Reply ABORTED = Reply.error("EXECABORT Transaction discarded because of previous errors.");
+    private static final Set<String> NEVER_QUEUED = Set.of("MULTI", "EXEC", "DISCARD", "WATCH", "RESET");
+    private static final Set<String> NEVER_TRACED =
+            Set.of("MULTI", "EXEC", "DISCARD", "WATCH", "RESET", "UNWATCH", "AUTH", "HELLO", "XRAY");
 
     private final Set<String> refusedCommands;
     private final Consumer<Execution> log;
     private final Set<String> watched = new HashSet<>();
     private final List<List<String>> queue = new ArrayList<>();
     private boolean isInTransaction;
+    private boolean hasQueueingFailed;
+    private boolean hasWatchedKeyChanged;
     private String login = "nobody";
     private String database = "0";
     private String protocol = "2";
@@ -48,11 +57,15 @@ final class ModelSession {
 
     Reply answer(String line) {
         List<String> words = Inputs.words(line);
-        if (isInTransaction && !Set.of("EXEC", "DISCARD", "RESET").contains(nameOf(words))) {
+        if (refusedCommands.contains(nameOf(words)) || (isInTransaction && nameOf(words).equals("XRAY"))) {
+            hasQueueingFailed = isInTransaction;
+            return REFUSED;
+        }
+        if (isInTransaction && !NEVER_QUEUED.contains(nameOf(words))) {
             queue.add(words);
             return Reply.simple("QUEUED");
         }
-        return refusedCommands.contains(nameOf(words)) ? REFUSED : run(words);
+        return run(words);
     }
 
     private Reply run(List<String> words) {
@@ -61,16 +74,31 @@ final class ModelSession {
             case "AUTH" -> logIn(arguments.size() == 1 ? "default" : arguments.getFirst(), arguments.getLast());
             case "HELLO" -> hello(arguments);
             case "SELECT" -> arguments.contains("99") ? REFUSED : select(arguments.getFirst(), Reply.OK);
-            case "NSUSE" -> select(arguments.getFirst(), Reply.integer(NAMESPACE_NUMBER));
-            case "XRAY" -> Reply.array(Reply.bulk("reply"), run(arguments));
+            case "NSUSE" -> useNamespace(arguments.getFirst());
+            case "XRAY" -> NEVER_TRACED.contains(nameOf(arguments)) ? REFUSED : trace(arguments);
             case "RESET" -> reset();
-            case "WATCH" -> okAfter(() -> watched.addAll(arguments));
-            case "UNWATCH" -> okAfter(watched::clear);
-            case "MULTI" -> okAfter(() -> isInTransaction = true);
+            case "WATCH" -> isInTransaction ? REFUSED : okAfter(() -> arguments.forEach(key -> watched.add(placeOf(key))));
+            case "UNWATCH" -> okAfter(this::unwatch);
+            case "MULTI" -> isInTransaction ? REFUSED : okAfter(() -> isInTransaction = true);
             case "EXEC" -> isInTransaction ? exec() : REFUSED;
             case "DISCARD" -> isInTransaction ? okAfter(this::endTransaction) : REFUSED;
-            default -> okAfter(() -> log.accept(executionOf(String.join(" ", words))));
+            default -> okAfter(() -> execute(words));
         };
+    }
+
+    private void execute(List<String> words) {
+        log.accept(executionOf(String.join(" ", words)));
+        if (nameOf(words).equals("INCR") && watched.contains(placeOf(words.getLast()))) {
+            hasWatchedKeyChanged = true;
+        }
+    }
+
+    private String placeOf(String key) {
+        return database + " " + key;
+    }
+
+    private Reply trace(List<String> words) {
+        return Reply.array(Reply.bulk("reply"), answer(String.join(" ", words)));
     }
 
     private Reply logIn(String user, String password) {
@@ -84,6 +112,12 @@ final class ModelSession {
         }
         protocol = arguments.isEmpty() ? protocol : arguments.getFirst();
         return protocol.equals("3") ? new Reply.Map(List.of()) : Reply.EMPTY_ARRAY;
+    }
+
+    /// Entering a namespace needs the permission for SELECT.
+    private Reply useNamespace(String name) {
+        boolean isRefused = refusedCommands.contains("SELECT") && !database.equals(name);
+        return isRefused ? REFUSED : select(name, Reply.integer(NAMESPACE_NUMBER));
     }
 
     private Reply select(String name, Reply reply) {
@@ -100,15 +134,22 @@ final class ModelSession {
     }
 
     private Reply exec() {
-        List<Reply> results = queue.stream().map(this::run).toList();
+        Reply reply = hasQueueingFailed ? ABORTED
+                : hasWatchedKeyChanged ? Reply.NULL_ARRAY : new Reply.Array(queue.stream().map(this::run).toList());
         endTransaction();
-        return new Reply.Array(results);
+        return reply;
     }
 
     private void endTransaction() {
         isInTransaction = false;
+        hasQueueingFailed = false;
         queue.clear();
+        unwatch();
+    }
+
+    private void unwatch() {
         watched.clear();
+        hasWatchedKeyChanged = false;
     }
 
     private static Reply okAfter(Runnable change) {

@@ -24,12 +24,13 @@ import readis.protocol.Reply;
 @StatisticsReport(onFailureOnly = true)
 class RestoredStateProperties {
 
-    private static final List<String> CHANGES = List.of("SELECT 1", "select 2", "SELECT 99", "NSUSE shop", "RESET",
+    static final List<String> CHANGES = List.of("SELECT 1", "select 2", "SELECT 99", "NSUSE shop", "RESET",
             "AUTH ann ann-pw", "auth default-pw", "AUTH bob wrong", "HELLO", "HELLO 2", "hello 3", "HELLO 3 AUTH bob wrong",
             "hello 2 auth bob bob-pw SETNAME x", "HELLO 3 SETNAME x AUTH eve eve-pw");
-    /// Ways to type a change.
-    private static final List<String> FORMS =
-            List.of("CHANGE", "XRAY CHANGE", "multi;PING;CHANGE;exec", "MULTI;CHANGE;SELECT 0;EXEC", "MULTI;CHANGE;DISCARD");
+    /// Ways to type a change. In the last two, EXEC aborts.
+    static final List<String> FORMS = List.of("CHANGE", "XRAY CHANGE", "multi;PING;CHANGE;exec",
+            "MULTI;CHANGE;SELECT 0;EXEC", "MULTI;WATCH a;MULTI;CHANGE;EXEC", "MULTI;CHANGE;DISCARD",
+            "MULTI;CHANGE;XRAY PING;EXEC", "WATCH a;INCR a;MULTI;CHANGE;EXEC");
 
     /// @param refused the commands that the server refuses from the disruptions on
     record Round(List<String> lines, Set<String> refused, List<Disruption> disruptions) {
