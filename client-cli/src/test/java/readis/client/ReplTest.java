@@ -17,12 +17,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.logging.Logger;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.ExternalTerminal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.Await;
 import readis.laws.Law;
 import readis.protocol.Reply;
 
@@ -178,6 +180,27 @@ class ReplTest {
         assertThat(typed()).containsExactly("BLPOP q 0", "GET keep");
     }
 
+    /// After a signal, [TerminalModes] takes the editor's lock and closes the terminal. Printing a line would then throw.
+    @Test
+    void pastedLinesWaitForTheEditorsLock() throws Exception {
+        try (Person person = new Person()) {
+            person.sees(PROMPT);
+            ReentrantLock lock = (ReentrantLock) person.editor.reader().lock();
+            CompletableFuture<Void> locked = new CompletableFuture<>();
+            whileBlocked = locked::join;
+            person.presses(PASTED.formatted("BLPOP q 0\rGET k") + ENTER);
+            Await.await(() -> "BLPOP is waiting", () -> locked.getNumberOfDependents() > 0);
+            lock.lock();
+            try {
+                locked.complete(null);
+                Await.await(lock::hasQueuedThreads);
+                assertThat(typed()).containsExactly("BLPOP q 0");
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
     @Test
     void thePromptFollowsTheConversation() throws Exception {
         try (Person person = new Person()) {
@@ -253,6 +276,7 @@ class ReplTest {
         private final Transcript screen = new Transcript();
         private final Terminal terminal;
         private final CompletableFuture<Void> conversation;
+        private volatile LineEditor editor;
 
         Person() throws IOException {
             this(false);
@@ -270,7 +294,7 @@ class ReplTest {
                     new Screen(new PrintStream(terminal.output()), System.err), () -> 0)) {
                 session.connect();
                 Optional<Path> history = Optional.of(folder.resolve(historyName));
-                LineEditor editor = Repl.editor(terminal, history, session, stopsServer);
+                editor = Repl.editor(terminal, history, session, stopsServer);
                 Repl.run(terminal, editor, session);
             }
         }
