@@ -108,15 +108,15 @@ class InvalidationProperties {
         }
     }
 
-    @Example
+    @Property(generation = GenerationMode.EXHAUSTIVE)
     @Law("PUB-7")
-    void anExpiryIsNotTheChangeOfTheClientThatNoticesIt() {
+    void anExpiryIsNotTheChangeOfTheClientThatNoticesIt(@ForAll boolean isExpired, @ForAll boolean noLoop) {
         server.ask(OTHER, "SET k v PX 1");
-        server.ask(READER, "CLIENT TRACKING ON BCAST NOLOOP");
-        server.clock().advance(Duration.ofMillis(2));
-        server.ask(READER, "GET k");
+        server.ask(READER, "CLIENT TRACKING ON BCAST" + (noLoop ? " NOLOOP" : ""));
+        server.clock().advance(Duration.ofMillis(isExpired ? 2 : 0));
+        server.ask(READER, "GETDEL k");
         server.messages().beforeSleep();
-        assertThat(invalidated()).containsExactly("[k]");
+        assertThat(invalidated()).isEqualTo(isExpired || !noLoop ? List.of("[k]") : List.of());
     }
 
     @Example
@@ -196,13 +196,6 @@ class InvalidationProperties {
             server.ask(READER, line);
             return server.messages().tracking().isInUse();
         })).containsExactly(false, true, true, true, false);
-    }
-
-    @Example
-    void aResp2SubscriberReceivesNoInvalidationsOfItsOwn() {
-        Stream.of("CLIENT TRACKING ON", "GET k", "SUBSCRIBE __redis__:invalidate").forEach(line -> server.ask(OTHER, line));
-        server.ask(READER, "SET k v");
-        assertThat(server.heard(OTHER)).isEmpty();
     }
 
     @Property(generation = GenerationMode.EXHAUSTIVE)

@@ -30,7 +30,7 @@ class NotificationProperties {
     private static final Map<Character, Kind> CLASSES = Map.ofEntries(Map.entry('g', Kind.GENERIC),
             Map.entry('$', Kind.STRING), Map.entry('l', Kind.LIST), Map.entry('s', Kind.SET), Map.entry('h', Kind.HASH),
             Map.entry('z', Kind.SORTED_SET), Map.entry('t', Kind.STREAM), Map.entry('x', Kind.EXPIRED),
-            Map.entry('n', Kind.NEW));
+            Map.entry('e', Kind.EVICTED), Map.entry('n', Kind.NEW));
 
     @Property
     @Law("PUB-5")
@@ -82,14 +82,14 @@ class NotificationProperties {
     @Provide
     static Arbitrary<String> letters() {
         return Combinators.combine(Arbitraries.of("K", "E", "KE", ""),
-                Arbitraries.of("A", "g", "$", "l", "s", "h", "z", "x", "t", "n", "m", "d").list().ofMaxSize(5))
+                Arbitraries.of("A", "g", "$", "l", "s", "h", "z", "x", "e", "t", "n", "m", "d").list().ofMaxSize(5))
                 .as((ways, classes) -> String.join("", classes) + ways);
     }
 
     @Provide
     static Arbitrary<List<KeyspaceEvent>> events() {
         Arbitrary<Kind> kinds = Arbitraries.of(Kind.GENERIC, Kind.STRING, Kind.LIST, Kind.SET, Kind.HASH,
-                Kind.SORTED_SET, Kind.STREAM, Kind.EXPIRED, Kind.NEW, Kind.UNTOLD);
+                Kind.SORTED_SET, Kind.STREAM, Kind.EXPIRED, Kind.EVICTED, Kind.NEW, Kind.UNTOLD);
         return Combinators.combine(kinds, Arbitraries.of("set", "del"), Arbitraries.of("a", "b"))
                 .as((kind, name, key) -> new KeyspaceEvent(kind, name, 3, Bytes.of(key))).list().ofMinSize(1).ofMaxSize(6);
     }

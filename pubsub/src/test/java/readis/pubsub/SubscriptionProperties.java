@@ -59,6 +59,10 @@ class SubscriptionProperties {
         assertThat(listed(server, "CHANNELS")).containsExactlyInAnyOrderElementsOf(names(model, ". "));
         assertThat(listed(server, "SHARDCHANNELS")).containsExactlyInAnyOrderElementsOf(names(model, ". S"));
         assertThat(listed(server, "CHANNELS b?")).isEqualTo(names(model, ". ").stream().filter("bb"::equals).toList());
+        assertThat(listed(server, "SHARDCHANNELS ?")).isEqualTo(names(model, ". S").stream().filter("a"::equals).toList());
+        assertThat(listed(server, "NUMSUB bb a")).containsExactly("bb", count(model, ".  bb"), "a", count(model, ".  a"));
+        assertThat(listed(server, "SHARDNUMSUB bb a"))
+                .containsExactly("bb", count(model, ". S bb"), "a", count(model, ". S a"));
         assertThat(server.messages().isInUse()).isEqualTo(!model.isEmpty());
 
         Session first = server.session(1);
@@ -73,6 +77,10 @@ class SubscriptionProperties {
     private static Set<String> names(Set<String> model, String clientAndKind) {
         return model.stream().filter(entry -> entry.matches(clientAndKind + " \\w+"))
                 .map(entry -> entry.substring(entry.lastIndexOf(' ') + 1)).collect(Collectors.toSet());
+    }
+
+    private static String count(Set<String> model, String pattern) {
+        return "" + model.stream().filter(entry -> entry.matches(pattern)).count();
     }
 
     private static List<String> listed(Studio server, String subcommand) {

@@ -1,5 +1,6 @@
 package readis.pubsub;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static readis.pubsub.Transcript.EVICTION;
 import static readis.pubsub.Transcript.EXEC_BEGINS;
 import static readis.pubsub.Transcript.EXEC_ENDS;
@@ -172,6 +173,32 @@ class TrackedKeyProperties {
     @Provide
     Arbitrary<String> endings() {
         return Arbitraries.of("CLIENT TRACKING OFF", "RESET; HELLO 3", Step.LEAVE);
+    }
+
+    /// RESP2 has no push messages, so only a subscriber receives invalidations, and only those of another client.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("PUB-6")
+    void aResp2ConnectionReceivesOnlyRedirectsWhileSubscribed(@ForAll boolean isRedirected, @ForAll boolean isSubscribed) {
+        int recipient = isRedirected ? TARGET : READER;
+        String redirect = isRedirected ? " REDIRECT " + server.session(TARGET).id() : "";
+        transcript.play(READER, "CLIENT TRACKING ON" + redirect + "; GET k");
+        transcript.play(recipient, isSubscribed ? "HELLO 2; SUBSCRIBE __redis__:invalidate" : "HELLO 2");
+        transcript.play(OTHER, "SET k 1");
+        assertInvalidated(Route.REDIRECT_TO_RESP2_SUBSCRIBER, isRedirected && isSubscribed ? List.of("[k]") : List.of());
+    }
+
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    void aClosedTargetIsReported(@ForAll boolean isResp3, @ForAll boolean isBroadcast) {
+        long target = server.session(TARGET).id();
+        transcript.play(READER, isResp3 ? "HELLO 3" : "HELLO 2");
+        transcript.play(READER, "CLIENT TRACKING ON REDIRECT " + target + (isBroadcast ? " BCAST" : "") + "; GET k");
+        transcript.play(TARGET, Step.LEAVE);
+        assertThat(server.messages().tracking().letters(server.session(READER))).isEqualTo(isBroadcast ? "tB" : "t");
+
+        transcript.play(OTHER, "SET k 1; " + ROUND);
+        transcript.assertReceived(READER, isResp3 ? List.of("tracking-redir-broken " + target) : List.of());
+        assertThat(Transcript.text(transcript.play(READER, "CLIENT TRACKINGINFO"))).contains("broken_redirect");
+        assertThat(server.messages().tracking().letters(server.session(READER))).isEqualTo(isBroadcast ? "tRB" : "tR");
     }
 
     private void assertInvalidated(Route route, List<String> keys) {
