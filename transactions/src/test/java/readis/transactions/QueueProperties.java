@@ -10,7 +10,9 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.Size;
 import readis.laws.Law;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.ReplyText;
 import readis.protocol.Request;
@@ -69,6 +71,23 @@ class QueueProperties {
     @Provide
     Arbitrary<Integer> lengths() {
         return Arbitraries.of(300, 5000);
+    }
+
+    /// Most random values are invalid UTF-8.
+    @Property(tries = 100)
+    @Law("TRX-1")
+    void theQueueHoldsEveryByteOfItsCommands(@ForAll @Size(max = 4) List<byte[]> values) {
+        Parlour server = Parlour.withStrings();
+        Transactions transactions = server.transactions();
+        List<Bytes> words = values.stream().map(Bytes::owning).toList();
+        Command echo = Command.named("echo").runs((_, request) -> Reply.bulk(request.word(1)));
+        server.ask(1, "MULTI");
+        words.forEach(word -> transactions.queue(server.session(1), echo, Request.of(List.of(Bytes.of("ECHO"), word))));
+
+        assertThat(transactions.queued(server.session(1))).isEqualTo(values.size());
+        assertThat(transactions.queuedBytes(server.session(1)))
+                .isEqualTo(values.stream().mapToLong(value -> "ECHO".length() + value.length).sum());
+        assertThat(server.ask(1, "EXEC")).isEqualTo(new Reply.Array(words.stream().<Reply>map(Reply::bulk).toList()));
     }
 
     /// No queued command blocks, and a client that is already blocked gets nothing in between.

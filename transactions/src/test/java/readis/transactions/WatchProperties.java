@@ -16,8 +16,10 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Tuple;
+import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
+import readis.protocol.Reply;
 import readis.protocol.command.InfoPage;
 
 /// WATCH on every state of a key, followed by every pair of things that can happen to it.
@@ -48,6 +50,35 @@ class WatchProperties {
 
     private static List<Step> inDatabase1(List<Step> steps) {
         return steps.isEmpty() ? steps : Step.join(List.of(Step.of(2, "SELECT 1"), steps, Step.of(2, "SELECT 0")));
+    }
+
+    /// The watcher and the other client are each in one of three databases. A command that fails changes nothing.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("TRX-4")
+    void onlyAChangeInTheWatchedDatabaseAborts(@ForAll @IntRange(max = 2) int watched, @ForAll @IntRange(max = 2) int other,
+            @ForAll boolean exists, @ForAll("commandsOnDatabases") String command) {
+        Parlour server = Parlour.withStrings();
+        server.ask(2, "SELECT " + other);
+        server.ask(2, exists ? "SET a x" : "DEL a");
+        server.ask(1, "SELECT " + watched);
+        server.ask(1, "WATCH a");
+        server.ask(2, command);
+        server.ask(1, "MULTI");
+
+        Set<Integer> changed = !exists ? Set.of() : switch (command) {
+            case "FLUSHDB", "FLUSHALL" -> Set.of(other);
+            case "SWAPDB 1 2", "SWAPDB 2 1" -> other == 0 ? Set.of() : Set.of(1, 2);
+            case "MOVE a 1" -> other == 1 ? Set.of() : Set.of(other, 1);
+            case "COPY a a DB 1" -> other == 1 ? Set.of() : Set.of(1);
+            default -> Set.of();
+        };
+        assertThat(server.ask(1, "EXEC")).isEqualTo(changed.contains(watched) ? Reply.NULL_ARRAY : Reply.EMPTY_ARRAY);
+    }
+
+    @Provide
+    Arbitrary<String> commandsOnDatabases() {
+        return Arbitraries.of("FLUSHDB", "FLUSHALL", "SWAPDB 1 2", "SWAPDB 2 1", "MOVE a 1", "COPY a a DB 1", "SWAPDB 1 1",
+                "SWAPDB 1 99", "MOVE a 99", "FLUSHALL x");
     }
 
     /// Adds a second watcher, several watched keys and databases, the client's own writes, and events after MULTI.
