@@ -66,60 +66,21 @@ class ClusterCommandsTest {
         assertThat(Topology.durable(target.map)).isEqualTo(before);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            ADDSLOTSRANGE 7 9 11 11;DELSLOTS 8                   | master - 0 0 1 connected 0-1 7 9 11
-            DELSLOTSRANGE 1 2;SAVECONFIG                         | master - 0 0 1 connected 0
-            FLUSHSLOTS                                           | master - 0 0 1 connected
-            SETSLOT 0 MIGRATING @b;SETSLOT 2 IMPORTING @b        | master - 0 0 1 connected 0-1 [0->-@b] [2-<-@b]
-            SETSLOT 0 MIGRATING @b;SETSLOT 0 STABLE              | master - 0 0 1 connected 0-1
-            SETSLOT 0 MIGRATING @b;SETSLOT 0 NODE @b             | master - 0 0 1 connected 1
-            SETSLOT 2 IMPORTING @b;SETSLOT 2 NODE @a             | master - 0 0 4 connected 0-2
-            SETSLOT 2 NODE @a                                    | master - 0 0 1 connected 0-2
-            SETSLOT 9 IMPORTING @b;ADDSLOTS 9                    | master - 0 0 1 connected 0-1 9
-            SETSLOT 2 IMPORTING @b;FORGET @b;FORGET @b           | master - 0 0 1 connected 0-1
-            SETSLOT 0 NODE @b;SETSLOT 1 NODE @b                  | slave @b 0 0 2 connected
-            SETSLOT 2 IMPORTING @b;FLUSHSLOTS;REPLICATE @c       | slave @c 0 0 3 connected
-            RESET SOFT                                           | master - 0 0 1 connected
-            RESET HARD;SET-CONFIG-EPOCH 7                        | master - 0 0 7 connected
-            """)
-    void validCallsChangeTheNodesOwnLine(String calls, String line) {
-        Stream.of(calls.split(";")).forEach(call -> assertThat(node.call("CLUSTER " + call)).isEqualTo("OK"));
-        assertThat(node.call("CLUSTER NODES").lines().toList().getFirst()).endsWith(" a:6379@16379 myself," + line);
-        assertThat(node.map.epochs().current()).isGreaterThanOrEqualTo(node.map.myself().configEpoch());
-    }
-
     @Test
-    void bumpEpochTakesANewEpochOnlyIfNeeded() {
-        assertThat(node.call("CLUSTER BUMPEPOCH")).isEqualTo("BUMPED 4");
-        assertThat(node.call("CLUSTER BUMPEPOCH")).isEqualTo("STILL 4");
+    void aNewNodeSavesItselfAndTakesOnlyOneConfigEpoch() {
         ScriptedNode fresh = new ScriptedNode("");
         assertThat(fresh.file).contains("myself,master");
+        assertThat(fresh.call("CLUSTER SAVECONFIG")).isEqualTo("OK");
         assertThat(fresh.call("CLUSTER BUMPEPOCH")).isEqualTo("BUMPED 1");
         assertThat(fresh.call("CLUSTER SET-CONFIG-EPOCH 5")).endsWith("already non-zero");
     }
 
     @Test
-    void onlyAHardResetForgetsTheIdAndTheEpochs() {
-        ScriptedNode replica = new ScriptedNode(Topology.SMALL.file("d") + "vars currentEpoch 5 lastVoteEpoch 4");
-        replica.call("SET k v");
-        replica.call("CLUSTER RESET");
-        assertThat(replica.file).hasLineCount(2).contains("d d:6379@16379", "myself,master", "Epoch 5 lastVoteEpoch 4");
-        assertThat(replica.calls).contains("promote");
-        assertThat(replica.links).isEmpty();
-        assertThat(replica.call("DBSIZE")).isEqualTo("0");
-        replica.call("CLUSTER RESET HARD");
-        assertThat(replica.file).doesNotContain(Topology.id("d"), Topology.id("a")).contains("Epoch 0 lastVoteEpoch 0");
-    }
-
-    @Test
-    void clientsAreOfferedOnlySyncedReplicas() {
-        node.from("d").offset(7).send(MessageType.PING);
-        assertThat(node.call("CLUSTER SLOTS")).isEqualTo("0 1 a 6379 @a d 6379 @d 2 3 b 6379 @b 4 5 c 6379 @c");
-        assertThat(node.call("CLUSTER SHARDS")).startsWith("slots 0 1 nodes id @a port 6379 ip a endpoint a role master ")
-                .contains("offset 100 health online", "replica replication-offset 7 health online", "0 health loading");
-        assertThat(node.call("CLUSTER REPLICAS @a")).matches("@d d:.* 1 connected @e e:.*");
+    void linksAreListedInBothDirectionsUntilAReset() {
+        node.from("d").send(MessageType.PING);
         assertThat(node.call("CLUSTER LINKS")).contains("direction to node @d", "direction from node @d", "events r ");
+        node.call("CLUSTER RESET");
+        assertThat(node.links).isEmpty();
     }
 
     @Test
@@ -135,10 +96,6 @@ class ClusterCommandsTest {
                 .set("announce-tls-port", 2);
         assertThat(node.call("CLUSTER SLOTS")).startsWith("0 1 nat 1 @a hostname a.test 2");
         assertThat(node.call("CLUSTER SHARDS")).contains("port 1 tls-port 2 ip nat endpoint nat hostname a.test");
-        node.set("preferred-endpoint-type", "hostname");
-        assertThat(node.call("CLUSTER SLOTS")).startsWith("0 1 a.test 1 @a ip nat 2 3 ? 6379");
-        node.set("preferred-endpoint-type", "unknown-endpoint");
-        assertThat(node.call("CLUSTER SLOTS")).startsWith("0 1 1 @a ip nat hostname a.test");
         Stream.of("ip", "hostname", "human-nodename").forEach(name -> assertThatThrownBy(
                 () -> node.set("announce-" + name, "two words")).isInstanceOf(IllegalArgumentException.class));
     }

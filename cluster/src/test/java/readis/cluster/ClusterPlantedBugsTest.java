@@ -190,4 +190,11 @@ class ClusterPlantedBugsTest {
         PlantedBug.in(NodesReader.class).replace("map.setAwaitingSync(value != 0);", "{ }")
                 .assertCaughtBy(ShardChangeProperties.class, "aMovedNodeIsACandidateOnlyAfterASync");
     }
+
+    @Test
+    @Rejects("CLU-22")
+    void aResetReplicaKeepsItsKeys() {
+        PlantedBug.in(NodeChanges.class).replace("cluster.keyspace().clear();", "")
+                .assertCaughtBy(NodeMachineProperties.class, "aNodeBehavesAsItsModel");
+    }
 }

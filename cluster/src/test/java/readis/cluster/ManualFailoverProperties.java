@@ -2,9 +2,12 @@ package readis.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
 
@@ -49,6 +52,29 @@ class ManualFailoverProperties {
             node.tick(1);
             assertThat(node.calls).containsExactly("pause", "resume");
         }
+    }
+
+    /// A plain failover asks the master, FORCE only the voters, and TAKEOVER no node. Automatic elections are off.
+    @Property
+    @Law("CLU-17")
+    void eachOptionSkipsItsPartOfTheProtocol(@ForAll("options") String option, @ForAll boolean isMaster,
+            @ForAll boolean hasFailed) {
+        ScriptedNode node = new ScriptedNode(isMaster ? "b" : "d",
+                Topology.SMALL.with(hasFailed ? "a master,fail - 1 0-1" : "a master - 1 0-1"));
+        node.set("replica-no-failover", true);
+        boolean isAccepted = !isMaster && !(hasFailed && option.isEmpty());
+        assertThat(node.call("CLUSTER FAILOVER " + option)).startsWith(isAccepted ? "OK" : "ERR");
+        node.advance(1000);
+        boolean takesOver = isAccepted && option.equals("TAKEOVER");
+        assertThat(node.sent(MessageType.MFSTART)).hasSize(isAccepted && option.isEmpty() ? 1 : 0);
+        assertThat(node.sent(MessageType.AUTH_REQUEST)).hasSize(isAccepted && option.equals("force") ? 4 : 0);
+        assertThat(node.call("CLUSTER NODES").contains("master,nofailover - 0 0 4 connected 0-1")).isEqualTo(takesOver);
+        assertThat(node.calls.contains("promote")).isEqualTo(takesOver);
+    }
+
+    @Provide
+    Arbitrary<String> options() {
+        return Arbitraries.of("", "force", "TAKEOVER");
     }
 
     @Example

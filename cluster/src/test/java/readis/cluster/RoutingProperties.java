@@ -87,4 +87,87 @@ class RoutingProperties {
         assertThat(node.route("GET bob")).isEqualTo("CLUSTERDOWN Hash slot not served");
         assertThat(List.of(node.route("DBSIZE"), node.route("EXEC"))).containsOnly(PASS);
     }
+
+    /// ASKING lasts for one request, even an unknown one, or for a transaction. READONLY lasts until READWRITE or RESET.
+    /// Without them, the node redirects the client to the preferred endpoint of `a`, which has no host name.
+    @Property(tries = 100)
+    @Law("CLU-16")
+    void aClientsFlagsLastAsLongAsTheyShould(@ForAll boolean isReplica, @ForAll("clientSteps") List<String> steps) {
+        ScriptedNode node = nodeAt(isReplica ? Place.REPLICA : Place.TARGET);
+        boolean asking = false;
+        boolean readOnly = false;
+        String moved = MOVED;
+        for (String step : steps) {
+            String expected = (isReplica ? readOnly : asking) ? PASS : moved;
+            switch (step) {
+                case "GET #0here" -> assertThat(node.route(step)).isEqualTo(expected);
+                case "MULTI" -> assertTransaction(node, expected);
+                case "RESET" -> node.cluster.forget(node.session);
+                case "NOSUCHCOMMAND" -> SlotGates.refused(node.session);
+                case "hostname", "unknown-endpoint" -> {
+                    node.set("preferred-endpoint-type", step).route("DBSIZE");
+                    moved = step.equals("hostname") ? "MOVED 0 ?:6379" : "MOVED 0 :6379";
+                }
+                default -> assertThat(List.of(node.route(step), node.call(step))).containsExactly(PASS, "OK");
+            }
+            asking = step.equals("ASKING");
+            readOnly = step.equals("READONLY") || readOnly && !step.equals("READWRITE") && !step.equals("RESET");
+        }
+    }
+
+    /// MULTI, two reads and EXEC. A redirected read is not queued.
+    private static void assertTransaction(ScriptedNode node, String expected) {
+        for (String line : List.of("MULTI", "GET #0here", "GET #0too", "EXEC")) {
+            String verdict = node.route(line);
+            assertThat(verdict).as("%s in a transaction", line).isEqualTo(line.startsWith("GET") ? expected : PASS);
+            if (verdict.equals(PASS)) {
+                node.queued.add(ScriptedNode.request(line));
+            }
+        }
+        node.queued.clear();
+    }
+
+    @Provide
+    Arbitrary<List<String>> clientSteps() {
+        return Arbitraries.of("ASKING", "READONLY", "READWRITE", "GET #0here", "MULTI", "RESET", "NOSUCHCOMMAND", "hostname",
+                "unknown-endpoint").list().ofSize(60);
+    }
+
+    /// A transaction queues the command, and the gate inside the transaction refuses it.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    void aClusterHasOneDatabaseAndAssignsRolesItself(@ForAll("serverCommands") String line, @ForAll boolean isQueued) {
+        ScriptedNode node = nodeAt(Place.OWNER);
+        if (isQueued) {
+            node.queued.add(ScriptedNode.request("MULTI"));
+            assertThat(node.route(line)).isEqualTo(PASS);
+        }
+        assertThat(isQueued ? databaseVerdict(node, line) : node.route(line))
+                .matches(List.of("SELECT 0", "SELECT x").contains(line) ? PASS : "ERR .* not allowed in cluster mode.*");
+    }
+
+    /// SELECT itself refuses a word that is not a number.
+    @Provide
+    Arbitrary<String> serverCommands() {
+        return Arbitraries.of("SELECT 0", "SELECT x", "SELECT 1", "SELECT -1", "MOVE #0here 0", "MOVE #0gone 1",
+                "SWAPDB 0 0", "SWAPDB 0 1", "REPLICAOF", "SLAVEOF", "FAILOVER");
+    }
+
+    /// A pattern can name keys in any slot. `get` and `by` are options only where an option can begin.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    void sortIsRefusedExactlyIfItHasAPattern(@ForAll("sortOptions") List<String> options, @ForAll boolean isReadOnly) {
+        String line = (isReadOnly ? "SORT_RO get " : "SORT get ") + String.join(" ", options);
+        String expected = options.stream().filter(option -> option.matches("(?i)GET .*|BY .*\\*.*")).findFirst()
+                .map(option -> option.matches("(?i)GET .*") ? "ERR GET option" : "ERR BY option").orElse(PASS);
+        assertThat(databaseVerdict(nodeAt(Place.OWNER), line)).startsWith(expected);
+    }
+
+    private static String databaseVerdict(ScriptedNode node, String line) {
+        return node.verdict(node.cluster.gates()::checkDatabase, ScriptedNode.request(line));
+    }
+
+    @Provide
+    Arbitrary<List<String>> sortOptions() {
+        return Arbitraries.of("ALPHA", "LIMIT 0 1", "STORE get", "BY get", "BY w*", "by *w", "GET #", "get o*").list()
+                .ofMaxSize(2);
+    }
 }

@@ -171,8 +171,8 @@ final class ScriptedNode implements ServerWithoutClients, ClusterNetwork {
 
     /// The rows of other modules that routing treats specially.
     private static List<Command> otherRows() {
-        return Stream.of(Command.named("exec"), Command.named("replicaof"), Command.named("failover"),
-                Command.named("eval").arity(4).keys(KeySpec.at(3, "RW access update")),
+        return Stream.of(Command.named("multi"), Command.named("exec"), Command.named("replicaof"), Command.named("slaveof"),
+                Command.named("failover"), Command.named("eval").arity(4).keys(KeySpec.at(3, "RW access update")),
                 Command.named("spublish").arity(3).flags(CommandFlag.PUBSUB).keys(KeySpec.at(1, "not_key")),
                 Command.named("restore-asking").arity(2).flags(CommandFlag.WRITE, CommandFlag.ASKING)
                         .keys(KeySpec.at(1, "OW update")))
@@ -181,11 +181,14 @@ final class ScriptedNode implements ServerWithoutClients, ClusterNetwork {
 
     /// Runs a command without any gate, and returns the reply as text.
     String call(String line) {
-        Request request = request(line);
+        return text(reply(request(line)));
+    }
+
+    Reply reply(Request request) {
         try {
-            return text(command(request).handler().orElseThrow().handle(session, request));
+            return command(request).handler().orElseThrow().handle(session, request);
         } catch (CommandException refused) {
-            return text(refused.error());
+            return refused.error();
         } finally {
             advance(0);
         }

@@ -2,7 +2,6 @@ package readis.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import readis.cluster.RoutingProperties.Place;
@@ -29,23 +28,6 @@ class SlotGatesTest {
                 .forEach(gate -> assertThat(target.verdict(gate, pop)).isEqualTo("pass"));
         assertThat(target.route("BLPOP #0 0")).startsWith("MOVED");
         assertThat(target.verdict(gates::checkUnblocked, pop)).startsWith("MOVED");
-    }
-
-    @Test
-    void askingCoversAWholeTransaction() {
-        target.call("ASKING");
-        target.route("DBSIZE");
-        target.queued.add(ScriptedNode.request("GET #0"));
-        assertThat(Stream.of("GET #0", "SELECT 1", "EXEC").map(target::route)).containsOnly("pass");
-    }
-
-    @Test
-    void aRefusedRequestOrResetUsesUpAsking() {
-        Stream.<Consumer<Session>>of(SlotGates::refused, target.cluster::forget).forEach(event -> {
-            target.call("ASKING");
-            event.accept(target.session);
-            assertThat(target.route("GET #0")).startsWith("MOVED");
-        });
     }
 
     @Test
@@ -101,11 +83,7 @@ class SlotGatesTest {
     }
 
     @Test
-    void commandsThatLeaveTheSlotOrDatabaseAreRefused() {
-        assertThat(Stream.of("SELECT 1", "MOVE #2 1", "SWAPDB 0 1", "REPLICAOF", "FAILOVER", "SORT #2 ALPHA GET #",
-                "SORT #2 BY x BY y*").map(target::route)).allMatch(reply -> reply.matches("(?i)ERR .* in cluster mode.*"));
-        assertThat(Stream.of("SELECT 0", "SORT #2 BY get ALPHA", "SORT #2 STORE #2x").map(target::route))
-                .containsOnly("pass");
+    void aRedirectionComesBeforeTheRefusalOfACommand() {
         assertThat(SlotGates.isRedirection(Reply.error(target.route("MOVE #1 1")))).isTrue();
         assertThat(SlotGates.isRedirection(Reply.error(target.route("MOVE #2 1")))).isFalse();
     }
