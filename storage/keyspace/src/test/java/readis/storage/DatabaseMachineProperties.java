@@ -21,6 +21,8 @@ import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
 import readis.protocol.Bytes;
+import readis.protocol.Reply;
+import readis.protocol.ReplyText;
 import readis.storage.DatabaseModel.Entry;
 
 /// Random scripts on two keys in two databases, run against the real keyspace with stub values and against [DatabaseModel].
@@ -50,6 +52,8 @@ class DatabaseMachineProperties {
                 Tuple.of(2, any(onKey("COPY").thenOneOf(KEYS).thenOneOf("", "DB 0", "DB 1").thenAnyOf("REPLACE"))),
                 Tuple.of(2, Arbitraries.of("SELECT 0", "SELECT 1", "DBSIZE", "SWAPDB 0 1", "SWAPDB 1 0", "SWAPDB 1 1",
                         "FLUSHDB", "FLUSHALL")),
+                Tuple.of(1, any(Combinations.of("SELECT", "MOVE a", "COPY a b REPLACE DB", "SWAPDB 0")
+                        .thenOneOf(DatabaseModel.NO_DATABASE), Combinations.of("FLUSHDB ASYNC", "FLUSHALL SYNC"))),
                 Tuple.of(4, Arbitraries.of("-- 1 ms pass --", "-- 1000 ms pass --", TICK, TICK, MEASURE)))
                 .list().ofMinSize(1).ofMaxSize(60);
     }
@@ -79,6 +83,40 @@ class DatabaseMachineProperties {
                 .as("hits, misses, expired keys").containsExactly(model.hits, model.misses, model.expiredKeys);
         Statistics.label("a key expired").collect(model.expiredKeys > 0)
                 .coverage(coverage -> coverage.check(true).percentage(share -> share > 10));
+    }
+
+    @Property(tries = 100)
+    @Law("STO-16")
+    void keysReturnsTheUnexpiredKeysThatMatch(@ForAll("scripts") List<String> script, @ForAll boolean isReplica) {
+        TestDatabase real = database(isReplica);
+        List<String> live = liveKeysAfter(script, real, new DatabaseModel(isReplica));
+        for (String pattern : List.of("*", "a", "a*", "?", "*[^a]")) {
+            String regex = pattern.replace("?", ".").replace("*", ".*");
+            assertThat(((Reply.Array) real.run("KEYS " + pattern)).items()).as(pattern).map(ReplyText::of)
+                    .containsExactlyInAnyOrderElementsOf(live.stream().filter(key -> key.matches(regex)).toList());
+        }
+    }
+
+    /// The chance that 200 fair draws miss one of five keys is below 10^-18.
+    @Property(tries = 100)
+    @Law("STO-10")
+    void randomkeyDrawsEveryUnexpiredKeyAndNoOther(@ForAll("scripts") List<String> script) {
+        TestDatabase real = database(false);
+        List<Reply> live = liveKeysAfter(script, real, new DatabaseModel(false)).stream().<Reply>map(Reply::bulk).toList();
+        assertThat(Stream.generate(() -> real.run("RANDOMKEY")).limit(200).distinct())
+                .containsExactlyInAnyOrderElementsOf(live.isEmpty() ? List.of(Reply.NULL) : live);
+    }
+
+    /// Runs the script on both, with three more keys, of which two have a TTL.
+    private static List<String> liveKeysAfter(List<String> script, TestDatabase real, DatabaseModel model) {
+        List<String> moreKeys = List.of("PUT ab 1", "PUTEX ba 1 0", "PUTEX c 1 1000");
+        run(Stream.concat(moreKeys.stream(), script.stream()).toList(), real, line -> {
+            model.now = real.now();
+            model.execute(line);
+            real.run(line);
+        });
+        model.now = real.now();
+        return model.liveKeys();
     }
 
     /// The replica's clock stands still, so all that time does must be in the effects.

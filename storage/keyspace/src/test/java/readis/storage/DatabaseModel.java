@@ -16,6 +16,7 @@ import readis.protocol.command.Errors;
 final class DatabaseModel {
 
     static final long NO_TTL = Long.MAX_VALUE;
+    static final String NO_DATABASE = "99";
 
     /// What a key holds. Times are Unix ms.
     ///
@@ -71,6 +72,9 @@ final class DatabaseModel {
         List<String> arguments = words.subList(1, words.size());
         String key = words.size() > 1 ? words.get(1) : "";
         String last = words.getLast();
+        if (words.contains(NO_DATABASE)) {
+            return Reply.error("ERR DB index is out of range");
+        }
         return switch (words.getFirst()) {
             case "DEL", "UNLINK" -> Reply.integer(arguments.stream().filter(this::delete).count());
             case "EXISTS" -> Reply.integer(arguments.stream().filter(each -> inspect(each).isPresent()).count());
@@ -91,6 +95,12 @@ final class DatabaseModel {
             case "TAKE" -> take(key, Integer.parseInt(last));
             default -> write(words.getFirst().toLowerCase(Locale.ROOT), key, words);
         };
+    }
+
+    /// The unexpired keys of the selected database.
+    List<String> liveKeys() {
+        Map<String, Entry> entries = databases.get(selected);
+        return entries.keySet().stream().filter(key -> entries.get(key).expiresAt() >= now).toList();
     }
 
     /// Lazy expiry. This is no access to the value.

@@ -17,11 +17,11 @@ public final class HashSteps {
 
     /// Few names of fields.
     public static Arbitrary<String> names() {
-        return Arbitraries.of("f", "g", "1", "name");
+        return Latin1Words.withBoundaries(Arbitraries.of("f", "g", "1", "name"));
     }
 
     static Arbitrary<String> values() {
-        return Arbitraries.of("x", "7", "-1.5", "text");
+        return Latin1Words.withBoundaries(Arbitraries.of("x", "7", "-1.5", "text"));
     }
 
     /// All commands on hashes.
@@ -44,8 +44,8 @@ public final class HashSteps {
     /// Commands that count.
     static Arbitrary<Step> counters() {
         return Arbitraries.oneOf(
-                Combinators.combine(keys(), names(), Arbitraries.of("1", "-3", "0")).as("HINCRBY %s %s %s"::formatted)
-                        .map(Step::of),
+                Combinators.combine(keys(), names(), Arbitraries.of(1L, -3L, 0L, Long.MAX_VALUE, Long.MIN_VALUE))
+                        .as("HINCRBY %s %s %s"::formatted).map(Step::of),
                 Combinators.combine(keys(), names(), Arbitraries.of("0.5", "-1.1")).as("HINCRBYFLOAT %s %s %s"::formatted)
                         .map(Step::of));
     }

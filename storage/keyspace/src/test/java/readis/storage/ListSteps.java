@@ -2,7 +2,6 @@ package readis.storage;
 
 import static readis.storage.StepArbitraries.asks;
 import static readis.storage.StepArbitraries.keys;
-import static readis.storage.StepArbitraries.values;
 
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -24,8 +23,15 @@ public final class ListSteps {
     /// Elements that come.
     public static Arbitrary<Step> pushes() {
         Arbitrary<String> elements = values().list().ofMinSize(1).ofMaxSize(3).map(list -> String.join(" ", list));
-        return Combinators.combine(Arbitraries.of("LPUSH", "RPUSH", "RPUSH", "LPUSHX", "RPUSHX"), keys(), elements)
-                .as("%s %s %s"::formatted).map(Step::of);
+        Arbitrary<String> single = Combinators.combine(Arbitraries.of("LPUSH", "RPUSH", "RPUSH", "LPUSHX", "RPUSHX"), keys(),
+                elements).as("%s %s %s"::formatted);
+        Arbitrary<String> multiple = Combinators.combine(keys().list().ofMinSize(1).ofMaxSize(3), elements)
+                .as((keys, pushed) -> "LMPUSH %s %s %s".formatted(keys.size(), String.join(" ", keys), pushed));
+        return Arbitraries.frequencyOf(Tuple.of(5, single), Tuple.of(1, multiple)).map(Step::of);
+    }
+
+    private static Arbitrary<String> values() {
+        return Latin1Words.withBoundaries(StepArbitraries.values());
     }
 
     private static Arbitrary<Step> pops() {
@@ -41,9 +47,10 @@ public final class ListSteps {
 
     private static Arbitrary<Step> moves() {
         Arbitrary<String> ends = Arbitraries.of("LEFT LEFT", "LEFT RIGHT", "RIGHT LEFT", "RIGHT RIGHT");
+        Arbitrary<String> targets = Arbitraries.of("a", "b", "c", "string");
         return Arbitraries.oneOf(
-                Combinators.combine(keys(), keys(), ends).as("LMOVE %s %s %s"::formatted).map(Step::of),
-                Combinators.combine(keys(), keys(), ends).as("BLMOVE %s %s %s 0"::formatted).map(Step::of),
+                Combinators.combine(keys(), targets, ends).as("LMOVE %s %s %s"::formatted).map(Step::of),
+                Combinators.combine(keys(), targets, ends).as("BLMOVE %s %s %s 0"::formatted).map(Step::of),
                 Combinators.combine(keys(), keys()).as("RPOPLPUSH %s %s"::formatted).map(Step::of),
                 Combinators.combine(keys(), keys()).as("BRPOPLPUSH %s %s 0"::formatted).map(Step::of));
     }
@@ -59,11 +66,11 @@ public final class ListSteps {
     }
 
     private static Arbitrary<Step> looks() {
-        Arbitrary<String> options = Arbitraries.of("", " RANK 2", " RANK -1", " COUNT 0", " COUNT 2", " COUNT 0 MAXLEN 2",
-                " RANK -2 COUNT 1", " RANK -1 COUNT 2 MAXLEN 3");
+        Arbitrary<String> options = Arbitraries.of(Combinations.of("", "RANK 1", "RANK 2", "RANK -1", "RANK -2")
+                .thenOneOf("", "COUNT 0", "COUNT 1", "COUNT 2").thenOneOf("", "MAXLEN 0", "MAXLEN 1", "MAXLEN 3").lines());
         return Arbitraries.oneOf(ranges("LRANGE"), asks("LLEN %s", keys()),
                 Combinators.combine(keys(), indices()).as("LINDEX %s %s"::formatted).map(Step::of),
-                Combinators.combine(keys(), values(), options).as("LPOS %s %s%s"::formatted).map(Step::of));
+                Combinators.combine(keys(), values(), options).as("LPOS %s %s %s"::formatted).map(Step::of));
     }
 
     private static Arbitrary<Step> ranges(String name) {

@@ -2,6 +2,7 @@ package readis.storage;
 
 import java.util.List;
 import java.util.stream.Stream;
+import readis.protocol.Reply;
 import readis.protocol.command.Command;
 
 /// Which commands take part in a [Conversation].
@@ -18,13 +19,30 @@ public interface Rooms {
     static Rooms storageWith(List<String> settings) {
         return (keyspace, clock) -> {
             Fixture.Rows storage = Fixture.current().rows(keyspace, clock);
-            for (int i = 0; i < settings.size(); i += 2) {
-                String name = settings.get(i);
-                storage.directives().stream().filter(directive -> directive.name().equals(name)).findFirst().orElseThrow()
-                        .set(settings.get(i + 1));
-            }
+            set(storage, settings);
             return storage.commands();
         };
+    }
+
+    /// The same with a stand-in for CONFIG SET, so that a step can change the settings.
+    static Rooms configurable(List<String> settings) {
+        return (keyspace, clock) -> {
+            Fixture.Rows storage = Fixture.current().rows(keyspace, clock);
+            set(storage, settings);
+            Command config = Command.named("config").syntax("set <data=name value>...").runs((_, request) -> {
+                set(storage, Latin1Words.of(request).subList(2, request.size()));
+                return Reply.OK;
+            });
+            return storage.and(List.of(config), List.of()).commands();
+        };
+    }
+
+    private static void set(Fixture.Rows storage, List<String> settings) {
+        for (int i = 0; i < settings.size(); i += 2) {
+            String name = settings.get(i);
+            storage.directives().stream().filter(directive -> directive.name().equals(name)).findFirst().orElseThrow()
+                    .set(settings.get(i + 1));
+        }
     }
 
     /// Makes the rows of these rooms for `keyspace`.

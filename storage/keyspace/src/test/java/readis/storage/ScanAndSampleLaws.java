@@ -8,8 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import readis.laws.Law;
@@ -52,6 +55,40 @@ public abstract class ScanAndSampleLaws {
             }
         } while (!cursor.equals("0"));
         assertThat(returned).containsAll(elements(size));
+    }
+
+    /// An element is followed by its value or score, if it has one. MATCH does not look at those.
+    @Property(tries = 100)
+    @Law("STO-36")
+    public void matchSelectsElementsByName(@ForAll @IntRange(min = 1, max = 12) int size,
+            @ForAll("patterns") String pattern) {
+        TestDatabase database = filled(size);
+        List<String> all = scanned(database, "");
+        int width = all.size() / size;
+        List<String> expected = new ArrayList<>();
+        for (int i = 0; i < all.size(); i += width) {
+            if (all.get(i).matches(pattern.replace("?", ".").replace("*", ".*"))) {
+                expected.addAll(all.subList(i, i + width));
+            }
+        }
+        assertThat(scanned(database, " MATCH " + pattern)).containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    @Provide
+    public Arbitrary<String> patterns() {
+        return Arbitraries.of("*", "e1", "*1", "e?", "e[02]", "E*", "v", "1");
+    }
+
+    private List<String> scanned(TestDatabase database, String options) {
+        List<String> returned = new ArrayList<>();
+        String cursor = "0";
+        do {
+            String command = commands.scan().formatted(cursor) + " COUNT 2" + options;
+            List<Reply> reply = ((Reply.Array) database.run(command)).items();
+            cursor = ReplyText.of(reply.getFirst());
+            returned.addAll(texts(reply.getLast()));
+        } while (!cursor.equals("0"));
+        return returned;
     }
 
     @Property(tries = 100)

@@ -18,7 +18,7 @@ public final class SetSteps {
 
     /// Few members, of which some are numbers of different widths.
     public static Arbitrary<String> members() {
-        return Arbitraries.of("1", "2", "-5", "70000", "x", "y", "007");
+        return Latin1Words.withBoundaries(Arbitraries.of("1", "2", "-5", "70000", "x", "y", "007"));
     }
 
     /// All commands on sets.
@@ -30,7 +30,8 @@ public final class SetSteps {
     /// Commands that change single members.
     static Arbitrary<Step> changes() {
         Arbitrary<String> several = members().list().ofMinSize(1).ofMaxSize(4).map(list -> String.join(" ", list));
-        Arbitrary<Step> moves = Combinators.combine(keys(), keys(), members()).as("SMOVE %s %s %s"::formatted).map(Step::of);
+        Arbitrary<Step> moves = Combinators.combine(keys(), Arbitraries.of("a", "b", "c", "string"), members())
+                .as("SMOVE %s %s %s"::formatted).map(Step::of);
         Arbitrary<Step> others = Combinators.combine(Arbitraries.of("SADD", "SADD", "SREM"), keys(), several)
                 .as("%s %s %s"::formatted).map(Step::of);
         return Arbitraries.frequencyOf(Tuple.of(5, others), Tuple.of(1, moves));
@@ -66,7 +67,8 @@ public final class SetSteps {
     /// Settings under which sets of this universe have all encodings, and change them.
     public static Arbitrary<List<String>> settings() {
         return Combinators.combine(Arbitraries.of("0", "1", "2", "512"), Arbitraries.of("0", "1", "2", "128"),
-                Arbitraries.of("0", "1", "64")).as((numbers, entries, length) -> List.of("set-max-intset-entries", numbers,
-                        "set-max-listpack-entries", entries, "set-max-listpack-value", length));
+                Arbitraries.of("0", "1", "2", "5", "64")).as((numbers, entries, length) -> List.of(
+                        "set-max-intset-entries", numbers, "set-max-listpack-entries", entries,
+                        "set-max-listpack-value", length));
     }
 }

@@ -9,7 +9,7 @@ public sealed interface Step {
     record Ask(Request request) implements Step {
         @Override
         public String toString() {
-            return request.toString();
+            return String.join(" ", Latin1Words.of(request));
         }
     }
 
@@ -21,9 +21,9 @@ public sealed interface Step {
         }
     }
 
-    /// The step that `line` spells: words without blanks inside, or `-- 15 ms pass --`.
+    /// The step that `line` spells: [words][Latin1Words] without blanks inside, or `-- 15 ms pass --`.
     static Step of(String line) {
         String[] words = line.split(" ");
-        return line.startsWith("--") ? new Pass(Long.parseLong(words[1])) : new Ask(Request.of(words));
+        return line.startsWith("--") ? new Pass(Long.parseLong(words[1])) : new Ask(Latin1Words.request(line));
     }
 }

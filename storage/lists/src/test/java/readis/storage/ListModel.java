@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import readis.protocol.Reply;
+import readis.protocol.command.Errors;
 
 /// What the commands on lists should answer and what others should hear, told as stupidly as possible: a map of lists. Who
 /// would wait hears nothing, and does not wait.
@@ -26,6 +27,7 @@ public final class ListModel {
         return switch (words[0]) {
             case "LPUSH", "RPUSH" -> push(words[0].startsWith("L"));
             case "LPUSHX", "RPUSHX" -> lists.containsKey(words[1]) ? push(words[0].startsWith("L")) : Reply.integer(0);
+            case "LMPUSH" -> pushOntoSeveral(Integer.parseInt(words[1]));
             case "LPOP", "RPOP" -> pop(words[1], words[0].startsWith("L"));
             case "BLPOP", "BRPOP" -> popFirst(List.of(words[1], words[2]), words[0].startsWith("BL"), 0);
             case "LMPOP" -> popFirst(List.of(words[2], words[3]), words[4].equals("LEFT"), countAt(6));
@@ -68,6 +70,16 @@ public final class ListModel {
         return Reply.integer(lists.get(words[1]).size());
     }
 
+    private Reply pushOntoSeveral(int keyCount) {
+        List<Reply> lengths = new ArrayList<>();
+        for (String key : Arrays.asList(words).subList(2, 2 + keyCount)) {
+            Arrays.stream(words).skip(2 + keyCount).forEach(value -> put(key, true, value));
+            events.add("lpush " + key);
+            lengths.add(Reply.integer(lists.get(key).size()));
+        }
+        return new Reply.Array(lengths);
+    }
+
     private void put(String key, boolean left, String value) {
         if (!lists.containsKey(key)) {
             events.add("new " + key);
@@ -90,7 +102,7 @@ public final class ListModel {
             return Reply.EMPTY_ARRAY;
         }
         List<String> popped = popped(key, left, count);
-        return counted ? array(popped) : Reply.bulk(popped.getFirst());
+        return counted ? array(popped) : Latin1Words.bulk(popped.getFirst());
     }
 
     private List<String> popped(String key, boolean left, int count) {
@@ -115,7 +127,7 @@ public final class ListModel {
         for (String key : keys) {
             if (lists.containsKey(key)) {
                 List<String> popped = popped(key, left, Math.max(1, count));
-                return Reply.array(Reply.bulk(key), count == 0 ? Reply.bulk(popped.getFirst()) : array(popped));
+                return Reply.array(Reply.bulk(key), count == 0 ? Latin1Words.bulk(popped.getFirst()) : array(popped));
             }
         }
         return orNothing(Reply.NULL_ARRAY);
@@ -129,11 +141,14 @@ public final class ListModel {
         if (!lists.containsKey(from)) {
             return orNothing(Reply.NULL);
         }
+        if (to.equals("string")) {
+            return Errors.WRONG_TYPE;
+        }
         String value = lists.get(from).remove(fromLeft ? 0 : lists.get(from).size() - 1);
         put(to, toLeft, value);
         events.add((toLeft ? "lpush " : "rpush ") + to);
         cut(from, fromLeft ? "lpop" : "rpop");
-        return Reply.bulk(value);
+        return Latin1Words.bulk(value);
     }
 
     private Reply set(String key, List<String> list, int index, String value) {
@@ -189,7 +204,7 @@ public final class ListModel {
 
     private static Reply element(List<String> list, int index) {
         int place = index < 0 ? list.size() + index : index;
-        return place >= 0 && place < list.size() ? Reply.bulk(list.get(place)) : Reply.NULL;
+        return place >= 0 && place < list.size() ? Latin1Words.bulk(list.get(place)) : Reply.NULL;
     }
 
     private Reply positions(List<String> list) {
@@ -211,6 +226,6 @@ public final class ListModel {
     }
 
     private static Reply array(List<String> values) {
-        return Reply.array(values.stream().map(Reply::bulk).toArray(Reply[]::new));
+        return Reply.array(values.stream().map(Latin1Words::bulk).toArray(Reply[]::new));
     }
 }

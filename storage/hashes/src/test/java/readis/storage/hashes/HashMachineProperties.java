@@ -11,12 +11,16 @@ import net.jqwik.api.Provide;
 import readis.laws.Law;
 import readis.storage.Conversation;
 import readis.storage.HashSteps;
-import readis.storage.Rooms;
+import readis.storage.Interruptions;
 import readis.storage.Step;
 import readis.storage.StepArbitraries;
 
 /// Hashes and a stupid model of them hear the same conversation, whatever encodings the settings lead to.
 class HashMachineProperties {
+
+    private static final Interruptions INTERRUPTIONS = new Interruptions(HashSteps.settings(), List.of(
+            "HSET string f x", "HSET a f x g", "HMSET a f x g", "HINCRBY a f x", "HINCRBYFLOAT a f inf",
+            "HINCRBYFLOAT a f x", "HRANDFIELD a 1 WITHSCORES"));
 
     /// A conversation under some settings.
     private record Talk(List<String> settings, List<Step> steps) {
@@ -25,29 +29,34 @@ class HashMachineProperties {
     @Property
     @Law("STO-34")
     void theEncodingNeverShows(@ForAll("talks") Talk talk) {
-        answersAsTheModel(talk, Rooms.storageWith(talk.settings()));
+        answersAsTheModel(talk, Interruptions.start(talk.settings()));
     }
 
     @Property(tries = 500)
     @Law("STO-9")
     void everyChangeIsAnnounced(@ForAll("talks") Talk talk) {
-        announcesAsTheModel(talk, Rooms.storageWith(talk.settings()));
+        announcesAsTheModel(talk, Interruptions.start(talk.settings()));
     }
 
-    static void answersAsTheModel(Talk talk, Rooms rooms) {
-        Conversation subject = new Conversation(rooms);
+    static void answersAsTheModel(Talk talk, Conversation subject) {
         HashModel model = new HashModel();
         for (Step step : talk.steps()) {
-            model.checkAnswer(step, subject.take(step).orElseThrow());
+            if (!INTERRUPTIONS.handle(step, subject)) {
+                model.checkAnswer(step, subject.take(step).orElseThrow());
+            }
+        }
+        for (String key : StepArbitraries.KEYS) {
+            model.checkAnswer(Step.of("HGETALL " + key), subject.ask("HGETALL " + key));
         }
     }
 
-    static void announcesAsTheModel(Talk talk, Rooms rooms) {
-        Conversation subject = new Conversation(rooms);
+    static void announcesAsTheModel(Talk talk, Conversation subject) {
         HashModel model = new HashModel();
         for (Step step : talk.steps()) {
-            model.checkAnswer(step, subject.take(step).orElseThrow());
-            assertThat(subject.heardEvents()).as("events of %s", step).isEqualTo(model.events());
+            if (!INTERRUPTIONS.handle(step, subject)) {
+                model.checkAnswer(step, subject.take(step).orElseThrow());
+                assertThat(subject.heardEvents()).as("events of %s", step).isEqualTo(model.events());
+            }
         }
     }
 
@@ -57,6 +66,7 @@ class HashMachineProperties {
     }
 
     private static Arbitrary<Talk> allTalks() {
-        return Combinators.combine(HashSteps.settings(), StepArbitraries.conversations(HashSteps.steps())).as(Talk::new);
+        Arbitrary<Step> steps = INTERRUPTIONS.among(HashSteps.steps());
+        return Combinators.combine(HashSteps.settings(), StepArbitraries.conversations(steps)).as(Talk::new);
     }
 }

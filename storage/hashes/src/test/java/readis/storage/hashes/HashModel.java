@@ -2,7 +2,7 @@ package readis.storage.hashes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import readis.protocol.Reply;
 import readis.storage.HandClock;
+import readis.storage.PlainLongDouble;
 import readis.storage.Step;
 import readis.storage.Value;
 
@@ -262,14 +263,21 @@ public class HashModel {
         Map<String, String> hash = fields(key);
         String before = hash.getOrDefault(field, "0");
         boolean whole = name.equals("HINCRBY");
-        if (!before.matches(whole ? "-?[0-9]+" : "-?[0-9]+([.][0-9]+)?")) {
+        if (whole ? !isLong(before) : !before.matches("-?[0-9]+([.][0-9]+)?")) {
             return "ERR hash value is not " + (whole ? "an integer" : "a float");
         }
-        String sum = new BigDecimal(before).add(new BigDecimal(increment)).toPlainString();
-        sum = sum.contains(".") ? sum.replaceFirst("[.]?0*$", "") : sum;
+        String sum = whole ? new BigInteger(before).add(new BigInteger(increment)).toString()
+                : PlainLongDouble.sum(before, increment);
+        if (whole && !isLong(sum)) {
+            return "ERR increment or decrement would overflow";
+        }
         hash.put(field, sum);
         put(key, hash, name.toLowerCase(Locale.ROOT));
         return whole ? (Object) Long.valueOf(sum) : sum;
+    }
+
+    private static boolean isLong(String text) {
+        return text.matches("-?[0-9]+") && new BigInteger(text).bitLength() < 64;
     }
 
     private static Object anyOf(Map<String, String> hash, Object answered) {
@@ -302,7 +310,7 @@ public class HashModel {
     private static Object plain(String name, Reply reply) {
         return switch (reply) {
             case Reply.Int(long number) -> number;
-            case Reply.Bulk(var text) -> text.toString();
+            case Reply.Bulk(var text) -> text.toLatin1();
             case Reply.Simple(var text) -> text.toString();
             case Reply.Error(var text) -> text.toString();
             case Reply.Null _ -> "(nil)";

@@ -14,12 +14,17 @@ import readis.laws.Law;
 import readis.storage.Conversation;
 import readis.storage.FieldSteps;
 import readis.storage.HashSteps;
-import readis.storage.Rooms;
+import readis.storage.Interruptions;
 import readis.storage.Step;
 import readis.storage.StepArbitraries;
 
 /// Hashes whose fields die, and a stupid model of them, hear the same conversation, whatever encodings the settings lead to.
 class MortalHashMachineProperties {
+
+    private static final Interruptions INTERRUPTIONS = new Interruptions(HashSteps.settings(), List.of(
+            "HSETEX a PX 5 FIELDS 2 f x", "HSETEX a PX -1 FIELDS 1 f x", "HSETEX a FNX FXX FIELDS 1 f x",
+            "HSETEX a PX 5 KEEPTTL FIELDS 1 f x", "HGETEX a PX -1 FIELDS 1 f", "HGETEX a PX 5 PERSIST FIELDS 1 f",
+            "HGETDEL a FIELDS 2 f"));
 
     /// A conversation under some settings.
     private record Talk(List<String> settings, List<Step> steps) {
@@ -29,7 +34,7 @@ class MortalHashMachineProperties {
     @Law("STO-37")
     @StatisticsReport(onFailureOnly = true)
     void theEncodingNeverShows(@ForAll("talks") Talk talk) {
-        boolean metTheDead = answersAsTheModel(talk, Rooms.storageWith(talk.settings()));
+        boolean metTheDead = answersAsTheModel(talk, Interruptions.start(talk.settings()));
         Statistics.label("a field died").collect(metTheDead);
         Statistics.label("a field died").coverage(died -> died.check(true).percentage(share -> share >= 10));
     }
@@ -38,25 +43,25 @@ class MortalHashMachineProperties {
     @Property(tries = 500)
     @Law("STO-9")
     void everyChangeIsAnnounced(@ForAll("talks") Talk talk) {
-        announcesAsTheModel(talk, Rooms.storageWith(talk.settings()));
-    }
-
-    private static boolean answersAsTheModel(Talk talk, Rooms rooms) {
-        return answersAsTheModel(talk, new Conversation(rooms));
+        announcesAsTheModel(talk, Interruptions.start(talk.settings()));
     }
 
     /// Says whether a field has died.
     private static boolean answersAsTheModel(Talk talk, Conversation subject) {
         HashModel model = new HashModel();
-        talk.steps().forEach(step -> model.check(step, subject.take(step)));
+        for (Step step : talk.steps()) {
+            if (!INTERRUPTIONS.handle(step, subject)) {
+                model.check(step, subject.take(step));
+            }
+        }
         return model.metTheDead();
     }
 
-    private static void announcesAsTheModel(Talk talk, Rooms rooms) {
-        Conversation subject = new Conversation(rooms);
+    private static void announcesAsTheModel(Talk talk, Conversation subject) {
         HashModel model = new HashModel();
         for (Step step : talk.steps()) {
-            if (step instanceof Step.Ask && !step.toString().matches("(RENAME|COPY) .*")) {
+            if (step instanceof Step.Ask && !step.toString().matches("(RENAME|COPY) .*")
+                    && !INTERRUPTIONS.handle(step, subject)) {
                 model.check(step, subject.take(step));
                 assertThat(subject.heardEvents()).as("events of %s", step).isEqualTo(model.events());
             }
@@ -69,6 +74,7 @@ class MortalHashMachineProperties {
     }
 
     private static Arbitrary<Talk> allTalks() {
-        return Combinators.combine(HashSteps.settings(), StepArbitraries.conversations(FieldSteps.steps())).as(Talk::new);
+        Arbitrary<Step> steps = INTERRUPTIONS.among(FieldSteps.steps());
+        return Combinators.combine(HashSteps.settings(), StepArbitraries.conversations(steps)).as(Talk::new);
     }
 }

@@ -6,6 +6,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -22,10 +23,17 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.seed.Seed;
 import readis.storage.Conversation;
+import readis.storage.Interruptions;
 import readis.storage.Rooms;
+import readis.storage.Step;
 
 /// Each register holds the highest rank of its elements. The model is an array, and hashes slowly.
 class RegisterProperties {
+
+    private static final String LIMIT = "hll-sparse-max-bytes";
+    private static final Interruptions INTERRUPTIONS = new Interruptions(
+            Arbitraries.of("0", "30", "3000").map(limit -> List.of(LIMIT, limit)),
+            List.of("PFMERGE a other string", "PFCOUNT a other string", "PFADD string x"));
 
     /// Elements, in the order and the portions in which they come.
     ///
@@ -47,8 +55,9 @@ class RegisterProperties {
     @Property(tries = 200)
     @Law("STO-63")
     @StatisticsReport(onFailureOnly = true)
-    void registersHoldTheHighestRankOfTheirElements(@ForAll("plans") Plan plan) {
-        Statistics.label("encoding").collect(holdsTheHighest(plan, rows(plan.limit())));
+    void registersHoldTheHighestRankOfTheirElements(@ForAll("plans") Plan plan,
+            @ForAll("interruptions") Step interruption) {
+        Statistics.label("encoding").collect(holdsTheHighest(plan, interruption));
         Statistics.label("encoding").coverage(encoding -> {
             encoding.check(Reply.simple("sparse")).percentage(share -> share >= 10);
             encoding.check(Reply.simple("dense")).percentage(share -> share >= 10);
@@ -75,8 +84,9 @@ class RegisterProperties {
         };
     }
 
-    private static Reply holdsTheHighest(Plan plan, Rooms rooms) {
-        Conversation talk = new Conversation(rooms);
+    private static Reply holdsTheHighest(Plan plan, Step interruption) {
+        Conversation talk = Interruptions.start(List.of(LIMIT, String.valueOf(plan.limit())));
+        talk.ask("PFADD other x");
         int[] expected = new int[HyperLogLog.REGISTERS];
         for (List<Bytes> portion : plan.portions()) {
             boolean raised = false;
@@ -86,6 +96,7 @@ class RegisterProperties {
             }
             boolean first = talk.holds("a").isEmpty();
             assertThat(talk.ask(request("PFADD", "a", portion))).isEqualTo(Reply.flag(raised || first));
+            INTERRUPTIONS.handle(interruption, talk);
         }
         Reply encoding = talk.ask("PFDEBUG ENCODING a");
         assertThat(registers(talk, "a")).isEqualTo(IntStream.of(expected).boxed().toList());
@@ -101,6 +112,10 @@ class RegisterProperties {
         }
         plan.backwards().portions().forEach(portion -> other.ask(request("PFADD", "merged", portion)));
         assertThat(talk.ask("PFCOUNT merged merged")).isEqualTo(other.ask("PFCOUNT merged"));
+        String parts = IntStream.range(0, plan.portions().size()).mapToObj(i -> " part" + i).collect(Collectors.joining());
+        assertThat(talk.ask("PFCOUNT" + parts)).isEqualTo(other.ask("PFCOUNT merged"));
+        talk.ask("PFMERGE" + parts);
+        assertThat(talk.ask("PFCOUNT part0")).isEqualTo(other.ask("PFCOUNT merged"));
         assertThat(registers(talk, "merged")).isEqualTo(registers(other, "merged"));
     }
 
@@ -122,6 +137,11 @@ class RegisterProperties {
     private static int rank(Bytes element) {
         BigInteger rest = PlainMurmurHash.of(element.toArray()).shiftRight(14);
         return rest.signum() == 0 ? 51 : rest.getLowestSetBit() + 1;
+    }
+
+    @Provide
+    Arbitrary<Step> interruptions() {
+        return INTERRUPTIONS.steps();
     }
 
     @Provide

@@ -2,7 +2,9 @@ package readis.storage.lists;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
+import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -11,9 +13,9 @@ import net.jqwik.api.state.ActionChain;
 import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.storage.Conversation;
+import readis.storage.Interruptions;
 import readis.storage.ListModel;
 import readis.storage.ListSteps;
-import readis.storage.Rooms;
 import readis.storage.Step;
 import readis.storage.StepArbitraries;
 
@@ -21,21 +23,30 @@ import readis.storage.StepArbitraries;
 /// of the same events.
 class ListMachineProperties {
 
-    /// A conversation and its model. In each listpack there is room for two elements.
+    private static final String LIMIT = "list-max-listpack-size";
+    private static final Interruptions INTERRUPTIONS = new Interruptions(
+            Arbitraries.of("1", "2", "3", "-1").map(limit -> List.of(LIMIT, limit)),
+            List.of("LMPUSH 2 a string x", "LMPUSH 2 a b", "LMPUSH 0 a x", "LMPOP 2 string a LEFT", "LMPOP 1 a LEFT COUNT 0",
+                    "LMOVE a b LEFT UP", "BLPOP a -1", "LPOP a -1", "LINSERT a BESIDE x y", "LTRIM a 1 x",
+                    "LPOS a x RANK 0", "LPOS a x COUNT -1", "LPOS a x MAXLEN -1"));
+
+    /// A conversation and its model. At first, each listpack has room for two elements.
     private static final class Machine {
-        private final Conversation talk;
+        private final Conversation talk = Interruptions.start(List.of(LIMIT, "2"));
         private final ListModel model = new ListModel();
 
-        Machine(Rooms rooms) {
-            talk = new Conversation(rooms);
-        }
-
         void answer(Step step) {
+            if (INTERRUPTIONS.handle(step, talk)) {
+                return;
+            }
             Optional<Reply> reply = talk.take(step);
             assertThat(reply).as("reply to %s", step).contains(model.take(step));
         }
 
         void announce(Step step) {
+            if (INTERRUPTIONS.handle(step, talk)) {
+                return;
+            }
             talk.take(step);
             model.take(step);
             assertThat(talk.heardEvents()).as("events of %s", step).isEqualTo(model.events());
@@ -45,7 +56,8 @@ class ListMachineProperties {
     @Property(tries = 500)
     @Law("STO-25")
     void answersAsAMapOfListsDoes(@ForAll("answering") ActionChain<Machine> machine) {
-        machine.run();
+        Machine after = machine.run();
+        StepArbitraries.KEYS.forEach(key -> after.answer(Step.of("LRANGE " + key + " 0 -1")));
     }
 
     @Property(tries = 500)
@@ -56,19 +68,11 @@ class ListMachineProperties {
 
     @Provide
     Arbitrary<ActionChain<Machine>> answering() {
-        return answering(ListRows.FEW);
-    }
-
-    private static Arbitrary<ActionChain<Machine>> answering(Rooms rooms) {
-        return StepArbitraries.machine(() -> new Machine(rooms), ListSteps.steps(), Machine::answer);
+        return StepArbitraries.machine(Machine::new, INTERRUPTIONS.among(ListSteps.steps()), Machine::answer);
     }
 
     @Provide
     Arbitrary<ActionChain<Machine>> announcing() {
-        return announcing(ListRows.FEW);
-    }
-
-    private static Arbitrary<ActionChain<Machine>> announcing(Rooms rooms) {
-        return StepArbitraries.machine(() -> new Machine(rooms), ListSteps.steps(), Machine::announce);
+        return StepArbitraries.machine(Machine::new, INTERRUPTIONS.among(ListSteps.steps()), Machine::announce);
     }
 }

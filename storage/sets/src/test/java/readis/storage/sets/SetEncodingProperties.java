@@ -2,6 +2,7 @@ package readis.storage.sets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -12,11 +13,13 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.storage.Conversation;
+import readis.storage.Interruptions;
 import readis.storage.Rooms;
 import readis.storage.SetSteps;
 import readis.storage.Step;
@@ -30,13 +33,17 @@ class SetEncodingProperties {
 
     /// The encoding told as a story: what it was, who came, and the three numbers of the settings.
     private static final class Model {
-        private final int mostNumbers;
-        private final int mostPacked;
-        private final int longest;
+        private int mostNumbers;
+        private int mostPacked;
+        private int longest;
         private final Set<String> members = new TreeSet<>();
         private String encoding = "";
 
         Model(List<String> settings) {
+            configure(settings);
+        }
+
+        private void configure(List<String> settings) {
             mostNumbers = Integer.parseInt(settings.get(1));
             mostPacked = Integer.parseInt(settings.get(3));
             longest = Integer.parseInt(settings.get(5));
@@ -44,7 +51,9 @@ class SetEncodingProperties {
 
         void take(List<String> words) {
             List<String> more = words.subList(2, words.size());
-            if (words.getFirst().equals("SREM")) {
+            if (words.getFirst().equals("CONFIG")) {
+                configure(more);
+            } else if (words.getFirst().equals("SREM")) {
                 members.removeAll(more);
             } else {
                 expect(more);
@@ -76,7 +85,7 @@ class SetEncodingProperties {
         }
 
         private static boolean isNumber(String member) {
-            return member.matches("0|-?[1-9][0-9]*");
+            return member.matches("0|-?[1-9][0-9]*") && new BigInteger(member).bitLength() < 64;
         }
     }
 
@@ -84,7 +93,7 @@ class SetEncodingProperties {
     @Law("STO-32")
     @StatisticsReport(onFailureOnly = true)
     void changesAsInRedis(@ForAll("lives") Life life) {
-        Set<String> seen = encodesAlike(life, Rooms.storageWith(life.settings()));
+        Set<String> seen = encodesAlike(life, Rooms.configurable(life.settings()));
         for (String encoding : List.of("intset", "listpack", "hashtable")) {
             Statistics.label(encoding).collect(seen.contains(encoding));
             Statistics.label(encoding).coverage(met -> met.check(true).percentage(share -> share >= 10));
@@ -111,6 +120,8 @@ class SetEncodingProperties {
         Arbitrary<String> several = SetSteps.members().list().ofMinSize(1).ofMaxSize(4).map(list -> String.join(" ", list));
         Arbitrary<Step> step = Combinators.combine(Arbitraries.of("SADD", "SADD", "SREM"), several)
                 .as((name, members) -> Step.of(name + " a " + members));
-        return Combinators.combine(SetSteps.settings(), step.list().ofMinSize(1).ofMaxSize(12)).as(Life::new);
+        Arbitrary<Step> steps = Arbitraries.frequencyOf(Tuple.of(7, step),
+                Tuple.of(1, Interruptions.changesOf(SetSteps.settings())));
+        return Combinators.combine(SetSteps.settings(), steps.list().ofMinSize(1).ofMaxSize(12)).as(Life::new);
     }
 }

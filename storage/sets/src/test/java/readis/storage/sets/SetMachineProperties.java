@@ -10,13 +10,17 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
 import readis.storage.Conversation;
-import readis.storage.Rooms;
+import readis.storage.Interruptions;
 import readis.storage.SetSteps;
 import readis.storage.Step;
 import readis.storage.StepArbitraries;
 
 /// Sets and a stupid model of them hear the same conversation, whatever encodings the settings lead to.
 class SetMachineProperties {
+
+    private static final Interruptions INTERRUPTIONS = new Interruptions(SetSteps.settings(), List.of(
+            "SADD string x", "SMOVE string a x", "SUNIONSTORE a b string", "SINTERSTORE a b string",
+            "SDIFFSTORE a b string", "SPOP a -1", "SPOP a 1 1", "SINTERCARD 1 a LIMIT -1", "SINTERCARD 2 a"));
 
     /// A conversation under some settings.
     private record Talk(List<String> settings, List<Step> steps) {
@@ -25,29 +29,34 @@ class SetMachineProperties {
     @Property
     @Law("STO-31")
     void theEncodingNeverShows(@ForAll("talks") Talk talk) {
-        answersAsTheModel(talk, Rooms.storageWith(talk.settings()));
+        answersAsTheModel(talk, Interruptions.start(talk.settings()));
     }
 
     @Property(tries = 500)
     @Law("STO-9")
     void everyChangeIsAnnounced(@ForAll("talks") Talk talk) {
-        announcesAsTheModel(talk, Rooms.storageWith(talk.settings()));
+        announcesAsTheModel(talk, Interruptions.start(talk.settings()));
     }
 
-    static void answersAsTheModel(Talk talk, Rooms rooms) {
-        Conversation subject = new Conversation(rooms);
+    static void answersAsTheModel(Talk talk, Conversation subject) {
         SetModel model = new SetModel();
         for (Step step : talk.steps()) {
-            model.checkAnswer(step, subject.take(step).orElseThrow());
+            if (!INTERRUPTIONS.handle(step, subject)) {
+                model.checkAnswer(step, subject.take(step).orElseThrow());
+            }
+        }
+        for (String key : StepArbitraries.KEYS) {
+            model.checkAnswer(Step.of("SMEMBERS " + key), subject.ask("SMEMBERS " + key));
         }
     }
 
-    static void announcesAsTheModel(Talk talk, Rooms rooms) {
-        Conversation subject = new Conversation(rooms);
+    static void announcesAsTheModel(Talk talk, Conversation subject) {
         SetModel model = new SetModel();
         for (Step step : talk.steps()) {
-            model.checkAnswer(step, subject.take(step).orElseThrow());
-            assertThat(subject.heardEvents()).as("events of %s", step).isEqualTo(model.events());
+            if (!INTERRUPTIONS.handle(step, subject)) {
+                model.checkAnswer(step, subject.take(step).orElseThrow());
+                assertThat(subject.heardEvents()).as("events of %s", step).isEqualTo(model.events());
+            }
         }
     }
 
@@ -57,6 +66,7 @@ class SetMachineProperties {
     }
 
     private static Arbitrary<Talk> allTalks() {
-        return Combinators.combine(SetSteps.settings(), StepArbitraries.conversations(SetSteps.steps())).as(Talk::new);
+        Arbitrary<Step> steps = INTERRUPTIONS.among(SetSteps.steps());
+        return Combinators.combine(SetSteps.settings(), StepArbitraries.conversations(steps)).as(Talk::new);
     }
 }

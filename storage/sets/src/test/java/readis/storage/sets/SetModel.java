@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import readis.protocol.Reply;
+import readis.protocol.command.Errors;
 import readis.storage.Step;
 
 /// What the commands on sets should answer and announce, told with `java.util.TreeSet`. What chance decides is believed,
@@ -39,7 +40,8 @@ final class SetModel {
         return switch (name) {
             case "SADD" -> add(key, more);
             case "SREM" -> remove(key, more, "srem");
-            case "SMOVE" -> move(key, more.getFirst(), more.getLast());
+            case "SMOVE" -> more.getFirst().equals("string") && sets.containsKey(key) ? Errors.WRONG_TYPE.toString()
+                    : move(key, more.getFirst(), more.getLast());
             case "SCARD" -> (long) members(key).size();
             case "SISMEMBER" -> members(key).contains(more.getFirst()) ? 1L : 0L;
             case "SMISMEMBER" -> more.stream().map(member -> members(key).contains(member) ? 1L : 0L).toList();
@@ -172,7 +174,7 @@ final class SetModel {
     private static Object plain(Reply reply) {
         return switch (reply) {
             case Reply.Int(long number) -> number;
-            case Reply.Bulk(var text) -> text.toString();
+            case Reply.Bulk(var text) -> text.toLatin1();
             case Reply.Null _ -> "(nil)";
             case Reply.Set(List<Reply> items) -> {
                 assertThat(items).doesNotHaveDuplicates();
