@@ -5,37 +5,76 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tuple;
 import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.storage.Conversation;
+import readis.storage.Latin1Words;
 import readis.storage.Rooms;
+import readis.storage.Step;
 
 /// SORT puts in order. The model looks for the first of all that are left, again and again.
 class SortProperties {
 
     /// What is sorted, and how. A list may hold an element twice.
-    private record Question(String type, List<String> elements, Map<String, String> weights, boolean by, boolean alpha,
-            boolean descending, int offset, int count) {
+    ///
+    /// @param by `w_*`, a pattern without a star, or empty for no BY
+    /// @param limit an offset and a count, or nothing
+    private record Question(String type, List<String> elements, Map<String, String> weights, String by, boolean alpha,
+            boolean descending, List<Integer> limit, List<String> gets) {
 
         /// Texts as weights leave the order of equals to the order that was there, and only a list has one.
         boolean isDecided() {
-            return type.equals("RPUSH") || !(by && alpha);
+            return type.equals("RPUSH") || !(by.equals("w_*") && alpha);
+        }
+
+        boolean isUnsorted() {
+            return by.equals("nosort");
+        }
+
+        boolean needsNumberButHasNone() {
+            return !alpha && !isUnsorted() && elements.stream().map(this::weight).anyMatch(
+                    weight -> weight != null && weight.startsWith("a"));
         }
 
         String options() {
-            return (by ? " BY w_*" : "") + (alpha ? " ALPHA" : "") + (descending ? " DESC" : "")
-                    + (count < 0 ? "" : " LIMIT " + offset + " " + count);
+            return (by.isEmpty() ? "" : " BY " + by) + (alpha ? " ALPHA" : "") + (descending ? " DESC" : "")
+                    + (limit.isEmpty() ? "" : " LIMIT " + limit.getFirst() + " " + limit.getLast())
+                    + gets.stream().map(pattern -> " GET " + pattern).collect(Collectors.joining());
         }
 
-        List<String> expected() {
+        /// One row per element, with one column per GET.
+        List<Reply> expected(Reply missing) {
+            List<Reply> rows = new ArrayList<>();
+            for (String element : selected()) {
+                for (String pattern : gets.isEmpty() ? List.of("#") : gets) {
+                    String found = pattern.equals("#") ? element : pattern.equals("w_*") ? weights.get(element) : null;
+                    rows.add(found == null ? missing : Latin1Words.bulk(found));
+                }
+            }
+            return rows;
+        }
+
+        /// A negative offset counts as 0, and a negative count means all.
+        private List<String> selected() {
+            int offset = limit.isEmpty() ? 0 : Math.max(0, limit.getFirst());
+            int count = limit.isEmpty() || limit.getLast() < 0 ? elements.size() : limit.getLast();
+            return ordered().stream().skip(offset).limit(count).toList();
+        }
+
+        /// Unsorted, a list or a sorted set keeps its own order. A set has none, so STORE sorts it by bytes.
+        private List<String> ordered() {
             List<String> left = new ArrayList<>(type.equals("RPUSH") ? elements : elements.stream().distinct().toList());
+            if (isUnsorted()) {
+                List<String> own = type.equals("SADD") ? left.stream().sorted().toList() : left;
+                return descending ? own.reversed() : own;
+            }
             List<String> sorted = new ArrayList<>();
             while (!left.isEmpty()) {
                 int first = 0;
@@ -44,7 +83,11 @@ class SortProperties {
                 }
                 sorted.add(left.remove(first));
             }
-            return count < 0 ? sorted : sorted.stream().skip(offset).limit(count).toList();
+            return sorted;
+        }
+
+        private String weight(String element) {
+            return by.isEmpty() ? element : weights.get(element);
         }
 
         private boolean comesBefore(String one, String other) {
@@ -52,13 +95,13 @@ class SortProperties {
         }
 
         private boolean isLess(String one, String other) {
-            String weight = by ? weights.get(one) : one;
-            String otherWeight = by ? weights.get(other) : other;
+            String weight = weight(one);
+            String otherWeight = weight(other);
             if (alpha) {
                 return otherWeight != null && (weight == null || weight.compareTo(otherWeight) < 0);
             }
-            int number = weight == null ? 0 : Integer.parseInt(weight);
-            int otherNumber = otherWeight == null ? 0 : Integer.parseInt(otherWeight);
+            double number = weight == null ? 0 : Double.parseDouble(weight);
+            double otherNumber = otherWeight == null ? 0 : Double.parseDouble(otherWeight);
             return number != otherNumber ? number < otherNumber : one.compareTo(other) < 0;
         }
     }
@@ -71,40 +114,56 @@ class SortProperties {
 
     @Property(tries = 300)
     @Law("STO-67")
-    void aSmallPartOfManyIsThatOfAll(@ForAll("crowds") List<Integer> crowd, @ForAll("offsets") int offset) {
+    void aSmallPartOfManyIsThatOfAll(@ForAll("crowds") List<Integer> crowd, @ForAll("offsets") int offset,
+            @ForAll boolean descending, @ForAll boolean alpha) {
         Conversation talk = new Conversation(Rooms.STORAGE);
         talk.ask("RPUSH a " + String.join(" ", crowd.stream().map(String::valueOf).toList()));
-        List<Reply> all = ((Reply.Array) talk.ask("SORT a")).items();
-        assertThat(((Reply.Array) talk.ask("SORT a LIMIT " + offset + " 3")).items())
+        String sort = "SORT a" + (descending ? " DESC" : "") + (alpha ? " ALPHA" : "");
+        List<Reply> all = ((Reply.Array) talk.ask(sort)).items();
+        assertThat(((Reply.Array) talk.ask(sort + " LIMIT " + offset + " 3")).items())
                 .isEqualTo(all.subList(offset, offset + 3));
     }
 
     private static void putsInOrder(Question question, Rooms rooms) {
         Conversation talk = new Conversation(rooms);
-        String score = question.type().equals("ZADD") ? " 7 " : " ";
-        question.elements().forEach(element -> talk.ask(question.type() + " a" + score + element));
-        question.weights().forEach((element, weight) -> talk.ask("SET w_" + element + " " + weight));
+        for (String element : question.elements()) {
+            String score = question.type().equals("ZADD") ? question.elements().indexOf(element) + " " : "";
+            talk.take(Step.of(question.type() + " a " + score + element));
+        }
+        question.weights().forEach((element, weight) -> talk.take(Step.of("SET w_" + element + " " + weight)));
+        talk.ask("SET b old PX 100");
         talk.heardEvents();
-        assertThat(talk.ask("SORT a" + question.options() + " STORE b"))
-                .isEqualTo(Reply.integer(question.expected().size()));
-        assertThat(talk.heardEvents())
-                .isEqualTo(question.expected().isEmpty() ? List.of() : List.of("new b", "sortstore b"));
-        Reply expected = new Reply.Array(question.expected().stream().<Reply>map(Reply::bulk).toList());
-        assertThat(talk.ask("LRANGE b 0 -1")).isEqualTo(expected);
-        assertThat(talk.ask("SORT_RO a" + question.options())).isEqualTo(expected);
+        Reply stored = talk.ask("SORT a" + question.options() + " STORE b");
+        if (question.needsNumberButHasNone()) {
+            assertThat(stored).isEqualTo(Reply.error("ERR One or more scores can't be converted into double"));
+            assertThat(talk.ask("GET b")).isEqualTo(Reply.bulk("old"));
+            return;
+        }
+        List<Reply> expected = question.expected(Reply.bulk(""));
+        assertThat(stored).isEqualTo(Reply.integer(expected.size()));
+        assertThat(talk.heardEvents()).containsExactly(expected.isEmpty() ? "del b" : "sortstore b");
+        assertThat(talk.ask("LRANGE b 0 -1")).isEqualTo(new Reply.Array(expected));
+        assertThat(talk.holds("b").flatMap(Conversation.Held::deadline)).as("the target's TTL").isEmpty();
+        for (String command : List.of("SORT a", "SORT_RO a")) {
+            List<Reply> shown = ((Reply.Array) talk.ask(command + question.options())).items();
+            if (question.isUnsorted() && question.type().equals("SADD")) {
+                assertThat(shown).hasSameSizeAs(expected);
+            } else {
+                assertThat(shown).isEqualTo(question.expected(Reply.NULL));
+            }
+        }
     }
 
     @Provide
     Arbitrary<Question> questions() {
-        Arbitrary<String> numbers = Arbitraries.of("0", "1", "2", "9", "10", "11", "-1", "-10");
+        Arbitrary<String> words = Latin1Words.withBoundaries(Arbitraries.of("0", "1", "2", "9", "10", "1e1", "-1", "-1.5"));
         Arbitrary<Boolean> flags = Arbitraries.of(true, false);
-        Arbitrary<Tuple.Tuple2<Integer, Integer>> limits = Combinators.combine(Arbitraries.integers().between(0, 5),
-                Arbitraries.integers().between(-2, 5)).as(Tuple::of);
-        return Combinators.combine(Arbitraries.of("RPUSH", "SADD", "ZADD"), numbers.list().ofMaxSize(8),
-                Arbitraries.maps(numbers, numbers).ofMaxSize(6), flags, flags, flags, limits)
-                .as((type, elements, weights, by, alpha, descending, limit) -> new Question(
-                        type, elements, weights, by, alpha, descending, limit.get1(), limit.get2()))
-                .filter(Question::isDecided).withoutEdgeCases();
+        Arbitrary<List<Integer>> limits = Arbitraries.oneOf(Arbitraries.just(List.of()),
+                Arbitraries.integers().between(-2, 5).list().ofSize(2));
+        return Combinators.combine(Arbitraries.of("RPUSH", "SADD", "ZADD"), words.list().ofMaxSize(8),
+                Arbitraries.maps(words, words).ofMaxSize(6), Arbitraries.of("", "w_*", "nosort"), flags, flags, limits,
+                Arbitraries.of("#", "w_*", "nothing").list().ofMaxSize(3))
+                .as(Question::new).filter(Question::isDecided).withoutEdgeCases();
     }
 
     @Provide

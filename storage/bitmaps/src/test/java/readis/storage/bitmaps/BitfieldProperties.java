@@ -3,7 +3,9 @@ package readis.storage.bitmaps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -72,6 +74,19 @@ class BitfieldProperties {
             return cut.compareTo(most()) > 0 ? cut.subtract(BigInteger.TWO.pow(width)) : cut;
         }
 
+        /// The same operation on the integer that `row` has at its place.
+        Sum on(String row) {
+            BigInteger found = wrapped(new BigInteger(row.substring(offset, offset + width), 2));
+            return new Sum(signed, width, offset, found, increment, operand, overflow);
+        }
+
+        String rowAfter(String row) {
+            BigInteger after = after();
+            String digits = IntStream.range(0, width).mapToObj(i -> after.testBit(width - 1 - i) ? "1" : "0")
+                    .collect(Collectors.joining());
+            return row.substring(0, offset) + digits + row.substring(offset + width);
+        }
+
         Reply reply() {
             boolean failed = !fits() && overflow.equals("FAIL");
             return failed ? Reply.NULL : Reply.integer((increment ? after() : before).longValueExact());
@@ -99,6 +114,38 @@ class BitfieldProperties {
                 .isEqualTo(Reply.array(Reply.integer(sum.before().longValueExact())));
     }
 
+    /// Each operation sees the writes before it, and OVERFLOW holds until the next one. A mistake at the end of the
+    /// command prevents all its operations.
+    @Property(tries = 200)
+    @Law("STO-61")
+    void severalOperationsRunInOrder(@ForAll("severalSums") List<Sum> sums) {
+        Conversation talk = new Conversation(Rooms.STORAGE);
+        int bytes = sums.stream().mapToInt(sum -> Math.ceilDiv(sum.offset() + sum.width(), 8)).max().orElseThrow();
+        String row = "00000000".repeat(bytes);
+        StringBuilder command = new StringBuilder("BITFIELD a");
+        String overflow = "WRAP";
+        List<Reply> replies = new ArrayList<>();
+        for (Sum sum : sums) {
+            if (!sum.overflow().equals(overflow)) {
+                overflow = sum.overflow();
+                command.append(" OVERFLOW ").append(overflow);
+            }
+            String field = sum.type() + " " + sum.offset();
+            command.append(" GET %s %s %s %s".formatted(field, sum.increment() ? "INCRBY" : "SET", field, sum.operand()));
+            Sum actual = sum.on(row);
+            replies.addAll(List.of(Reply.integer(actual.before().longValueExact()), actual.reply()));
+            row = actual.rowAfter(row);
+        }
+        assertThat(talk.ask(command + " GET u64 0")).isInstanceOf(Reply.Error.class);
+        assertThat(talk.ask(command.toString())).as("%s", command).isEqualTo(new Reply.Array(replies));
+        assertThat(BitRows.held(talk, "a")).isEqualTo(row);
+    }
+
+    @Provide
+    Arbitrary<List<Sum>> severalSums() {
+        return sums().list().ofMinSize(1).ofMaxSize(4);
+    }
+
     private static void computes(Sum sum, Rooms rooms) {
         Conversation talk = new Conversation(rooms);
         BitRows.set(talk, "a", "10".repeat(sum.offset()));
@@ -107,10 +154,7 @@ class BitfieldProperties {
         assertThat(talk.ask("BITFIELD a OVERFLOW %s %s %s %s %s".formatted(sum.overflow(),
                 sum.increment() ? "INCRBY" : "SET", sum.type(), sum.offset(), sum.operand())))
                 .isEqualTo(Reply.array(sum.reply()));
-        String digits = IntStream.range(0, sum.width())
-                .mapToObj(i -> sum.after().testBit(sum.width() - 1 - i) ? "1" : "0").reduce("", String::concat);
-        assertThat(BitRows.held(talk, "a")).isEqualTo(
-                row.substring(0, sum.offset()) + digits + row.substring(sum.offset() + sum.width()));
+        assertThat(BitRows.held(talk, "a")).isEqualTo(sum.rowAfter(row));
         assertThat(talk.ask("BITFIELD_RO a GET %s %s".formatted(sum.type(), sum.offset())))
                 .isEqualTo(Reply.array(Reply.integer(sum.after().longValueExact())));
     }

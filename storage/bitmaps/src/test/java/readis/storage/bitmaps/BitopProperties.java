@@ -26,10 +26,15 @@ class BitopProperties {
 
         char answer(int place) {
             int ones = (int) rows.stream().filter(row -> place < row.length() && row.charAt(place) == '1').count();
+            boolean inFirst = rows.getFirst().startsWith("1", place);
             return switch (operator) {
                 case "AND" -> ones == rows.size();
                 case "OR" -> ones > 0;
                 case "XOR" -> ones % 2 == 1;
+                case "ONE" -> ones == 1;
+                case "DIFF" -> inFirst && ones == 1;
+                case "DIFF1" -> !inFirst && ones > 0;
+                case "ANDOR" -> inFirst && ones > 1;
                 default -> ones == 0;
             } ? '1' : '0';
         }
@@ -50,18 +55,26 @@ class BitopProperties {
                 BitRows.set(talk, "k" + i, question.rows().get(i));
             }
         }
+        talk.ask("SET a old PX 100");
+        for (String mistake : List.of("BITOP NOT k0 k1 k2", "BITOP DIFF k0 k1", "BITOP DIFF1 k0 k1", "BITOP ANDOR k0 k1")) {
+            assertThat(talk.ask(mistake)).as(mistake).isInstanceOf(Reply.Error.class);
+        }
         assertThat(talk.ask("BITOP %s a%s".formatted(question.operator(), names)))
                 .isEqualTo(Reply.integer(question.length() / 8));
         String expected = IntStream.range(0, question.length()).mapToObj(question::answer)
                 .collect(StringBuilder::new, StringBuilder::append, StringBuilder::append).toString();
         assertThat(BitRows.held(talk, "a")).isEqualTo(expected);
+        assertThat(talk.holds("a").flatMap(Conversation.Held::deadline)).as("the target's TTL").isEmpty();
     }
 
     @Provide
     Arbitrary<Question> questions() {
         Arbitrary<List<String>> rows = BitRows.rows().list().ofMinSize(1).ofMaxSize(4);
-        Arbitrary<Question> several = Combinators.combine(Arbitraries.of("AND", "OR", "XOR"), rows).as(Question::new);
+        Arbitrary<Question> several = Combinators.combine(Arbitraries.of("AND", "OR", "XOR", "ONE"), rows)
+                .as(Question::new);
+        Arbitrary<Question> contrasts = Combinators.combine(Arbitraries.of("DIFF", "DIFF1", "ANDOR"),
+                BitRows.rows().list().ofMinSize(2).ofMaxSize(4)).as(Question::new);
         Arbitrary<Question> single = BitRows.rows().map(row -> new Question("NOT", List.of(row)));
-        return Arbitraries.oneOf(several, several, single).withoutEdgeCases();
+        return Arbitraries.oneOf(several, several, contrasts, single).withoutEdgeCases();
     }
 }

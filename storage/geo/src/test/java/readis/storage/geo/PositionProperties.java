@@ -12,6 +12,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
 import readis.protocol.Reply;
+import readis.protocol.command.Errors;
+import readis.storage.Combinations;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
 
@@ -48,6 +50,29 @@ class PositionProperties {
     @Law("STO-70")
     void aPositionIsStoredAsItsCellAndReadAsTheMiddleOfThat(@ForAll("places") Place place) {
         isReadFromItsCell(place, Rooms.STORAGE);
+    }
+
+    /// One invalid position prevents the whole command.
+    @Property(tries = 100)
+    @Law("STO-70")
+    void geoaddAddsAndMovesMembersAsItsOptionsSay(@ForAll("places") Place old, @ForAll("places") Place place,
+            @ForAll("options") String options) {
+        Conversation talk = new Conversation(Rooms.STORAGE);
+        talk.ask(old.geoadd());
+        String position = place.longitude().toPlainString() + " " + place.latitude().toPlainString();
+        String command = "%s %s m %s new".formatted(options, position, position);
+        assertThat(talk.ask(command + " 0 85.06 north")).isInstanceOf(Reply.Error.class);
+        boolean adds = !options.contains("XX");
+        boolean moves = !options.contains("NX") && old.bits() != place.bits();
+        int count = (adds ? 1 : 0) + (moves && options.contains("CH") ? 1 : 0);
+        assertThat(talk.ask(command)).isEqualTo(options.contains("NX XX") ? Errors.SYNTAX : Reply.integer(count));
+        assertThat(talk.ask("ZMSCORE k m new")).isEqualTo(Reply.array(new Reply.Double(moves ? place.bits() : old.bits()),
+                adds ? new Reply.Double(place.bits()) : Reply.NULL));
+    }
+
+    @Provide
+    Arbitrary<String> options() {
+        return Arbitraries.of(Combinations.of("GEOADD k").thenAnyOf("NX", "XX", "CH").lines());
     }
 
     private static void isReadFromItsCell(Place place, Rooms rooms) {

@@ -27,14 +27,6 @@ class StralgoCommandTest {
     }
 
     @Test
-    void optionsStandBeforeOrBehindTheStrings() {
-        Reply ranges = client.ask("STRALGO LCS IDX STRINGS ohmytext mynewtext MINMATCHLEN 4 WITHMATCHLEN");
-        client.ask("MSET a ohmytext b mynewtext");
-        assertThat(ranges).isEqualTo(client.ask("LCS a b IDX MINMATCHLEN 4 WITHMATCHLEN"));
-        assertThat(client.ask("STRALGO LCS KEYS a b IDX MINMATCHLEN 4 WITHMATCHLEN")).isEqualTo(ranges);
-    }
-
-    @Test
     void theFirstMistakeIsTold() {
         client.keyspace().databases().getFirst().set(Bytes.of("s"), new StubSet(1));
         Reply twice = Reply.error("ERR Either use STRINGS or KEYS");

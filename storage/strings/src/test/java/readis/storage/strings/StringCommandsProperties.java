@@ -8,12 +8,19 @@ import static readis.storage.TestDatabase.START;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -21,6 +28,7 @@ import readis.protocol.command.Command;
 import readis.protocol.command.CommandFlag;
 import readis.storage.Combinations;
 import readis.storage.KeyModel;
+import readis.storage.Latin1Words;
 import readis.storage.Outcome;
 import readis.storage.TestDatabase;
 
@@ -28,6 +36,7 @@ import readis.storage.TestDatabase;
 class StringCommandsProperties {
 
     private static final int LONGEST = 24;
+    private static final String DIGEST_OF_1 = "65cd25028f98f158";
     private static final List<String> NUMBERS = Stream.of(Long.MIN_VALUE, Long.MIN_VALUE + 1, -1, 0, 1, Long.MAX_VALUE - 1,
             Long.MAX_VALUE, "9223372036854775808", "01", "x").map(String::valueOf).toList();
 
@@ -48,8 +57,7 @@ class StringCommandsProperties {
     @Law("STO-18")
     void wholeValues() {
         Combinations lines = Combinations.of("GET k", "MGET k", "STRLEN k", "GETDEL k", "GETSET k new", "SETNX k new",
-                "MSET k new", "MSETNX k new", "DELEX k", "DELIFEQ k old", "DELEX k IFEQ old", "DELEX k IFNE old",
-                "DELEX k IF old");
+                "MSET k new", "MSETNX k new", "DELIFEQ k old");
         KeyModel.assertOnEveryState(database, List.of("old", "", "-12"), lines, (key, words) -> switch (words.getFirst()) {
             case "GET" -> bulk(string(key, key.read()));
             case "MGET" -> Reply.array(bulk(key.read().filter(_ -> !key.isOtherType())));
@@ -58,7 +66,6 @@ class StringCommandsProperties {
             case "GETSET" -> set(key, "SET k new", bulk(string(key, key.read())));
             case "MSET" -> set(key, "MSET k new", Reply.OK);
             case "DELIFEQ" -> Reply.flag(string(key, key.lookUp()).equals(Optional.of("old")) && delete(key));
-            case "DELEX" -> Reply.flag(key.lookUp().filter(value -> matches(key, value, words)).isPresent() && delete(key));
             default -> key.lookUp().isPresent() ? Reply.integer(0) : set(key, String.join(" ", words), Reply.integer(1));
         });
     }
@@ -75,13 +82,32 @@ class StringCommandsProperties {
         return true;
     }
 
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("STO-18")
+    void delexDeletesIfItsConditionHolds(@ForAll("delexCommands") String line) {
+        KeyModel.assertOnEveryState(database, List.of("1", "", "other"), Combinations.of(line), (key, words) ->
+                Reply.flag(key.lookUp().filter(value -> matches(key, value, words)).isPresent() && delete(key)));
+    }
+
+    @Provide
+    Arbitrary<String> delexCommands() {
+        return Arbitraries.oneOf(Arbitraries.just("DELEX k"), Arbitraries.of(Combinations.of("DELEX k")
+                .thenOneOf("IFEQ", "IFNE", "IFDEQ", "IFDNE", "IF")
+                .thenOneOf("1", DIGEST_OF_1, DIGEST_OF_1.toUpperCase(Locale.ROOT), "0000000000000000").lines()));
+    }
+
     private static boolean matches(KeyModel key, String value, List<String> words) {
         if (words.size() == 2) {
             return true;
         }
+        String condition = words.get(2);
+        String operand = words.get(3);
+        boolean byDigest = condition.startsWith("IFD");
         require(!key.isOtherType(), "ERR Key should be of string type if conditions are specified");
-        require(!words.get(2).equals("IF"), "ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE");
-        return value.equals("old") == words.get(2).equals("IFEQ");
+        require(!condition.equals("IF"), "ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE");
+        require(!byDigest || operand.length() == 16, "ERR must be exactly 16 hexadecimal characters");
+        boolean isEqual = byDigest ? value.equals("1") && operand.equalsIgnoreCase(DIGEST_OF_1) : value.equals(operand);
+        return isEqual == condition.endsWith("EQ");
     }
 
     @Example
@@ -89,17 +115,32 @@ class StringCommandsProperties {
     void counters() {
         for (Combinations lines : List.of(Combinations.of("INCR k", "DECR k"),
                 Combinations.of("INCRBY k", "DECRBY k").thenOneOf(NUMBERS))) {
-            KeyModel.assertOnEveryState(database, NUMBERS, lines, (key, words) -> {
-                BigInteger amount = words.size() == 2 ? BigInteger.ONE : integer(words.get(2));
-                BigInteger increment = words.getFirst().startsWith("DECR") ? amount.negate() : amount;
-                require(increment.bitLength() < 64, "ERR decrement would overflow");
-                BigInteger sum = integer(string(key, key.lookUp()).orElse("0")).add(increment);
-                require(sum.bitLength() < 64, "ERR increment or decrement would overflow");
-                key.store(sum.toString());
-                key.changed(String.join(" ", words), "$ incrby");
-                return Reply.integer(sum.longValue());
-            });
+            KeyModel.assertOnEveryState(database, NUMBERS, lines, StringCommandsProperties::increment);
         }
+    }
+
+    @Property(tries = 300)
+    @Law("STO-18")
+    void countersReadAndPrintNumbersOfEveryLength(@ForAll("numbers") String value, @ForAll("numbers") String amount) {
+        KeyModel.assertOnEveryState(database, List.of(value),
+                Combinations.of("INCR k", "DECR k", "INCRBY k " + amount, "DECRBY k " + amount),
+                StringCommandsProperties::increment);
+    }
+
+    @Provide
+    Arbitrary<String> numbers() {
+        return Latin1Words.numbers();
+    }
+
+    private static Reply increment(KeyModel key, List<String> words) {
+        BigInteger amount = words.size() == 2 ? BigInteger.ONE : integer(words.get(2));
+        BigInteger increment = words.getFirst().startsWith("DECR") ? amount.negate() : amount;
+        require(increment.bitLength() < 64, "ERR decrement would overflow");
+        BigInteger sum = integer(string(key, key.lookUp()).orElse("0")).add(increment);
+        require(sum.bitLength() < 64, "ERR increment or decrement would overflow");
+        key.store(sum.toString());
+        key.changed(String.join(" ", words), "$ incrby");
+        return Reply.integer(sum.longValue());
     }
 
     /// These numbers are exact in binary; [LongDoubleProperties] checks the rounding.
@@ -169,27 +210,35 @@ class StringCommandsProperties {
                 .containsExactly(Outcome.unchanged(Reply.integer(3)), Outcome.unchanged(Reply.integer(0)));
     }
 
-    @Example
+    @Property(generation = GenerationMode.EXHAUSTIVE)
     @Law("STO-18")
-    void severalKeysAreSetTogetherOrNotAtAll() {
-        for (String line : Combinations.of("MSETEX 2 a 1 b 2").thenOneOf("", "NX", "XX").thenOneOf("", "KEEPTTL", "PX 5")
-                .lines()) {
-            for (String existing : Combinations.of("").thenAnyOf("a", "b").lines()) {
-                TestDatabase each = new TestDatabase();
-                Stream.of("a", "b").filter(existing::contains).forEach(key -> each.given("SET " + key + " old PX 9"));
-                boolean sets = line.contains("NX") ? existing.isEmpty() : !line.contains("XX") || existing.equals("a b");
-                String ttl = line.contains("PX") ? " PXAT " + (START + 5) : line.contains("KEEPTTL") ? " KEEPTTL" : "";
+    void severalKeysAreSetTogetherOrNotAtAll(@ForAll("msetexOptions") String options, @ForAll boolean hasA,
+            @ForAll boolean hasB) {
+        TestDatabase each = new TestDatabase();
+        Map<String, Boolean> existed = Map.of("a", hasA, "b", hasB);
+        Stream.of("a", "b").filter(existed::get).forEach(key -> each.given("SET " + key + " old PX 9"));
+        boolean sets = options.contains("NX") ? !hasA && !hasB : !options.contains("XX") || (hasA && hasB);
+        boolean keepsTtl = options.contains("KEEPTTL");
+        Optional<Long> newTime = Optional.of(START + 2000).filter(_ -> options.matches(".*[EP]X.*"));
+        String ttl = newTime.map(time -> " PXAT " + time).orElse(keepsTtl ? " KEEPTTL" : "");
 
-                Outcome outcome = each.execute(line);
+        Outcome outcome = each.execute("MSETEX 2 a 1 b 2 " + options);
 
-                assertThat(outcome.reply()).as("%s with [%s]", line, existing).isEqualTo(Reply.flag(sets));
-                assertThat(outcome.effects()).isEqualTo(sets ? List.of("SET a 1" + ttl, "SET b 2" + ttl) : List.of());
-                boolean keepsTtl = existing.contains("b") && (!sets || line.contains("KEEPTTL"));
-                assertThat(each.text("GET b").equals("2")).isEqualTo(sets);
-                assertThat(each.expiresAt("b").orElse(START) - START)
-                        .isEqualTo(keepsTtl ? 9 : sets && line.contains("PX") ? 5 : 0);
-            }
-        }
+        assertThat(outcome.reply()).isEqualTo(Reply.flag(sets));
+        assertThat(outcome.effects()).isEqualTo(sets ? List.of("SET a 1" + ttl, "SET b 2" + ttl) : List.of());
+        Map.of("a", "1", "b", "2").forEach((key, value) -> {
+            Optional<String> oldValue = Optional.of("old").filter(_ -> existed.get(key));
+            assertThat(each.value(key)).isEqualTo(sets ? Optional.of(value) : oldValue);
+            assertThat(each.expiresAt(key)).isEqualTo(sets && !keepsTtl ? newTime : oldValue.map(_ -> START + 9));
+        });
+    }
+
+    /// All four times mean two seconds from now.
+    @Provide
+    Arbitrary<String> msetexOptions() {
+        return Arbitraries.of(Combinations.of("", "NX", "XX")
+                .thenOneOf("", "KEEPTTL", "EX 2", "PX 2000", "EXAT " + (START / 1000 + 2), "PXAT " + (START + 2000))
+                .lines());
     }
 
     @Example
