@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import readis.protocol.Reply;
 import readis.protocol.command.Errors;
 import readis.storage.Conversation;
@@ -35,36 +34,6 @@ class AddCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1 m,3", "-1 n,-1", "NX 1 n,1", "XX -2 m,0", "GT 1 m,3", "LT -1 m,1"})
-    void incrAddsAndAnswersTheSum(String words, double sum) {
-        talk.ask("ZADD z 2 m");
-        int end = words.lastIndexOf(' ', words.lastIndexOf(' ') - 1) + 1;
-        assertThat(talk.ask("ZADD z " + words.substring(0, end) + "INCR " + words.substring(end)))
-                .isEqualTo(new Reply.Double(sum));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"NX INCR 1 m", "XX INCR 1 n", "GT INCR -1 m", "LT INCR 1 m"})
-    void incrThatWasNotAllowedAnswersNothing(String words) {
-        talk.ask("ZADD z 2 m");
-        assertThat(talk.ask("ZADD z " + words)).isEqualTo(Reply.NULL);
-    }
-
-    @Test
-    void onlyPresentMembersDoNotMakeAKey() {
-        assertThat(talk.ask("ZADD z XX 1 m")).isEqualTo(Reply.integer(0));
-        assertThat(talk.ask("ZADD z XX INCR 1 m")).isEqualTo(Reply.NULL);
-        assertThat(talk.holds("z")).isEmpty();
-    }
-
-    @Test
-    void infinitiesThatCancelEachOtherOutAreRefused() {
-        talk.ask("ZADD z inf m");
-        assertThat(talk.ask("ZINCRBY z -inf m")).isEqualTo(Reply.error("ERR resulting score is not a number (NaN)"));
-        assertThat(talk.ask("ZINCRBY z -1e300 m")).isEqualTo(new Reply.Double(Double.POSITIVE_INFINITY));
-    }
-
-    @ParameterizedTest
     @CsvSource(delimiter = ';', value = {"NX XX 1 m;ERR XX and NX options at the same time are not compatible",
         "GT LT 1 m;ERR GT, LT, and/or NX options at the same time are not compatible",
         "NX GT 1 m;ERR GT, LT, and/or NX options at the same time are not compatible",
@@ -81,24 +50,5 @@ class AddCommandsTest {
         talk.ask("SET s x");
         assertThat(talk.ask("ZADD s 1 m")).isEqualTo(Errors.WRONG_TYPE);
         assertThat(talk.ask("ZADD s x m")).isEqualTo(Reply.error("ERR value is not a valid float"));
-    }
-
-    @Test
-    void sayingWhatIsSoAlreadyIsNoChange() {
-        talk.ask("ZADD z 1 m");
-        talk.heardReplay();
-        talk.heardEvents();
-        talk.ask("ZADD z 1 m");
-        talk.ask("ZINCRBY z 0 m");
-        assertThat(talk.heardReplay()).isEmpty();
-        assertThat(talk.heardEvents()).isEmpty();
-    }
-
-    @Test
-    void isReplayedAsItCame() {
-        talk.ask("ZADD z INCR 1 m");
-        talk.ask("ZINCRBY z 1 m");
-        assertThat(talk.heardReplay()).containsExactly("ZADD z INCR 1 m", "ZINCRBY z 1 m");
-        assertThat(talk.heardEvents()).containsExactly("new z", "zincr z", "zincr z");
     }
 }

@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import readis.protocol.Reply;
-import readis.protocol.command.Errors;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
 
@@ -33,14 +32,6 @@ class PopCommandsTest {
                 Reply.array(Reply.bulk("c"), new Reply.Double(3), Reply.bulk("b"), new Reply.Double(2)));
         assertThat(talk.ask("ZPOPMAX z")).isEqualTo(Reply.EMPTY_ARRAY);
         assertThat(talk.heardEvents()).containsExactly("zpopmin z", "zpopmax z", "del z");
-    }
-
-    @Test
-    void theFirstKeyThatIsThereIsServed() {
-        assertThat(talk.ask("ZMPOP 2 y z MAX COUNT 2")).isEqualTo(
-                Reply.array(Reply.bulk("z"), Reply.array(pair("c", 3), pair("b", 2))));
-        assertThat(talk.ask("ZMPOP 1 y MIN")).isEqualTo(Reply.NULL_ARRAY);
-        assertThat(talk.heardReplay()).containsExactly("ZPOPMAX z 2");
     }
 
     @Test
@@ -70,13 +61,5 @@ class PopCommandsTest {
     void whatMakesNoSenseIsRefused(String line, String error) {
         assertThat(talk.ask(line)).isEqualTo(Reply.error(error));
         assertThat(talk.ask("ZCARD z")).isEqualTo(Reply.integer(3));
-    }
-
-    @Test
-    void aStringIsNoSortedSet() {
-        talk.ask("SET s x");
-        assertThat(talk.ask("ZPOPMIN s")).isEqualTo(Errors.WRONG_TYPE);
-        assertThat(talk.ask("BZPOPMIN y s z 0")).isEqualTo(Errors.WRONG_TYPE);
-        assertThat(talk.ask("ZMPOP 2 s z MIN")).isEqualTo(Errors.WRONG_TYPE);
     }
 }

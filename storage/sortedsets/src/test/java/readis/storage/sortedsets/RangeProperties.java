@@ -7,7 +7,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -30,6 +32,12 @@ class RangeProperties {
             String ends = reverse && !order.isEmpty() ? last + " " + first : first + " " + last;
             return "ZRANGE z " + ends + order + (reverse ? " REV" : "")
                     + (order.isEmpty() || count == -1 && offset == 0 ? "" : " LIMIT " + offset + " " + count);
+        }
+
+        /// The same range for the older command whose name gives the order and the direction.
+        String olderRequest() {
+            return request().replace(order + (reverse ? " REV" : ""), "")
+                    .replace("ZRANGE", (reverse ? "ZREVRANGE" : "ZRANGE") + order.strip());
         }
 
         private boolean contains(String member, double score) {
@@ -68,7 +76,7 @@ class RangeProperties {
                 return byRank(members);
             }
             members.removeIf(Predicate.not(member -> contains(member, set.get(member))));
-            List<String> rest = members.subList(Math.min(offset, members.size()), members.size());
+            List<String> rest = offset < 0 ? List.of() : members.stream().skip(offset).toList();
             return count < 0 ? rest : rest.subList(0, Math.min(count, rest.size()));
         }
 
@@ -102,10 +110,10 @@ class RangeProperties {
 
     @Property
     @Law("STO-43")
-    void whatIsStoredCountedAndRemovedIsTheRange(@ForAll("cases") Case some) {
+    void whatIsStoredCountedAndRemovedIsTheRange(@ForAll("cases") Case some, @ForAll boolean isSkipList) {
         Asked asked = new Asked(some.asked().order(), some.asked().first(), some.asked().last(), false, 0, -1);
         String range = " z " + asked.first() + " " + asked.last();
-        Conversation talk = talkOf(some.set());
+        Conversation talk = talkOf(some.set(), isSkipList);
         List<String> expected = asked.members(some.set());
         talk.ask("ZRANGESTORE copy" + range + asked.order());
         assertThat(members(talk.ask("ZRANGE copy 0 -1"))).isEqualTo(expected);
@@ -120,15 +128,52 @@ class RangeProperties {
         assertThat(members(talk.ask("ZRANGE z 0 -1"))).isEqualTo(left);
     }
 
+    @Property(tries = 500)
+    @Law("STO-43")
+    void theOlderCommandsAndWithscoresShowTheSameRange(@ForAll("cases") Case some, @ForAll boolean isSkipList) {
+        Conversation talk = talkOf(some.set(), isSkipList);
+        List<String> expected = some.asked().members(some.set());
+        assertThat(members(talk.ask(some.asked().olderRequest()))).isEqualTo(expected);
+        for (String request : List.of(some.asked().request(), some.asked().olderRequest())) {
+            Reply reply = talk.ask(request + " WITHSCORES");
+            if (some.asked().order().equals(" BYLEX")) {
+                assertThat(reply).isInstanceOf(Reply.Error.class);
+            } else {
+                assertThat(reply).as(request).isEqualTo(withScores(expected, some.set()));
+            }
+        }
+    }
+
+    /// The target holds a string with a TTL before. An empty range deletes it.
+    @Property(tries = 500)
+    @Law("STO-43")
+    void zrangestoreReplacesItsTargetWithTheRange(@ForAll("cases") Case some, @ForAll boolean isSkipList) {
+        Conversation talk = talkOf(some.set(), isSkipList);
+        talk.ask("SET copy old PX 100");
+        List<String> range = some.asked().members(some.set());
+        assertThat(talk.ask(some.asked().request().replace("ZRANGE", "ZRANGESTORE copy")))
+                .isEqualTo(Reply.integer(range.size()));
+        assertThat(talk.ask("ZRANGE copy 0 -1 WITHSCORES"))
+                .isEqualTo(withScores(some.asked().reverse() ? range.reversed() : range, some.set()));
+        assertThat(talk.holds("copy").map(Conversation.Held::deadline))
+                .isEqualTo(range.isEmpty() ? Optional.empty() : Optional.of(Optional.empty()));
+    }
+
+    private static Reply withScores(List<String> members, Map<String, Double> set) {
+        return new Reply.Array(members.stream()
+                .flatMap(member -> Stream.<Reply>of(Reply.bulk(member), new Reply.Double(set.get(member)))).toList());
+    }
+
     private static void showsTheRange(Case some) {
-        Conversation talk = talkOf(some.set());
+        Conversation talk = talkOf(some.set(), false);
         Reply reply = talk.ask(some.asked().request());
         assertThat(reply instanceof Reply.Error ? List.of(reply) : members(reply))
                 .isEqualTo(some.asked().members(some.set()));
     }
 
-    private static Conversation talkOf(Map<String, Double> set) {
-        Conversation talk = new Conversation(Rooms.STORAGE);
+    private static Conversation talkOf(Map<String, Double> set, boolean isSkipList) {
+        Conversation talk = new Conversation(
+                Rooms.storageWith(List.of("zset-max-listpack-entries", isSkipList ? "0" : "128")));
         set.forEach((member, score) -> talk.ask(
                 "ZADD z " + String.valueOf(score).replace("Infinity", "inf") + " " + member));
         return talk;
@@ -154,7 +199,7 @@ class RangeProperties {
     }
 
     private static Arbitrary<Asked> asked(String order, Arbitrary<String> ends) {
-        Arbitrary<Integer> offsets = Arbitraries.of(0, 0, 1, 2, 7);
+        Arbitrary<Integer> offsets = Arbitraries.of(0, 0, 0, 1, 1, 2, 7, -1);
         Arbitrary<Integer> counts = Arbitraries.of(-1, -2, 0, 1, 2, 9);
         return Combinators.combine(ends, ends, Arbitraries.of(true, false), offsets, counts)
                 .as((first, last, reverse, offset, count) -> new Asked(order, first, last, reverse, offset, count))

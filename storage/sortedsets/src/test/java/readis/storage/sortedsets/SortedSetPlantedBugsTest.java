@@ -52,6 +52,13 @@ class SortedSetPlantedBugsTest {
     }
 
     @Test
+    @Rejects("STO-46")
+    void zpopmaxReturnsTheLowestPoppedMemberFirst() {
+        PlantedBug.in(PopCommands.class).replace("ranks, end == End.MAX, visitor", "ranks, false, visitor")
+                .assertCaughtBy(SortedSetMachineProperties.class, "everyCommandDoesWhatTheModelDoes");
+    }
+
+    @Test
     @Rejects("STO-9")
     void anEqualScoreCountsAsAChange() {
         PlantedBug.in(AddCommands.class).replace("if (after != before)", "if (true)")
