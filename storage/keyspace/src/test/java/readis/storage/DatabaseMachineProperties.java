@@ -40,7 +40,7 @@ class DatabaseMachineProperties {
     Arbitrary<List<String>> scripts() {
         return Arbitraries.frequencyOf(
                 Tuple.of(2, any(onKey("PUT", "UPDATE").thenOneOf("1", "2"))),
-                Tuple.of(2, any(onKey("PUTEX").thenOneOf("3").thenOneOf(TIMES))),
+                Tuple.of(5, any(onKey("PUTEX").thenOneOf("3").thenOneOf(TIMES))),
                 Tuple.of(4, any(onKey("GROW").thenOneOf("1", "5"))),
                 Tuple.of(3, any(onKey("EXPIRE", "EXPIREELEMENT").thenOneOf(TIMES))),
                 Tuple.of(2, any(onKey("TAKE").thenOneOf("1", "5"), onKey("PERSIST"),
@@ -54,7 +54,7 @@ class DatabaseMachineProperties {
                         "FLUSHDB", "FLUSHALL")),
                 Tuple.of(1, any(Combinations.of("SELECT", "MOVE a", "COPY a b REPLACE DB", "SWAPDB 0")
                         .thenOneOf(DatabaseModel.NO_DATABASE), Combinations.of("FLUSHDB ASYNC", "FLUSHALL SYNC"))),
-                Tuple.of(4, Arbitraries.of("-- 1 ms pass --", "-- 1000 ms pass --", TICK, TICK, MEASURE)))
+                Tuple.of(7, Arbitraries.of("-- 1 ms pass --", "-- 1000 ms pass --", TICK, TICK, MEASURE)))
                 .list().ofMinSize(1).ofMaxSize(60);
     }
 

@@ -66,9 +66,9 @@ public final class SetSteps {
 
     /// Settings under which sets of this universe have all encodings, and change them.
     public static Arbitrary<List<String>> settings() {
-        return Combinators.combine(Arbitraries.of("0", "1", "2", "512"), Arbitraries.of("0", "1", "2", "128"),
-                Arbitraries.of("0", "1", "2", "5", "64")).as((numbers, entries, length) -> List.of(
-                        "set-max-intset-entries", numbers, "set-max-listpack-entries", entries,
-                        "set-max-listpack-value", length));
+        return Combinators.combine(Arbitraries.of("0", "1", "2", "4", "512", "512"),
+                Arbitraries.of("0", "1", "2", "4", "128", "128"), Arbitraries.of("0", "1", "5", "64", "64"))
+                .as((numbers, entries, length) -> List.of("set-max-intset-entries", numbers,
+                        "set-max-listpack-entries", entries, "set-max-listpack-value", length));
     }
 }

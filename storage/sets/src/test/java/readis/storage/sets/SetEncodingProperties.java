@@ -20,6 +20,7 @@ import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.storage.Conversation;
 import readis.storage.Interruptions;
+import readis.storage.Latin1Words;
 import readis.storage.Rooms;
 import readis.storage.SetSteps;
 import readis.storage.Step;
@@ -117,7 +118,8 @@ class SetEncodingProperties {
 
     @Provide
     Arbitrary<Life> lives() {
-        Arbitrary<String> several = SetSteps.members().list().ofMinSize(1).ofMaxSize(4).map(list -> String.join(" ", list));
+        Arbitrary<String> several = Arbitraries.oneOf(SetSteps.members(), SetSteps.members(), Latin1Words.numbers())
+                .list().ofMinSize(1).ofMaxSize(4).map(list -> String.join(" ", list));
         Arbitrary<Step> step = Combinators.combine(Arbitraries.of("SADD", "SADD", "SREM"), several)
                 .as((name, members) -> Step.of(name + " a " + members));
         Arbitrary<Step> steps = Arbitraries.frequencyOf(Tuple.of(7, step),
