@@ -9,7 +9,7 @@ import readis.protocol.Reply;
 record GroupRequest(List<String> words, long now) {
 
     static GroupRequest of(String line, long now) {
-        return new GroupRequest(List.of(line.split(" ")), now);
+        return new GroupRequest(List.of(line.split(" ", -1)), now);
     }
 
     static Reply idReply(int id) {
