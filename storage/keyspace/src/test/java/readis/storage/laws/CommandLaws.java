@@ -159,9 +159,11 @@ public abstract class CommandLaws {
     /// The workload makes few mistakes, and an error must change nothing whichever argument causes it.
     private static List<Step> withEachArgumentSpoiled(Command command, Request request) {
         int first = command.fullName().equals(command.name()) ? 1 : 2;
-        return IntStream.range(first, request.size()).<Step>mapToObj(position -> {
+        return IntStream.rangeClosed(first, request.size()).<Step>mapToObj(position -> {
             List<Bytes> words = new ArrayList<>(request.words());
-            words.set(position, Bytes.of("x"));
+            // At the last position, this appends a surplus argument.
+            words.subList(position, Math.min(position + 1, words.size())).clear();
+            words.add(position, Bytes.of("x"));
             return new Step.Ask(Request.of(words));
         }).toList();
     }
