@@ -82,8 +82,9 @@ class FieldExpireOptionsProperties {
     void theRowsFlagTheCommandsThatWrite() {
         new TestDatabase(Mortality.EXPIRATION).commands().all().forEach(row -> {
             boolean writes = !row.name().matches(".*(ttl|time)");
-            assertThat(row.has(CommandFlag.WRITE)).as(row.name()).isEqualTo(writes);
-            assertThat(row.has(CommandFlag.DENYOOM)).as(row.name()).isEqualTo(writes && row.name().matches("hp?expire.*"));
+            String remedy = row.name() + ": for a new command, adapt the patterns in FieldExpireOptionsProperties.java";
+            assertThat(row.has(CommandFlag.WRITE)).as(remedy).isEqualTo(writes);
+            assertThat(row.has(CommandFlag.DENYOOM)).as(remedy).isEqualTo(writes && row.name().matches("hp?expire.*"));
         });
     }
 }

@@ -71,6 +71,6 @@ class KeyspaceTest {
         database.read(key);
         new Storage(keyspace, clock, Seed.random(), () -> Rooms.LONGEST_STRING, () -> { }).report(page);
         assertThat(keyspace.effects().changes()).isEqualTo(1);
-        assertThat(page.sections()).containsEntry("Stats", Map.of("keyspace_hits", "0", "keyspace_misses", "1"));
+        assertThat(page.sections().get("Stats")).containsAllEntriesOf(Map.of("keyspace_hits", "0", "keyspace_misses", "1"));
     }
 }

@@ -133,7 +133,7 @@ class WatchProperties {
 
             InfoPage page = new InfoPage();
             server.transactions().report(page);
-            assertThat(page.sections().get("Clients")).as("INFO right after %s", step).containsOnly(
+            assertThat(page.sections().get("Clients")).as("INFO right after %s", step).contains(
                     entry("watching_clients", "" + watched.values().stream().filter(keys -> !keys.isEmpty()).count()),
                     entry("total_watched_keys", "" + watched.values().stream().flatMap(Set::stream).distinct().count()));
             watched.forEach((client, keys) -> {

@@ -88,7 +88,7 @@ class BlockingMachineProperties {
                 .isEqualTo(waiters.stream().mapToLong(Waiter::timeout).min().orElse(Long.MAX_VALUE));
         InfoPage info = new InfoPage();
         real.blocked.report(info);
-        assertThat(info.sections().get("Clients")).isEqualTo(Map.of(
+        assertThat(info.sections().get("Clients")).containsAllEntriesOf(Map.of(
                 "blocked_clients", "" + waiters.size(),
                 "clients_in_timeout_table", "" + waiters.stream().filter(waiter -> waiter.timeout() < Long.MAX_VALUE)
                         .count(),

@@ -268,8 +268,10 @@ class StringCommandsProperties {
     @Example
     void theRowsFlagTheCommandsThatWrite() {
         assertThat(database.commands().all().filter(row -> !row.has(CommandFlag.WRITE)).map(Command::name))
+                .as("add a new command that only reads to this list in StringCommandsProperties.java")
                 .containsExactlyInAnyOrder("get", "mget", "strlen", "getrange", "substr", "digest", "lcs", "stralgo");
         assertThat(database.commands().all().filter(row -> row.has(CommandFlag.WRITE) && !row.has(CommandFlag.DENYOOM))
-                .map(Command::name)).containsExactlyInAnyOrder("getdel", "getex", "delex", "delifeq");
+                .map(Command::name)).as("add a new write without DENYOOM to this list in StringCommandsProperties.java")
+                .containsExactlyInAnyOrder("getdel", "getex", "delex", "delifeq");
     }
 }
