@@ -3,6 +3,7 @@ package readis.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.OptionalDouble;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -10,6 +11,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
 
 class DoublesProperties {
 
@@ -23,6 +25,20 @@ class DoublesProperties {
         assertThat(Doubles.typed(Bytes.of(Doubles.format17(number)))).isEqualTo(
                 Double.isNaN(number) ? OptionalDouble.empty() : OptionalDouble.of(number));
         assertThat(Doubles.typed(Bytes.of(digits.toPlainString()))).hasValue(digits.doubleValue());
+    }
+
+    /// Up to 15 digits are read on a fast path, and the exponent decides how a number is laid out.
+    @Property
+    void readsBackNumbersOfEveryLength(@ForAll @IntRange(min = 1, max = 20) int digits,
+            @ForAll @IntRange(min = -24, max = 24) int exponent) {
+        BigDecimal decimal = new BigDecimal("98765432198765432198".substring(0, digits) + "e" + exponent);
+        double number = Double.parseDouble(decimal.toString());
+        List<String> texts = List.of(decimal.toPlainString(), Doubles.format(number), Doubles.format17(number));
+        for (String text : texts) {
+            assertThat(Doubles.typed(Bytes.of(text))).as(text).hasValue(number);
+        }
+        assertThat(new BigDecimal(Doubles.formatShortest(number)).stripTrailingZeros().precision())
+                .as("the digits of %s", Doubles.formatShortest(number)).isLessThanOrEqualTo(digits);
     }
 
     /// The longest have a sign, 17 digits and 7 zeros: those with more zeros have an exponent.

@@ -9,6 +9,8 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.RandomDistribution;
+import net.jqwik.api.constraints.IntRange;
 
 /// The JDK spells numbers canonically; so a text is canonical when reading and writing it gives it back.
 class IntegersProperties {
@@ -23,6 +25,15 @@ class IntegersProperties {
         WireBuffer out = new WireBuffer();
         out.writeNumber(number);
         assertThat(out.takeAll()).isEqualTo(Integers.toBytes(number)).asString().isEqualTo(Long.toString(number));
+    }
+
+    /// A number gains a digit at each power of ten.
+    @Property
+    void readsBackNumbersOfEveryLength(@ForAll @IntRange(max = 18) int exponent,
+            @ForAll @IntRange(min = -1, max = 1) int distance, @ForAll boolean isNegative) {
+        long number = (Math.powExact(10L, exponent) + distance) * (isNegative ? -1 : 1);
+        writesNumbersAsTheJdkDoes(number);
+        assertThat(Integers.parse(Bytes.of(number))).hasValue(number);
     }
 
     private static OptionalLong model(String text) {
@@ -42,6 +53,7 @@ class IntegersProperties {
         return Arbitraries.oneOf(
                 Arbitraries.strings().withChars("0123456789-+").ofMaxLength(4),
                 Arbitraries.strings().numeric().ofMinLength(17).ofMaxLength(21),
+                Arbitraries.strings().numeric().ofMaxLength(21).withLengthDistribution(RandomDistribution.uniform()),
                 nearTheEnds, nearTheEnds.map("-"::concat),
                 Arbitraries.longs().map(Object::toString));
     }
