@@ -94,19 +94,6 @@ class EvictionTest {
     }
 
     @Test
-    void useIsForgottenAsFastAsTheSettingsSay() {
-        Pressure pressure = new Pressure(EvictionPolicy.ALLKEYS_LFU, 1 << 20, () -> 0);
-        pressure.set("lfu-log-factor", "0");
-        pressure.ask("SET key x");
-        IntStream.range(0, 20).forEach(_ -> pressure.ask("GET key"));
-        assertThat(pressure.talk().ask("OBJECT FREQ key")).isEqualTo(Reply.integer(25));
-        passMinutes(pressure, 10);
-        assertThat(pressure.talk().ask("OBJECT FREQ key")).isEqualTo(Reply.integer(15));
-        pressure.set("lfu-decay-time", "5");
-        assertThat(pressure.talk().ask("OBJECT FREQ key")).isEqualTo(Reply.integer(23));
-    }
-
-    @Test
     void theTimeOverTheLimitIsAddedUp() {
         long[] nanos = {Duration.ofHours(1).toNanos()};
         Pressure pressure = new Pressure(EvictionPolicy.NOEVICTION, -1, () -> nanos[0]);

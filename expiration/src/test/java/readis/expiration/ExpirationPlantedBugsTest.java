@@ -184,4 +184,11 @@ class ExpirationPlantedBugsTest {
         PlantedBug.in(FieldSearch.class).replace("&& stopwatch.getAsLong() < end", "")
                 .assertCaughtBy(FieldSearchProperties.class, "aCycleEndsWhenItsTimeIsOver");
     }
+
+    @Test
+    @Rejects("EXP-26")
+    void theLatestDeadlineIsEvictedFirst() {
+        PlantedBug.in(Selection.class).replace("? -deadline", "? deadline")
+                .assertCaughtBy(EvictionOrderProperties.class, "keysAreEvictedInTheOrderOfTheModel");
+    }
 }
