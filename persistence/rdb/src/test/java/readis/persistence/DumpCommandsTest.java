@@ -8,9 +8,7 @@ import org.junit.jupiter.api.Test;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.seed.Seed;
 import readis.storage.Conversation;
-import readis.storage.FrequencyCounter;
 import readis.storage.HandClock;
 
 class DumpCommandsTest {
@@ -101,20 +99,6 @@ class DumpCommandsTest {
         client.pass(10);
         assertThat(restore(payload, "0")).isEqualTo(Reply.OK);
         assertThat(client.ask("GET k")).isEqualTo(Reply.bulk("x"));
-    }
-
-    @Test
-    void howLongASmallNumberWasIdleCanBeTold() {
-        client.keyspace().accessClock().makePersonal(true);
-        restore(dump("SET from 7"), "0", "IDLETIME", "50");
-        assertThat(client.ask("OBJECT IDLETIME k")).isEqualTo(Reply.integer(50));
-    }
-
-    @Test
-    void howOftenAValueWasUsedCanBeTold() {
-        client.keyspace().accessClock().count(new FrequencyCounter(() -> 10, () -> 1, Seed.random()));
-        restore(dump("SET from x"), "0", "FREQ", "77");
-        assertThat(client.ask("OBJECT FREQ k")).isEqualTo(Reply.integer(77));
     }
 
     /// XTRIM MINID lets a node stay whose last entry is not smaller, deleted or not.

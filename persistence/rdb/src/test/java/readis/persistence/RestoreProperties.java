@@ -3,6 +3,7 @@ package readis.persistence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +17,18 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
 import readis.persistence.rdb.Crc64;
+import readis.persistence.rdb.RdbReader;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.InfoPage;
 import readis.protocol.command.Session;
+import readis.seed.Seed;
+import readis.storage.AccessClock;
 import readis.storage.Combinations;
 import readis.storage.Conversation;
+import readis.storage.FrequencyCounter;
 import readis.storage.HandClock;
 import readis.storage.Rooms;
 import readis.storage.strings.StringValue;
@@ -92,6 +97,47 @@ class RestoreProperties {
     @Provide
     Arbitrary<Long> ttls() {
         return Arbitraries.of(-1L, 0L, 1L, NOW - 1, NOW + 1);
+    }
+
+    /// Under LRU only IDLETIME counts, and under LFU only FREQ. Without the option, the key is like a new one, even if it
+    /// replaces another. The value is a small integer, which keys could otherwise share.
+    @Property
+    void accessStatisticsAreRestoredAndSaved(@ForAll boolean isLfu, @ForAll("statistics") String option) throws IOException {
+        Conversation client = trackingAccesses(isLfu);
+        client.ask("SET b 7");
+        String payload = ((Reply.Bulk) client.ask("DUMP b")).value().toLatin1();
+        for (String arguments : List.of("a 0 # IDLETIME 9", "a 0 # REPLACE " + option, "b 0 # REPLACE")) {
+            Stream<String> words = Stream.of(("RESTORE " + arguments).split(" ", 0));
+            Request request = Request.of(words.map(word -> Bytes.ofLatin1(word.equals("#") ? payload : word)).toList());
+            assertThat(client.ask(request)).isEqualTo(Reply.OK);
+        }
+        Conversation restarted = trackingAccesses(isLfu);
+        Archive.load(Archive.save(client), restarted, List.of(), new RdbReader.Options(true, false, true));
+
+        String statistic = isLfu ? "FREQ" : "IDLETIME";
+        long ofNewKey = isLfu ? 5 : 0;
+        long expected = option.startsWith(statistic) ? Long.parseLong(option.substring(statistic.length() + 1)) : ofNewKey;
+        for (Conversation server : List.of(client, restarted)) {
+            assertThat(server.ask("OBJECT " + statistic + " a")).isEqualTo(Reply.integer(expected));
+            assertThat(server.ask("OBJECT " + statistic + " b")).isEqualTo(Reply.integer(ofNewKey));
+        }
+    }
+
+    /// Sets the keyspace up as an LFU or LRU `maxmemory-policy` does.
+    private static Conversation trackingAccesses(boolean isLfu) {
+        Conversation client = new Conversation(Archive.rooms());
+        AccessClock clock = client.keyspace().accessClock();
+        clock.makePersonal(true);
+        clock.watchMoments(!isLfu);
+        if (isLfu) {
+            clock.count(new FrequencyCounter(() -> 0, () -> 1, Seed.random()));
+        }
+        return client;
+    }
+
+    @Provide
+    Arbitrary<String> statistics() {
+        return Arbitraries.of("", "IDLETIME 0", "IDLETIME 1", "IDLETIME 1000000", "FREQ 0", "FREQ 77", "FREQ 255");
     }
 
     /// The payloads have a valid checksum.

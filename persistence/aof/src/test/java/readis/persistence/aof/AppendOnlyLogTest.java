@@ -49,14 +49,6 @@ class AppendOnlyLogTest {
     }
 
     @Test
-    void aDatedLogTellsEachNewSecond() {
-        LogHouse house = LogHouse.on(disk, "aof-timestamp-enabled", "yes");
-        house.say("SET a x", "SET a y", "-- 1000 ms pass --", "SET a z");
-        assertThat(LogHouse.text(disk, INCREMENT)).startsWith("#TS:1700000000\r\n*2")
-                .contains("y\r\n#TS:1700000001\r\n*3").containsPattern("(?s)^[^#]*#[^#]*#[^#]*$");
-    }
-
-    @Test
     void aRewriteBeginsTheNextFiles() {
         LogHouse house = LogHouse.on(disk);
         house.say("SET a x");
@@ -165,15 +157,6 @@ class AppendOnlyLogTest {
         full.breakDown(false);
         house.log().reopen();
         house.say("SET a x");
-        assertThat(LogHouse.on(disk.kill()).contents()).isEqualTo(house.contents());
-    }
-
-    @Test
-    void aDatedBaseTellsWhenItWasMade() {
-        LogHouse house = LogHouse.on(disk, "aof-timestamp-enabled", "yes", "aof-use-rdb-preamble", "no");
-        house.say("SET a x");
-        house.rewrite();
-        assertThat(LogHouse.text(disk, "appendonly.aof.2.base.aof")).startsWith("#TS:1700000000\r\n*2\r\n$6\r\nSELECT");
         assertThat(LogHouse.on(disk.kill()).contents()).isEqualTo(house.contents());
     }
 

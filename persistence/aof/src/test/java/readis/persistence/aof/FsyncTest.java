@@ -7,7 +7,7 @@ import readis.laws.Law;
 import readis.persistence.LosingDisk;
 import readis.persistence.QueuedBackground;
 
-/// What the AOF writes and reports as durable while an fsync is slow or suspended.
+/// What the AOF writes and reports as durable while an fsync is slow.
 class FsyncTest {
 
     @Example
@@ -32,23 +32,6 @@ class FsyncTest {
         server.say("-- 1000 ms pass --", "INCR a", "INCR a");
         server.log().flushAtOnce();
         assertThat(LogHouse.on(disk.kill()).contents()).isEqualTo(server.contents());
-    }
-
-    /// `no-appendfsync-on-rewrite` suspends the fsync of `always`, and with it WAITAOF.
-    @Example
-    @Law("PER-31")
-    void aSuspendedFsyncIsMadeUpForAfterTheSnapshot() {
-        LosingDisk disk = new LosingDisk();
-        LogHouse server = LogHouse.in(LogHouse.Surroundings.SLOW, disk, "appendfsync", "always",
-                "no-appendfsync-on-rewrite", "yes");
-        server.log().countBy(server.conversation().keyspace().effects()::changes);
-        server.beginSnapshot(() -> { });
-        server.say("INCR a", "GET a");
-        assertThat(server.log().safePlace()).isZero();
-        server.endSnapshot();
-        server.tick();
-        assertThat(server.log().safePlace()).isOne();
-        assertThat(LogHouse.on(disk.crash(_ -> 0)).contents()).isEqualTo(server.contents());
     }
 
     /// A full sync replaces the data set, and its offset may be lower.

@@ -1,6 +1,7 @@
 package readis.persistence.aof;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static readis.persistence.aof.AofFormatProperties.encoded;
 
 import java.io.IOException;
@@ -54,6 +55,7 @@ class TornTailProperties {
         String cut = "a log that ends with " + tail.replace("\r", "\\r").replace("\n", "\\n").replaceAll("x{9,}", "xxx...")
                 .replaceFirst("(.{600}).+", "$1...");
         LosingDisk disk = disk(layout, head + tail);
+        checkStrictLoading(disk.kill(), complete.text().equals(tail), cut);
         LogHouse server = restart(disk, cut);
         assertThat(value(server)).as("the key a after loading %s", cut).isEqualTo(complete.value());
         int durableBytes = LogHouse.text(disk.crash(_ -> 0), TORN_FILE).length() - head.length();
@@ -67,6 +69,15 @@ class TornTailProperties {
         assertThat(inspector.walk() ? "intact" : "torn").as("the inspector's verdict on %s", cut)
                 .isEqualTo(complete.text().equals(tail) ? "intact" : "torn");
         assertThat(inspector.whole()).as("the inspector's complete bytes of %s", cut).isEqualTo(complete.text().length());
+    }
+
+    /// Under `aof-load-truncated no`, a torn log is refused and left unchanged.
+    private static void checkStrictLoading(LosingDisk disk, boolean isIntact, String cut) {
+        String before = LogHouse.text(disk, TORN_FILE);
+        UnrecoverableException refusal =
+                catchThrowableOfType(UnrecoverableException.class, () -> LogHouse.on(disk, "aof-load-truncated", "no"));
+        assertThat(refusal == null).as("aof-load-truncated no accepts %s", cut).isEqualTo(isIntact);
+        assertThat(LogHouse.text(disk, TORN_FILE)).as("the file after aof-load-truncated no").isEqualTo(before);
     }
 
     private static Unit completePart(String tail) {

@@ -1,18 +1,25 @@
 package readis.persistence.rdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
 import readis.persistence.Archive;
 import readis.persistence.Story;
 import readis.protocol.Bytes;
+import readis.protocol.Reply;
 import readis.storage.Conversation;
 import readis.storage.Value;
 
@@ -32,6 +39,43 @@ class RoundTripProperties {
         Conversation original = story.told();
         assertThat(story.load(Archive.save(original)).contents()).isEqualTo(original.contents());
         return original;
+    }
+
+    @Property
+    @Law("PER-3")
+    void theSettingsChangeTheFileButNotTheData(@ForAll boolean hasChecksum, @ForAll boolean isCompressed,
+            @ForAll @IntRange(min = 10, max = 11) int version) {
+        String[] settings = {"rdbchecksum", hasChecksum ? "yes" : "no", "rdbcompression", isCompressed ? "yes" : "no",
+            "rdb-save-version", String.valueOf(version)};
+        Conversation original = new Conversation(Archive.rooms(settings));
+        String value = "x".repeat(100);
+        original.ask("SET k " + value);
+        String file = Archive.save(original, settings).toLatin1();
+        String payload = ((Reply.Bulk) original.ask("DUMP k")).value().toLatin1();
+
+        assertThat(file).startsWith("REDIS00" + version);
+        assertThat(file.endsWith("\0".repeat(8))).as("the checksum is 0").isEqualTo(!hasChecksum);
+        assertThat(List.of(file.contains(value), payload.contains(value))).as("uncompressed").containsOnly(!isCompressed);
+        assertThat(Archive.load(Bytes.ofLatin1(file), List.of()).contents()).isEqualTo(original.contents());
+    }
+
+    @Property
+    @Law("PER-6")
+    void aChangedValueIsNoticedOnlyIfWriterAndReaderUseChecksums(@ForAll boolean writerDoes, @ForAll boolean readerDoes) {
+        Conversation client = new Conversation(Archive.rooms());
+        client.ask("SET k value");
+        String file = Archive.save(client, "rdbchecksum", writerDoes ? "yes" : "no").toLatin1();
+        InputStream damaged = new ByteArrayInputStream(Bytes.ofLatin1(file.replace("value", "valuE")).toArray());
+        client.ask("FLUSHALL");
+        RdbReader reader = Archive.room(client.keyspace(), client.clock(), List.of("rdbchecksum", readerDoes ? "yes" : "no"))
+                .logBaseReader(damaged);
+
+        if (writerDoes && readerDoes) {
+            assertThatThrownBy(reader::readAll).hasMessageContaining("Wrong RDB checksum");
+        } else {
+            assertThatCode(reader::readAll).doesNotThrowAnyException();
+            assertThat(client.ask("GET k")).isEqualTo(Reply.bulk("valuE"));
+        }
     }
 
     /// Of a stream no command tells all; but its bytes do, as long as nothing is compressed: that may be done in many ways.

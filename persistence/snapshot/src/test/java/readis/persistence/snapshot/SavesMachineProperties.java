@@ -18,12 +18,14 @@ import readis.storage.HandClock;
 class SavesMachineProperties {
 
     enum Event {
-        WRITE, SAVE, BGSAVE, BGSAVE_SCHEDULE, TICK, THREE_SECONDS, SNAPSHOT_ENDS, REWRITE_BEGINS, FLUSHALL, DISK_TOGGLES
+        WRITE, SAVE, BGSAVE, BGSAVE_SCHEDULE, TICK, THREE_SECONDS, SNAPSHOT_ENDS, REWRITE_BEGINS, FLUSHALL, DISK_TOGGLES,
+        ONE_SECOND_AND_TICK, NEXT_SAVE_POINTS, STOP_WRITES_TOGGLES
     }
 
     private static final String IN_PROGRESS = "ERR Background save already in progress";
+    private static final List<String> SAVE_POINTS = List.of("6 2", "4 1 1 2", "");
 
-    /// The server has `save 6 2`. Times are seconds since its start.
+    /// Times are seconds since its start.
     private static final class Model {
 
         long now;
@@ -37,6 +39,8 @@ class SavesMachineProperties {
         boolean isScheduled;
         boolean isDiskFull;
         boolean hasFailed;
+        boolean stopsWrites = true;
+        String savePoints = SAVE_POINTS.getFirst();
 
         String save() {
             if (isSaving) {
@@ -76,7 +80,11 @@ class SavesMachineProperties {
         }
 
         void tick() {
-            boolean isDue = isScheduled || dirty >= 2 && now - lastSave > 6;
+            boolean isDue = isScheduled;
+            String[] numbers = savePoints.split(" ", -1);
+            for (int i = 0; i + 1 < numbers.length; i += 2) {
+                isDue |= now - lastSave > Long.parseLong(numbers[i]) && dirty >= Long.parseLong(numbers[i + 1]);
+            }
             if (isDue && !isRewriting && (!hasFailed || now - lastTry > 5)) {
                 bgsave(false);
             }
@@ -95,11 +103,11 @@ class SavesMachineProperties {
 
     @Property(tries = 150)
     @Law("PER-44")
-    void repliesAndInfoMatchTheModel(@ForAll @Size(40) List<Event> events) {
+    void repliesAndInfoMatchTheModel(@ForAll @Size(80) List<Event> events) {
         BreakingDisk disk = new BreakingDisk(new LosingDisk(), -1);
         SaveHouse server = new SaveHouse(disk);
-        server.set("save", "6 2");
         Model model = new Model();
+        server.set("save", model.savePoints);
         for (Event event : events) {
             happen(event, server, model);
             disk.breakDown(model.isDiskFull);
@@ -107,7 +115,9 @@ class SavesMachineProperties {
                     "rdb_last_bgsave_status").map(server::figure).collect(Collectors.joining(" "))).as("after %s", event)
                     .isEqualTo("%s %s %s %s %s", model.dirty, HandClock.BEGINNING / 1000 + model.lastSave, model.saves,
                             model.isSaving ? 1 : 0, model.hasFailed ? "err" : "ok");
-            assertThat(server.saves().failsWriters()).isEqualTo(model.hasFailed);
+            assertThat(server.ask("LASTSAVE")).isEqualTo(Reply.integer(HandClock.BEGINNING / 1000 + model.lastSave));
+            assertThat(server.saves().failsWriters()).as("writes are refused")
+                    .isEqualTo(model.hasFailed && model.stopsWrites && !model.savePoints.isEmpty());
         }
     }
 
@@ -141,9 +151,24 @@ class SavesMachineProperties {
             case FLUSHALL -> {
                 server.saves().flushed();
                 model.isSaving = false;
-                model.saveNow();
+                if (!model.savePoints.isEmpty()) {
+                    model.saveNow();
+                }
             }
             case DISK_TOGGLES -> model.isDiskFull = !model.isDiskFull;
+            case ONE_SECOND_AND_TICK -> {
+                server.pass(1);
+                model.now++;
+                happen(Event.TICK, server, model);
+            }
+            case NEXT_SAVE_POINTS -> {
+                model.savePoints = SAVE_POINTS.get((SAVE_POINTS.indexOf(model.savePoints) + 1) % SAVE_POINTS.size());
+                server.set("save", model.savePoints);
+            }
+            case STOP_WRITES_TOGGLES -> {
+                model.stopsWrites = !model.stopsWrites;
+                server.set("stop-writes-on-bgsave-error", model.stopsWrites ? "yes" : "no");
+            }
         }
     }
 
