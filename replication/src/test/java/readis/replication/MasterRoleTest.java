@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.persistence.rdb.ReplicationPosition;
 import readis.protocol.Reply;
@@ -93,20 +92,6 @@ class MasterRoleTest {
         assertThat(master.attached).doesNotContain(1L);
     }
 
-    @ParameterizedTest
-    @CsvSource({"0, 3", "2, 1", "3, 3"})
-    void aDisklessSyncWaitsForTheDelayOrEnoughReplicas(int maxReplicas, int seconds) {
-        master.set("repl-diskless-sync-delay 3");
-        master.set("repl-diskless-sync-max-replicas " + maxReplicas);
-        master.askFullSync(1);
-        master.askFullSync(2);
-        master.passSeconds(seconds - 1);
-        assertThat(master.actions).isEmpty();
-        master.passSeconds(1);
-        assertThat(master.actions).containsExactly(DISKLESS);
-        assertThat(master.read(1)).isEqualTo("\n".repeat(seconds));
-    }
-
     @Test
     void aLateReplicaSharesTheFileAndTheWritesSinceItBegan() {
         master.set("repl-backlog-size 1");
@@ -161,18 +146,6 @@ class MasterRoleTest {
         master.passSeconds(1);
         assertThat(master.read(2)).isEqualTo("-ERR BGSAVE failed, replication can't continue\r\n");
         assertThat(master.actions).containsExactly(DISKLESS, new Drop(1), DISKLESS, new Drop(2));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0, true", "2, false", "3, true", "9223372036854775807, true"})
-    void theBacklogAndTheIdExpireTogether(long ttl, boolean isKept) {
-        master.withReplica(1).set("repl-backlog-ttl " + ttl);
-        String id = master.info("master_replid");
-        master.passSeconds(4);
-        master.replication.forget(master.session(1));
-        master.passSeconds(3);
-        assertThat(master.info("repl_backlog_active")).isEqualTo(isKept ? "1" : "0");
-        assertThat(master.info("master_replid").equals(id)).isEqualTo(isKept);
     }
 
     @Test

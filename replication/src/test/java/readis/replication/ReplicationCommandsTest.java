@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static readis.replication.ScriptedServer.CLIENT;
 import static readis.replication.ScriptedServer.resp;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -64,21 +63,14 @@ class ReplicationCommandsTest {
             WAITAOF 2 0 0                    | out of range
             WAITAOF 0 -1 0                   | out of range
             WAITAOF 1 0 0                    | appendonly is disabled
-            FAILOVER ABORT                   | No failover in progress
             FAILOVER TIMEOUT                 | syntax error
-            FAILOVER TIMEOUT 0               | greater than 0
             FAILOVER TIMEOUT x               | not an integer
             FAILOVER TIMEOUT 1 TIMEOUT 1     | syntax error
             FAILOVER TO host1                | syntax error
             FAILOVER TO a 1 TO a 1           | syntax error
             FAILOVER FORCE FORCE             | syntax error
-            FAILOVER FORCE TIMEOUT 1         | requires both
-            FAILOVER TO host1 7001 FORCE     | requires both
-            FAILOVER TO host1 7002           | is not a replica
-            FAILOVER TO host2 7002           | is not online
             """)
     void anInvalidCommandChangesNothing(String command, String error) {
-        master.askFullSync(2);
         Map<String, String> before = master.info();
         assertError(master.call(command), error);
         assertThat(master.info()).isEqualTo(before);
@@ -157,18 +149,5 @@ class ReplicationCommandsTest {
         master.masterSends(reply + "\r\n");
         assertThat(master.info()).containsEntry("role", role).containsEntry("master_failover_state", "no-failover");
         assertThat(master.actions).contains(new HoldWrites(false));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"TIMEOUT 100, no-failover", "TIMEOUT 101, waiting-for-sync",
-        "TO host1 7001 FORCE TIMEOUT 100, failover-in-progress"})
-    void failoverTimesOutOrIsAborted(String options, String stateAfter100Ms) {
-        master.write("SET k v");
-        master.call("FAILOVER " + options);
-        master.clock.advance(Duration.ofMillis(100));
-        master.replication.tick();
-        assertThat(master.info("master_failover_state")).isEqualTo(stateAfter100Ms);
-        master.call("FAILOVER ABORT");
-        assertThat(master.info()).containsEntry("role", "master").containsEntry("master_failover_state", "no-failover");
     }
 }

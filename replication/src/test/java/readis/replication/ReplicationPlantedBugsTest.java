@@ -155,4 +155,11 @@ class ReplicationPlantedBugsTest {
         PlantedBug.in(MasterRole.class).replace("unit.forEach(request -> features.add(request, history.offset()));", "")
                 .assertCaughtBy(StreamFeatureProperties.class, "aReplicaGetsExactlyWhatItCanApply");
     }
+
+    @Test
+    @Rejects("REP-17")
+    void replicaofIsAcceptedWhileAFailoverWaits() {
+        PlantedBug.in(ReplicationCommands.class).replace("node.failover().isOn()", "node.failover().isInProgress()")
+                .assertCaughtBy(FailoverMachineProperties.class, "repliesAndRoleMatchTheModel");
+    }
 }
