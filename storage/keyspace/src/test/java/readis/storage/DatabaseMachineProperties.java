@@ -53,7 +53,8 @@ class DatabaseMachineProperties {
                 Tuple.of(2, Arbitraries.of("SELECT 0", "SELECT 1", "DBSIZE", "SWAPDB 0 1", "SWAPDB 1 0", "SWAPDB 1 1",
                         "FLUSHDB", "FLUSHALL")),
                 Tuple.of(1, any(Combinations.of("SELECT", "MOVE a", "COPY a b REPLACE DB", "SWAPDB 0")
-                        .thenOneOf(DatabaseModel.NO_DATABASE), Combinations.of("FLUSHDB ASYNC", "FLUSHALL SYNC"))),
+                        .thenOneOf(DatabaseModel.NO_DATABASE),
+                        Combinations.of("FLUSHDB", "FLUSHALL").thenOneOf("sync", "ASYNC"))),
                 Tuple.of(7, Arbitraries.of("-- 1 ms pass --", "-- 1000 ms pass --", TICK, TICK, MEASURE)))
                 .list().ofMinSize(1).ofMaxSize(60);
     }

@@ -57,6 +57,13 @@ public abstract class ScanAndSampleLaws {
         assertThat(returned).containsAll(elements(size));
     }
 
+    /// A call stops after the bucket in which it reaches its COUNT.
+    @Property
+    public void aLargeValueIsScannedInSteps(@ForAll @IntRange(min = 30, max = 40) int size) {
+        List<Reply> reply = ((Reply.Array) filled(size).run(commands.scan().formatted("0") + " COUNT 2")).items();
+        assertThat(texts(reply.getLast())).filteredOn(elements(size)::contains).hasSizeBetween(2, 8);
+    }
+
     /// An element is followed by its value or score, if it has one. MATCH does not look at those.
     @Property(tries = 100)
     @Law("STO-36")

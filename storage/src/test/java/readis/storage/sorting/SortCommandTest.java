@@ -6,7 +6,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -42,14 +41,6 @@ class SortCommandTest {
     }
 
     @Test
-    void aListThatIsNotSortedKeepsItsOrder() {
-        talk.ask("RPUSH a x z y");
-        assertThat(talk.ask("SORT a BY nosort")).isEqualTo(texts("x", "z", "y"));
-        assertThat(talk.ask("SORT a BY nosort DESC LIMIT 1 5")).isEqualTo(texts("z", "x"));
-        assertThat(talk.ask("SORT a BY nosort BY w_*")).isEqualTo(texts("x", "z", "y"));
-    }
-
-    @Test
     void aSortedSetThatIsNotSortedHasTheOrderOfItsScores() {
         talk.ask("ZADD z 1 x 3 y 2 w");
         assertThat(talk.ask("OBJECT ENCODING z")).isEqualTo(Reply.bulk("listpack"));
@@ -67,14 +58,6 @@ class SortCommandTest {
     }
 
     @Test
-    void aSetThatIsStoredIsSortedAllTheSame() {
-        talk.ask("SADD s b c a");
-        talk.ask("SORT s BY nosort DESC STORE l");
-        assertThat(talk.ask("LRANGE l 0 -1")).isEqualTo(texts("c", "b", "a"));
-        assertThat(((Reply.Array) talk.ask("SORT s BY nosort LIMIT 0 2")).items()).hasSize(2);
-    }
-
-    @Test
     void storeAnnouncesAndReplaysTheRequest() {
         talk.ask("RPUSH a 2 1");
         talk.heardEvents();
@@ -87,22 +70,6 @@ class SortCommandTest {
         talk.ask("SORT nobody STORE b");
         talk.ask("SORT a");
         assertThat(talk.heardEvents()).isEmpty();
-    }
-
-    @Test
-    void whatIsNotThereIsNilInAReplyAndEmptyInAList() {
-        talk.ask("RPUSH a 1");
-        assertThat(talk.ask("SORT a GET w_* GET fixed GET a->*->"))
-                .isEqualTo(Reply.array(Reply.NULL, Reply.NULL, Reply.NULL));
-        talk.ask("SORT a GET w_* STORE b");
-        assertThat(talk.ask("LRANGE b 0 -1")).isEqualTo(texts(""));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0 -1,123", "0 2,12", "1 1,2", "-5 2,12", "3 1,''", "1 0,''", "2 9223372036854775807,3"})
-    void limitIsCutToWhatThereIs(String limit, String expected) {
-        talk.ask("RPUSH a 3 1 2");
-        assertThat(talk.ask("SORT a LIMIT " + limit)).isEqualTo(expected.isEmpty() ? texts() : texts(expected.split("")));
     }
 
     @ParameterizedTest

@@ -24,10 +24,10 @@ class SortProperties {
 
     /// What is sorted, and how. A list may hold an element twice.
     ///
-    /// @param by `w_*`, a pattern without a star, or empty for no BY
+    /// @param by what follows BY, or empty for no BY. A pattern without a star turns sorting off, even before another BY.
     /// @param limit an offset and a count, or nothing
     private record Question(String type, List<String> elements, Map<String, String> weights, String by, boolean alpha,
-            boolean descending, List<Integer> limit, List<String> gets) {
+            boolean descending, List<Long> limit, List<String> gets) {
 
         /// Texts as weights leave the order of equals to the order that was there, and only a list has one.
         boolean isDecided() {
@@ -35,7 +35,7 @@ class SortProperties {
         }
 
         boolean isUnsorted() {
-            return by.equals("nosort");
+            return by.startsWith("nosort");
         }
 
         boolean needsNumberButHasNone() {
@@ -63,8 +63,8 @@ class SortProperties {
 
         /// A negative offset counts as 0, and a negative count means all.
         private List<String> selected() {
-            int offset = limit.isEmpty() ? 0 : Math.max(0, limit.getFirst());
-            int count = limit.isEmpty() || limit.getLast() < 0 ? elements.size() : limit.getLast();
+            long offset = limit.isEmpty() ? 0 : Math.max(0, limit.getFirst());
+            long count = limit.isEmpty() || limit.getLast() < 0 ? elements.size() : limit.getLast();
             return ordered().stream().skip(offset).limit(count).toList();
         }
 
@@ -146,10 +146,12 @@ class SortProperties {
         assertThat(talk.holds("b").flatMap(Conversation.Held::deadline)).as("the target's TTL").isEmpty();
         for (String command : List.of("SORT a", "SORT_RO a")) {
             List<Reply> shown = ((Reply.Array) talk.ask(command + question.options())).items();
-            if (question.isUnsorted() && question.type().equals("SADD")) {
-                assertThat(shown).hasSameSizeAs(expected);
-            } else {
+            if (!question.isUnsorted() || !question.type().equals("SADD")) {
                 assertThat(shown).isEqualTo(question.expected(Reply.NULL));
+            } else if (question.limit().isEmpty()) {
+                assertThat(shown).containsExactlyInAnyOrderElementsOf(question.expected(Reply.NULL));
+            } else {
+                assertThat(shown).hasSameSizeAs(expected);
             }
         }
     }
@@ -158,10 +160,11 @@ class SortProperties {
     Arbitrary<Question> questions() {
         Arbitrary<String> words = Latin1Words.withBoundaries(Arbitraries.of("0", "1", "2", "9", "10", "1e1", "-1", "-1.5"));
         Arbitrary<Boolean> flags = Arbitraries.of(true, false);
-        Arbitrary<List<Integer>> limits = Arbitraries.oneOf(Arbitraries.just(List.of()),
-                Arbitraries.integers().between(-2, 5).list().ofSize(2));
+        Arbitrary<List<Long>> limits = Arbitraries.oneOf(Arbitraries.just(List.of()),
+                Arbitraries.of(0L, 1L, 2L, 3L, 5L, -1L, -2L, Long.MAX_VALUE).list().ofSize(2));
+        Arbitrary<String> by = Arbitraries.of("", "", "w_*", "w_*", "nosort", "nosort BY w_*");
         return Combinators.combine(Arbitraries.of("RPUSH", "SADD", "ZADD"), words.list().ofMaxSize(8),
-                Arbitraries.maps(words, words).ofMaxSize(6), Arbitraries.of("", "w_*", "nosort"), flags, flags, limits,
+                Arbitraries.maps(words, words).ofMaxSize(6), by, flags, flags, limits,
                 Arbitraries.of("#", "w_*", "nothing").list().ofMaxSize(3))
                 .as(Question::new).filter(Question::isDecided).withoutEdgeCases();
     }

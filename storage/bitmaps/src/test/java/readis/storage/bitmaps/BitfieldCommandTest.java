@@ -30,13 +30,6 @@ class BitfieldCommandTest {
     }
 
     @Test
-    void whatDoesNotFitWrapsOrStopsOrFails() {
-        talk.ask("BITFIELD a SET u2 0 3");
-        assertThat(talk.ask("BITFIELD a OVERFLOW SAT INCRBY u2 0 9 OVERFLOW FAIL INCRBY u2 0 1 OVERFLOW WRAP INCRBY u2 0 2"))
-                .isEqualTo(new Reply.Array(List.of(Reply.integer(3), Reply.NULL, Reply.integer(1))));
-    }
-
-    @Test
     void aWriteThatLeavesAllAsItIsTellsNobody() {
         talk.ask("BITFIELD a SET u8 0 200");
         talk.heardEvents();

@@ -32,13 +32,6 @@ class GeoCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NX 1 1 m,0", "NX 1 1 n,1", "XX 1 1 n,0", "CH 1 1 m,1", "ch xx 1 1 m 2 2 n,1", "CH 0 0 m,0"})
-    void optionsDecideWhoIsMoved(String words, long count) {
-        talk.ask("GEOADD k 0 0 m");
-        assertThat(talk.ask("GEOADD k " + words)).isEqualTo(Reply.integer(count));
-    }
-
-    @ParameterizedTest
     @CsvSource(delimiter = ';', value = {"1 2 m 3;ERR syntax error", "NX XX 1 2 m;ERR syntax error",
         "NX CH XX;ERR syntax error", "GT 1 2 m;ERR syntax error", "CH CH ch;ERR syntax error",
         "x 2 m;ERR value is not a valid float",
@@ -66,14 +59,6 @@ class GeoCommandsTest {
         assertThat(talk.ask("GEODIST k m x")).isEqualTo(Reply.NULL);
         assertThat(talk.ask("GEODIST nobody x y")).isEqualTo(Reply.NULL);
         assertThat(talk.ask("GEOPOS k")).isEqualTo(Reply.EMPTY_ARRAY);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"m,166274.1516", "KM,166.2742", "ft,545518.8700", "MI,103.3182"})
-    void aDistanceHasAUnit(String unit, String distance) {
-        talk.ask("GEOADD k 13.361389 38.115556 Palermo 15.087269 37.502669 Catania");
-        assertThat(talk.ask("GEODIST k Palermo Catania " + unit)).isEqualTo(Reply.bulk(distance));
-        assertThat(talk.ask("GEODIST k Palermo Palermo " + unit)).isEqualTo(Reply.bulk("0.0000"));
     }
 
     @Test

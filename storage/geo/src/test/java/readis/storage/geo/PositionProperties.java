@@ -68,6 +68,7 @@ class PositionProperties {
         assertThat(talk.ask(command)).isEqualTo(options.contains("NX XX") ? Errors.SYNTAX : Reply.integer(count));
         assertThat(talk.ask("ZMSCORE k m new")).isEqualTo(Reply.array(new Reply.Double(moves ? place.bits() : old.bits()),
                 adds ? new Reply.Double(place.bits()) : Reply.NULL));
+        assertThat(talk.ask(command)).as("repeated").isIn(Errors.SYNTAX, Reply.integer(0));
     }
 
     @Provide

@@ -44,27 +44,6 @@ class SearchCommandsTest {
         return Geo.items(talk.ask(line)).stream().map(Geo::text).toList();
     }
 
-    @Test
-    void columnsStandInOneOrder() {
-        assertThat(talk.ask("GEORADIUS k 15 37 100 km WITHCOORD WITHHASH WITHDIST").toString())
-                .isEqualTo(talk.ask("GEOSEARCH k FROMLONLAT 15 37 BYRADIUS 100 km WITHHASH WITHDIST WITHCOORD").toString())
-                .containsSubsequence("Catania", "56.4413", "3479447370796909", "15.08726745843887329");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"COUNT 1,Catania", "COUNT 1 DESC,edge1", "ASC COUNT 2,Catania Palermo",
-        "COUNT 9 DESC,edge1 edge2 Palermo Catania"})
-    void countTakesTheNearestUnlessTheFarthestAreAskedFor(String options, String found) {
-        assertThat(names("GEORADIUS_RO k 15 37 300 km " + options)).containsExactly(found.split(" "));
-    }
-
-    @Test
-    void anyTakesWhomeverItFindsFirst() {
-        assertThat(names("GEOSEARCH k FROMLONLAT 15 37 BYRADIUS 300 km COUNT 2 ANY")).hasSize(2);
-        assertThat(names("GEOSEARCH k FROMLONLAT 15 37 BYRADIUS 300 km COUNT 9 ANY ASC"))
-                .containsExactly("Catania", "Palermo", "edge2", "edge1");
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
         "GEOSEARCH k BYRADIUS 1 m COUNT 1;ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for GEOSEARCH",
@@ -124,15 +103,6 @@ class SearchCommandsTest {
         assertThat(talk.heardReplay()).noneMatch(effect -> effect.startsWith("GEO"))
                 .containsSequence("ZRANGESTORE t k 0 0", "ZADD t 3.479099956230698E15 Palermo")
                 .containsSequence("ZRANGESTORE t k 0 0", "ZADD t 0.0 Palermo");
-    }
-
-    @Test
-    void aSmallResultIsAListpack() {
-        talk.ask("GEORADIUS k 15 37 200 km STORE t");
-        assertThat(talk.ask("OBJECT ENCODING t")).isEqualTo(Reply.bulk("listpack"));
-        talk.ask("GEOADD k 15 37 " + "m".repeat(65));
-        talk.ask("GEORADIUS k 15 37 200 km STORE t");
-        assertThat(talk.ask("OBJECT ENCODING t")).isEqualTo(Reply.bulk("skiplist"));
     }
 
     @Test

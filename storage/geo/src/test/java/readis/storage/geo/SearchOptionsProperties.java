@@ -57,7 +57,7 @@ class SearchOptionsProperties {
         }
     }
 
-    private final Conversation client = new Conversation(Rooms.STORAGE);
+    private final Conversation client = new Conversation(Rooms.configurable(List.of()));
     private final Map<String, Position> positions = new TreeMap<>(Map.of("", AT_SEA));
 
     SearchOptionsProperties() {
@@ -97,11 +97,15 @@ class SearchOptionsProperties {
                 ? query.older("") + (storesDistance ? " STOREDIST target" : " STORE target")
                 : "GEOSEARCHSTORE target k " + query.area() + (storesDistance ? " STOREDIST" : "");
         List<String> cities = found(query);
+        client.ask("CONFIG SET zset-max-listpack-entries 2 zset-max-listpack-value 6");
         client.ask("SET target old PX 100");
         assertThat(client.ask(command + " WITHHASH")).isInstanceOf(Reply.Error.class);
         assertThat(client.ask(command)).as(command).isEqualTo(Reply.integer(cities.size()));
         assertThat(client.ask("ZCARD target")).isEqualTo(Reply.integer(cities.size()));
         assertThat(client.holds("target").flatMap(Conversation.Held::deadline)).as("the target's TTL").isEmpty();
+        boolean isSmall = cities.size() <= 2 && cities.stream().allMatch(city -> city.length() <= 6);
+        assertThat(client.ask("OBJECT ENCODING target"))
+                .isEqualTo(cities.isEmpty() ? Reply.NULL : Reply.bulk(isSmall ? "listpack" : "skiplist"));
         for (String city : cities) {
             double expected = storesDistance ? query.inUnit(metres(query.center(), city)) : score("k", city);
             assertThat(score("target", city)).as(command).isCloseTo(expected, within(1e-6));

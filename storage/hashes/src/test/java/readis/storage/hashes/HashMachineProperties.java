@@ -29,16 +29,7 @@ class HashMachineProperties {
     @Property
     @Law("STO-34")
     void theEncodingNeverShows(@ForAll("talks") Talk talk) {
-        answersAsTheModel(talk, Interruptions.start(talk.settings()));
-    }
-
-    @Property(tries = 500)
-    @Law("STO-9")
-    void everyChangeIsAnnounced(@ForAll("talks") Talk talk) {
-        announcesAsTheModel(talk, Interruptions.start(talk.settings()));
-    }
-
-    static void answersAsTheModel(Talk talk, Conversation subject) {
+        Conversation subject = Interruptions.start(talk.settings());
         HashModel model = new HashModel();
         for (Step step : talk.steps()) {
             if (!INTERRUPTIONS.handle(step, subject)) {
@@ -50,7 +41,10 @@ class HashMachineProperties {
         }
     }
 
-    static void announcesAsTheModel(Talk talk, Conversation subject) {
+    @Property(tries = 500)
+    @Law("STO-9")
+    void everyChangeIsAnnounced(@ForAll("talks") Talk talk) {
+        Conversation subject = Interruptions.start(talk.settings());
         HashModel model = new HashModel();
         for (Step step : talk.steps()) {
             if (!INTERRUPTIONS.handle(step, subject)) {
@@ -62,10 +56,6 @@ class HashMachineProperties {
 
     @Provide
     Arbitrary<Talk> talks() {
-        return allTalks();
-    }
-
-    private static Arbitrary<Talk> allTalks() {
         Arbitrary<Step> steps = INTERRUPTIONS.among(HashSteps.steps());
         return Combinators.combine(HashSteps.settings(), StepArbitraries.conversations(steps)).as(Talk::new);
     }

@@ -34,8 +34,14 @@ class MortalHashMachineProperties {
     @Law("STO-37")
     @StatisticsReport(onFailureOnly = true)
     void theEncodingNeverShows(@ForAll("talks") Talk talk) {
-        boolean metTheDead = answersAsTheModel(talk, Interruptions.start(talk.settings()));
-        Statistics.label("a field died").collect(metTheDead);
+        Conversation subject = Interruptions.start(talk.settings());
+        HashModel model = new HashModel();
+        for (Step step : talk.steps()) {
+            if (!INTERRUPTIONS.handle(step, subject)) {
+                model.check(step, subject.take(step));
+            }
+        }
+        Statistics.label("a field died").collect(model.metTheDead());
         Statistics.label("a field died").coverage(died -> died.check(true).percentage(share -> share >= 10));
     }
 
@@ -43,21 +49,7 @@ class MortalHashMachineProperties {
     @Property(tries = 500)
     @Law("STO-9")
     void everyChangeIsAnnounced(@ForAll("talks") Talk talk) {
-        announcesAsTheModel(talk, Interruptions.start(talk.settings()));
-    }
-
-    /// Says whether a field has died.
-    private static boolean answersAsTheModel(Talk talk, Conversation subject) {
-        HashModel model = new HashModel();
-        for (Step step : talk.steps()) {
-            if (!INTERRUPTIONS.handle(step, subject)) {
-                model.check(step, subject.take(step));
-            }
-        }
-        return model.metTheDead();
-    }
-
-    private static void announcesAsTheModel(Talk talk, Conversation subject) {
+        Conversation subject = Interruptions.start(talk.settings());
         HashModel model = new HashModel();
         for (Step step : talk.steps()) {
             if (step instanceof Step.Ask && !step.toString().matches("(RENAME|COPY) .*")
@@ -70,10 +62,6 @@ class MortalHashMachineProperties {
 
     @Provide
     Arbitrary<Talk> talks() {
-        return allTalks();
-    }
-
-    private static Arbitrary<Talk> allTalks() {
         Arbitrary<Step> steps = INTERRUPTIONS.among(FieldSteps.steps());
         return Combinators.combine(HashSteps.settings(), StepArbitraries.conversations(steps)).as(Talk::new);
     }

@@ -41,13 +41,6 @@ class LposCommandTest {
                 .toArray(Reply[]::new)));
     }
 
-    @Test
-    void whoAsksForSeveralGetsAnArrayEvenOfNothing() {
-        assertThat(talk.ask("LPOS b x")).isEqualTo(Reply.NULL);
-        assertThat(talk.ask("LPOS b x COUNT 0")).isEqualTo(Reply.EMPTY_ARRAY);
-        assertThat(talk.ask("LPOS a y COUNT 1")).isEqualTo(Reply.EMPTY_ARRAY);
-    }
-
     @ParameterizedTest
     @CsvSource({"COUNT -1,ERR COUNT can't be negative", "COUNT x,ERR COUNT can't be negative",
         "MAXLEN -1,ERR MAXLEN can't be negative", "RANK x,ERR value is not an integer or out of range"})

@@ -24,32 +24,12 @@ class MoveCommandsTest {
     }
 
     @Test
-    void theArrivalIsToldBeforeTheDeparture() {
-        talk.ask("RPUSH a x");
-        talk.heardEvents();
-        talk.ask("LMOVE a b LEFT RIGHT");
-        assertThat(talk.heardEvents()).containsExactly("new b", "rpush b", "lpop a", "del a");
-        talk.ask("RPOPLPUSH b b");
-        assertThat(talk.heardEvents()).containsExactly("lpush b", "rpop b");
-    }
-
-    @Test
     void blockingMovesAreReplayedAsMoves() {
         talk.ask("RPUSH a x y");
         talk.heardEffects();
         talk.ask("BLMOVE a b left RIGHT 0");
         talk.ask("BRPOPLPUSH a b 0");
         assertThat(talk.heardReplay()).containsExactly("LMOVE a b left RIGHT", "RPOPLPUSH a b");
-    }
-
-    @Test
-    void anElementIsNotTakenForWhatIsNoList() {
-        talk.ask("RPUSH a x");
-        talk.ask("SET b x");
-        assertThat(talk.ask("LMOVE a b LEFT LEFT")).isEqualTo(Errors.WRONG_TYPE);
-        assertThat(talk.ask("BLMOVE a b LEFT LEFT 0")).isEqualTo(Errors.WRONG_TYPE);
-        assertThat(talk.ask("LMOVE nothing b LEFT LEFT")).isEqualTo(Reply.NULL);
-        assertThat(talk.ask("LLEN a")).isEqualTo(Reply.integer(1));
     }
 
     @Test

@@ -62,11 +62,6 @@ class SetAlgebraCommandsTest {
     }
 
     @Test
-    void manySmallSetsAreTakenAwayOneAfterTheOther() {
-        assertThat(talk.ask("SDIFF a b b b b b b b b")).isEqualTo(set("1", "2"));
-    }
-
-    @Test
     void anIntersectionOfNumbersIsAnIntset() {
         talk.ask("SADD c 3 4 x y z");
         talk.ask("SADD d 3 4 v w");

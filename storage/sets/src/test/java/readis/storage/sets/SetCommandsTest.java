@@ -35,33 +35,6 @@ class SetCommandsTest {
     }
 
     @Test
-    void theLastMemberTakesTheKeyAlong() {
-        talk.ask("SADD a x y");
-        talk.heardEvents();
-        talk.ask("SREM a x y z");
-        assertThat(talk.heardEvents()).containsExactly("srem a", "del a");
-        assertThat(talk.ask("EXISTS a")).isEqualTo(Reply.integer(0));
-    }
-
-    @Test
-    void aMoveIsTwoChanges() {
-        talk.ask("SADD a x");
-        talk.heardEvents();
-        assertThat(talk.ask("SMOVE a b x")).isEqualTo(Reply.integer(1));
-        assertThat(talk.heardEvents()).containsExactly("srem a", "del a", "new b", "sadd b");
-        assertThat(talk.ask("SMOVE b b x")).isEqualTo(Reply.integer(1));
-        assertThat(talk.heardEvents()).isEmpty();
-    }
-
-    @Test
-    void withoutASourceNobodyAsksWhatTheDestinationHolds() {
-        talk.ask("SET b text");
-        assertThat(talk.ask("SMOVE a b x")).isEqualTo(Reply.integer(0));
-        talk.ask("SADD a x");
-        assertThat(talk.ask("SMOVE a b x")).isEqualTo(Errors.WRONG_TYPE);
-    }
-
-    @Test
     void aSetGrowsThroughItsEncodings() {
         talk.ask("SADD a 1 2 3");
         assertThat(talk.ask("OBJECT ENCODING a")).isEqualTo(Reply.bulk("intset"));

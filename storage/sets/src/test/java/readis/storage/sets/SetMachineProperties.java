@@ -29,16 +29,7 @@ class SetMachineProperties {
     @Property
     @Law("STO-31")
     void theEncodingNeverShows(@ForAll("talks") Talk talk) {
-        answersAsTheModel(talk, Interruptions.start(talk.settings()));
-    }
-
-    @Property(tries = 500)
-    @Law("STO-9")
-    void everyChangeIsAnnounced(@ForAll("talks") Talk talk) {
-        announcesAsTheModel(talk, Interruptions.start(talk.settings()));
-    }
-
-    static void answersAsTheModel(Talk talk, Conversation subject) {
+        Conversation subject = Interruptions.start(talk.settings());
         SetModel model = new SetModel();
         for (Step step : talk.steps()) {
             if (!INTERRUPTIONS.handle(step, subject)) {
@@ -50,7 +41,10 @@ class SetMachineProperties {
         }
     }
 
-    static void announcesAsTheModel(Talk talk, Conversation subject) {
+    @Property(tries = 500)
+    @Law("STO-9")
+    void everyChangeIsAnnounced(@ForAll("talks") Talk talk) {
+        Conversation subject = Interruptions.start(talk.settings());
         SetModel model = new SetModel();
         for (Step step : talk.steps()) {
             if (!INTERRUPTIONS.handle(step, subject)) {
@@ -62,10 +56,6 @@ class SetMachineProperties {
 
     @Provide
     Arbitrary<Talk> talks() {
-        return allTalks();
-    }
-
-    private static Arbitrary<Talk> allTalks() {
         Arbitrary<Step> steps = INTERRUPTIONS.among(SetSteps.steps());
         return Combinators.combine(SetSteps.settings(), StepArbitraries.conversations(steps)).as(Talk::new);
     }

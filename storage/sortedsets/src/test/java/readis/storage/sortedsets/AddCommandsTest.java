@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import readis.protocol.Reply;
-import readis.protocol.command.Errors;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
 
@@ -24,16 +23,6 @@ class AddCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NX 5 m,0,2", "NX 5 n,1,2", "XX 5 m,0,5", "XX 5 n,0,2", "GT 1 m,0,2", "GT 3 m,0,3", "LT 1 m,0,1",
-        "LT 3 m,0,2",
-        "GT 3 n,1,2", "CH 3 m,1,3", "CH 2 m,0,2", "CH XX GT 3 m 3 n,1,3", "ch nx 1 n 1 o,2,2"})
-    void optionsDecideWhomItTouchesAndWhatItCounts(String words, long count, double score) {
-        talk.ask("ZADD z 2 m");
-        assertThat(talk.ask("ZADD z " + words)).isEqualTo(Reply.integer(count));
-        assertThat(talk.ask("ZSCORE z m")).isEqualTo(new Reply.Double(score));
-    }
-
-    @ParameterizedTest
     @CsvSource(delimiter = ';', value = {"NX XX 1 m;ERR XX and NX options at the same time are not compatible",
         "GT LT 1 m;ERR GT, LT, and/or NX options at the same time are not compatible",
         "NX GT 1 m;ERR GT, LT, and/or NX options at the same time are not compatible",
@@ -43,12 +32,5 @@ class AddCommandsTest {
     void whatMakesNoSenseIsRefused(String words, String error) {
         assertThat(talk.ask("ZADD z " + words)).isEqualTo(Reply.error(error));
         assertThat(talk.holds("z")).isEmpty();
-    }
-
-    @Test
-    void aStringIsNoSortedSet() {
-        talk.ask("SET s x");
-        assertThat(talk.ask("ZADD s 1 m")).isEqualTo(Errors.WRONG_TYPE);
-        assertThat(talk.ask("ZADD s x m")).isEqualTo(Reply.error("ERR value is not a valid float"));
     }
 }

@@ -33,48 +33,6 @@ class CombinationCommandsTest {
     }
 
     @Test
-    void infinitiesThatCancelEachOtherOutAreZero() {
-        talk.ask("ZADD p inf x inf y");
-        talk.ask("ZADD q -inf x 5 y");
-        assertThat(talk.ask("ZUNION 2 p q WITHSCORES")).isEqualTo(Reply.array(
-                Reply.bulk("x"), new Reply.Double(0), Reply.bulk("y"), new Reply.Double(Double.POSITIVE_INFINITY)));
-        assertThat(talk.ask("ZUNION 2 p q WEIGHTS 0 1 WITHSCORES")).isEqualTo(Reply.array(
-                Reply.bulk("x"), new Reply.Double(Double.NEGATIVE_INFINITY), Reply.bulk("y"), new Reply.Double(5)));
-    }
-
-    @Test
-    void aSetMayComeTwice() {
-        assertThat(talk.ask("ZINTER 2 a a WITHSCORES")).isEqualTo(Reply.array(
-                Reply.bulk("x"), new Reply.Double(2), Reply.bulk("y"), new Reply.Double(4)));
-        assertThat(talk.ask("ZDIFF 2 a a")).isEqualTo(Reply.EMPTY_ARRAY);
-    }
-
-    @Test
-    void theMembersOfASetCountOneEach() {
-        talk.ask("SADD s y z");
-        talk.ask("SADD numbers 1 2 3");
-        assertThat(talk.ask("ZINTER 2 s a WEIGHTS 3 1 WITHSCORES"))
-                .isEqualTo(Reply.array(Reply.bulk("y"), new Reply.Double(5)));
-        assertThat(talk.ask("ZUNION 2 s s WITHSCORES")).isEqualTo(Reply.array(
-                Reply.bulk("y"), new Reply.Double(2), Reply.bulk("z"), new Reply.Double(2)));
-        assertThat(talk.ask("ZDIFFSTORE c 2 numbers s")).isEqualTo(Reply.integer(3));
-        assertThat(talk.ask("TYPE c")).isEqualTo(Reply.simple("zset"));
-    }
-
-    @Test
-    void whatIsStoredIsSmallAgain() {
-        for (int i = 0; i < 200; i++) {
-            talk.ask("ZADD large " + i + " m" + i);
-        }
-        talk.ask("ZADD few 1 m1 2 m2");
-        assertThat(talk.ask("ZINTERSTORE c 2 large few")).isEqualTo(Reply.integer(2));
-        assertThat(talk.ask("OBJECT ENCODING large")).isEqualTo(Reply.bulk("skiplist"));
-        assertThat(talk.ask("OBJECT ENCODING c")).isEqualTo(Reply.bulk("listpack"));
-        talk.ask("ZDIFFSTORE c 2 large few");
-        assertThat(talk.ask("OBJECT ENCODING c")).isEqualTo(Reply.bulk("skiplist"));
-    }
-
-    @Test
     void nothingToStoreTakesTheKeyAway() {
         assertThat(talk.ask("ZINTERSTORE a 2 a missing")).isEqualTo(Reply.integer(0));
         assertThat(talk.holds("a")).isEmpty();

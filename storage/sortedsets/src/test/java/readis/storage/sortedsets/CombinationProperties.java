@@ -15,6 +15,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.storage.Conversation;
@@ -50,6 +51,7 @@ class CombinationProperties {
                     default -> holders.size() == 1 && contains(0, member);
                 };
                 if (wanted) {
+                    // Adding 0.0 turns -0.0 into 0.0.
                     expected.put(member, operation.equals("ZDIFF") ? sets.get(keys.getFirst()).get(member)
                             : joined(member, holders, operation) + 0.0);
                 }
@@ -91,12 +93,8 @@ class CombinationProperties {
 
     @Property
     @Law("STO-44")
-    void combinesAsSetTheoryDoes(@ForAll("cases") Case some) {
-        combines(some, Rooms.STORAGE);
-    }
-
-    private static void combines(Case some, Rooms rooms) {
-        Conversation talk = new Conversation(rooms);
+    void combinesAsSetTheoryDoes(@ForAll("cases") Case some, @ForAll @IntRange(max = 6) int listpackLimit) {
+        Conversation talk = new Conversation(Rooms.storageWith(List.of("zset-max-listpack-entries", "" + listpackLimit)));
         for (int i = 0; i < some.sets().size(); i++) {
             String key = KEYS.get(i);
             boolean sorted = i + 1 < some.sets().size();
@@ -114,6 +112,8 @@ class CombinationProperties {
             assertThat(talk.ask(operation + "STORE to " + inputs)).isEqualTo(Reply.integer(expected.size()));
             assertThat(flat(talk.ask("ZRANGE to 0 -1 WITHSCORES"))).as("%sSTORE", operation).isEqualTo(sorted(expected));
             assertThat(talk.holds("to").flatMap(Conversation.Held::deadline)).as("the target's TTL").isEmpty();
+            assertThat(talk.ask("OBJECT ENCODING to")).as("%sSTORE", operation).isEqualTo(
+                    expected.isEmpty() ? Reply.NULL : Reply.bulk(expected.size() > listpackLimit ? "skiplist" : "listpack"));
         }
         assertThat(talk.ask("ZINTERCARD " + some.inputs())).isEqualTo(Reply.integer(some.expected("ZINTER").size()));
         for (int limit = 0; limit <= 2; limit++) {

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -18,7 +20,10 @@ import readis.laws.Law;
 import readis.protocol.Bytes;
 import readis.protocol.command.Directive;
 import readis.seed.Seed;
+import readis.storage.Rooms;
 import readis.storage.SipHash;
+import readis.storage.Step;
+import readis.storage.TestDatabase;
 
 /// A small sorted set and a large one answer alike, and which one it is follows from what it has held.
 class EncodingProperties {
@@ -42,6 +47,35 @@ class EncodingProperties {
         boolean converted = answersAsALargeOne(some);
         Statistics.label("the encoding changed").collect(converted);
         Statistics.label("the encoding changed").coverage(seen -> seen.check(true).percentage(share -> share >= 10));
+    }
+
+    /// One ZADD, and the limits that are set before it.
+    private record Addition(int entries, int longest, List<String> members) {
+    }
+
+    /// A lowered limit applies to the next new member. More pairs than the limit convert the set even if none is new.
+    @Property(tries = 300)
+    void zaddConvertsAtTheCurrentLimits(@ForAll("additions") List<Addition> additions) {
+        TestDatabase database = new TestDatabase(Rooms.configurable(List.of()));
+        Set<String> members = new TreeSet<>();
+        boolean isPacked = true;
+        for (Addition addition : additions) {
+            database.given("CONFIG SET zset-max-listpack-entries " + addition.entries(),
+                    "CONFIG SET zset-max-listpack-value " + addition.longest(),
+                    "ZADD k 1 " + String.join(" 1 ", addition.members()));
+            isPacked &= addition.members().size() <= addition.entries();
+            for (String member : addition.members()) {
+                boolean isNew = members.add(member);
+                isPacked &= !isNew || (members.size() <= addition.entries() && member.length() <= addition.longest());
+            }
+            assertThat(database.text("OBJECT ENCODING k")).isEqualTo(isPacked ? "listpack" : "skiplist");
+        }
+    }
+
+    @Provide
+    Arbitrary<List<Addition>> additions() {
+        return Combinators.combine(Arbitraries.of(1, 2, 3, 128), Arbitraries.of(1, 2, 64),
+                Arbitraries.of("a", "b", "c", "dd").list().ofMinSize(1).ofMaxSize(3)).as(Addition::new).list().ofMaxSize(4);
     }
 
     private static boolean answersAsALargeOne(Case some) {

@@ -29,11 +29,7 @@ class MemberCommandsTest {
     }
 
     @Test
-    void ranksComeWithScores() {
-        assertThat(talk.ask("ZRANK z c WITHSCORE")).isEqualTo(Reply.array(Reply.integer(2), new Reply.Double(2.5)));
-        assertThat(talk.ask("ZREVRANK z c withscore")).isEqualTo(Reply.array(Reply.integer(0), new Reply.Double(2.5)));
-        assertThat(talk.ask("ZRANK z nobody WITHSCORE")).isEqualTo(Reply.NULL_ARRAY);
-        assertThat(talk.ask("ZRANK y a WITHSCORE")).isEqualTo(Reply.NULL_ARRAY);
+    void aRankTakesNoOtherOptionThanWithscore() {
         assertThat(talk.ask("ZRANK z a WITHSCORES")).isEqualTo(Errors.SYNTAX);
         assertThat(talk.ask("ZRANK z a WITHSCORE x")).isEqualTo(Errors.wrongArity("zrank"));
     }

@@ -35,15 +35,6 @@ class PopCommandsTest {
     }
 
     @Test
-    void whoFindsSomethingDoesNotWait() {
-        assertThat(talk.ask("BZPOPMIN y z 0")).isEqualTo(
-                Reply.array(Reply.bulk("z"), Reply.bulk("a"), new Reply.Double(1)));
-        assertThat(talk.ask("BZMPOP 0 1 z MAX")).isEqualTo(Reply.array(Reply.bulk("z"), Reply.array(pair("c", 3))));
-        assertThat(talk.heardReplay()).containsExactly("ZPOPMIN z", "ZPOPMAX z 1");
-        assertThat(talk.keyspace().blockedClients().count()).isZero();
-    }
-
-    @Test
     void whoFindsNothingWaits() {
         assertThat(talk.ask("BZPOPMAX y 1.5")).isEqualTo(Reply.NONE);
         assertThat(talk.keyspace().blockedClients().count()).isEqualTo(1);

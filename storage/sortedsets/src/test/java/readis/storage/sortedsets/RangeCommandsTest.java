@@ -38,30 +38,12 @@ class RangeCommandsTest {
         return String.join(" ", items.stream().map(item -> ((Reply.Bulk) item).value().toString()).toList());
     }
 
-    @ParameterizedTest
-    @CsvSource({"ZREVRANGE z 0 1,d c", "ZRANGEBYSCORE z -inf (2,a", "ZREVRANGEBYSCORE z inf 2 LIMIT 0 2,d c",
-        "ZRANGE z 3 2 BYSCORE REV,d c b", "ZRANGE z 0 9 BYSCORE LIMIT 2 -1,c d", "ZRANGE z 0 9 BYSCORE LIMIT -1 2,''",
-        "ZRANGE z 9223372036854775807 -9223372036854775808,''", "ZRANGE z -9223372036854775808 9223372036854775807,a b c d"})
-    void theOlderNamesAndTheOddEnds(String line, String members) {
-        assertThat(members(line)).isEqualTo(members);
-    }
-
     /// C reads the number: nothing is 0, blanks may stand before it, a zero byte ends it, and too much is infinite.
     @ParameterizedTest
     @CsvSource({"'',4", "(,4", "' 2',3", "'  ',-1", "'2 ',-1", "2\0x,3", "1e400,0", "-1e400,4", "0x2,3"})
     void boundsAreReadAsCDoesIt(String bound, long count) {
         Reply reply = talk.ask(Request.of("ZCOUNT", "z", bound.replace("\\0", "\0"), "inf"));
         assertThat(reply).isEqualTo(count < 0 ? Reply.error(NOT_A_FLOAT) : Reply.integer(count));
-    }
-
-    @Test
-    void membersOfOneScoreAreInTheOrderOfTheirBytes() {
-        talk.ask("ZADD y 0 b 0 a 0 B 0 aa");
-        assertThat(members("ZRANGEBYLEX y - +")).isEqualTo("B a aa b");
-        assertThat(members("ZREVRANGEBYLEX y (b [a LIMIT 0 1")).isEqualTo("aa");
-        assertThat(members("ZRANGE y [a (b BYLEX")).isEqualTo("a aa");
-        assertThat(talk.ask("ZLEXCOUNT y [a +")).isEqualTo(Reply.integer(3));
-        assertThat(talk.ask("ZREMRANGEBYLEX y - (b")).isEqualTo(Reply.integer(3));
     }
 
     @ParameterizedTest

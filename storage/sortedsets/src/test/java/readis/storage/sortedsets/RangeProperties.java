@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
@@ -16,6 +15,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.storage.Conversation;
@@ -43,8 +43,8 @@ class RangeProperties {
         private boolean contains(String member, double score) {
             return switch (order) {
                 case " BYSCORE" -> isAbove(first, score) && isBelow(last, score);
-                case " BYLEX" -> (first.equals("-") || compare(member, first) > (first.startsWith("(") ? 0 : -1))
-                        && (last.equals("+") || compare(member, last) < (last.startsWith("(") ? 0 : 1));
+                case " BYLEX" -> compare(member, first) > (first.startsWith("(") ? 0 : -1)
+                        && compare(member, last) < (last.startsWith("(") ? 0 : 1);
                 default -> true;
             };
         }
@@ -62,7 +62,7 @@ class RangeProperties {
         }
 
         private static int compare(String member, String bound) {
-            return Integer.signum(member.compareTo(bound.substring(1)));
+            return bound.equals("-") ? 1 : bound.equals("+") ? -1 : Integer.signum(member.compareTo(bound.substring(1)));
         }
 
         /// The members in the order of the reply; all sets of this test have members of one byte each.
@@ -84,8 +84,8 @@ class RangeProperties {
             List<String> found = new ArrayList<>();
             for (int rank = 0; rank < members.size(); rank++) {
                 int fromEnd = rank - members.size();
-                boolean begun = first.startsWith("-") ? fromEnd >= Integer.parseInt(first) : rank >= Integer.parseInt(first);
-                boolean over = last.startsWith("-") ? fromEnd > Integer.parseInt(last) : rank > Integer.parseInt(last);
+                boolean begun = first.startsWith("-") ? fromEnd >= Long.parseLong(first) : rank >= Long.parseLong(first);
+                boolean over = last.startsWith("-") ? fromEnd > Long.parseLong(last) : rank > Long.parseLong(last);
                 if (begun && !over) {
                     found.add(members.get(rank));
                 }
@@ -104,19 +104,27 @@ class RangeProperties {
 
     @Property
     @Law("STO-43")
-    void aRangeHasTheMembersThatAreInIt(@ForAll("cases") Case some) {
-        showsTheRange(some);
+    void aRangeHasTheMembersThatAreInIt(@ForAll("cases") Case some, @ForAll @IntRange(max = 5) int listpackLimit) {
+        Conversation talk = talkOf(some.set(), listpackLimit);
+        List<String> expected = some.asked().members(some.set());
+        for (String request : List.of(some.asked().request(), some.asked().olderRequest())) {
+            assertThat(members(talk.ask(request))).as(request).isEqualTo(expected);
+            Reply scored = talk.ask(request + " WITHSCORES");
+            if (some.asked().order().equals(" BYLEX")) {
+                assertThat(scored).as("%s WITHSCORES", request).isInstanceOf(Reply.Error.class);
+            } else {
+                assertThat(scored).as("%s WITHSCORES", request).isEqualTo(withScores(expected, some.set()));
+            }
+        }
     }
 
     @Property
     @Law("STO-43")
-    void whatIsStoredCountedAndRemovedIsTheRange(@ForAll("cases") Case some, @ForAll boolean isSkipList) {
+    void whatIsCountedAndRemovedIsTheRange(@ForAll("cases") Case some, @ForAll @IntRange(max = 5) int listpackLimit) {
         Asked asked = new Asked(some.asked().order(), some.asked().first(), some.asked().last(), false, 0, -1);
         String range = " z " + asked.first() + " " + asked.last();
-        Conversation talk = talkOf(some.set(), isSkipList);
+        Conversation talk = talkOf(some.set(), listpackLimit);
         List<String> expected = asked.members(some.set());
-        talk.ask("ZRANGESTORE copy" + range + asked.order());
-        assertThat(members(talk.ask("ZRANGE copy 0 -1"))).isEqualTo(expected);
         Map<String, String> count = Map.of(" BYSCORE", "ZCOUNT", " BYLEX", "ZLEXCOUNT");
         if (count.containsKey(asked.order())) {
             assertThat(talk.ask(count.get(asked.order()) + range)).isEqualTo(Reply.integer(expected.size()));
@@ -128,35 +136,21 @@ class RangeProperties {
         assertThat(members(talk.ask("ZRANGE z 0 -1"))).isEqualTo(left);
     }
 
-    @Property(tries = 500)
-    @Law("STO-43")
-    void theOlderCommandsAndWithscoresShowTheSameRange(@ForAll("cases") Case some, @ForAll boolean isSkipList) {
-        Conversation talk = talkOf(some.set(), isSkipList);
-        List<String> expected = some.asked().members(some.set());
-        assertThat(members(talk.ask(some.asked().olderRequest()))).isEqualTo(expected);
-        for (String request : List.of(some.asked().request(), some.asked().olderRequest())) {
-            Reply reply = talk.ask(request + " WITHSCORES");
-            if (some.asked().order().equals(" BYLEX")) {
-                assertThat(reply).isInstanceOf(Reply.Error.class);
-            } else {
-                assertThat(reply).as(request).isEqualTo(withScores(expected, some.set()));
-            }
-        }
-    }
-
     /// The target holds a string with a TTL before. An empty range deletes it.
     @Property(tries = 500)
     @Law("STO-43")
-    void zrangestoreReplacesItsTargetWithTheRange(@ForAll("cases") Case some, @ForAll boolean isSkipList) {
-        Conversation talk = talkOf(some.set(), isSkipList);
+    void zrangestoreReplacesItsTargetWithTheRange(@ForAll("cases") Case some,
+            @ForAll @IntRange(max = 5) int listpackLimit) {
+        Conversation talk = talkOf(some.set(), listpackLimit);
         talk.ask("SET copy old PX 100");
         List<String> range = some.asked().members(some.set());
         assertThat(talk.ask(some.asked().request().replace("ZRANGE", "ZRANGESTORE copy")))
                 .isEqualTo(Reply.integer(range.size()));
         assertThat(talk.ask("ZRANGE copy 0 -1 WITHSCORES"))
                 .isEqualTo(withScores(some.asked().reverse() ? range.reversed() : range, some.set()));
-        assertThat(talk.holds("copy").map(Conversation.Held::deadline))
-                .isEqualTo(range.isEmpty() ? Optional.empty() : Optional.of(Optional.empty()));
+        assertThat(talk.ask("OBJECT ENCODING copy")).isEqualTo(
+                range.isEmpty() ? Reply.NULL : Reply.bulk(range.size() > listpackLimit ? "skiplist" : "listpack"));
+        assertThat(talk.holds("copy").flatMap(Conversation.Held::deadline)).as("the target's TTL").isEmpty();
     }
 
     private static Reply withScores(List<String> members, Map<String, Double> set) {
@@ -164,16 +158,8 @@ class RangeProperties {
                 .flatMap(member -> Stream.<Reply>of(Reply.bulk(member), new Reply.Double(set.get(member)))).toList());
     }
 
-    private static void showsTheRange(Case some) {
-        Conversation talk = talkOf(some.set(), false);
-        Reply reply = talk.ask(some.asked().request());
-        assertThat(reply instanceof Reply.Error ? List.of(reply) : members(reply))
-                .isEqualTo(some.asked().members(some.set()));
-    }
-
-    private static Conversation talkOf(Map<String, Double> set, boolean isSkipList) {
-        Conversation talk = new Conversation(
-                Rooms.storageWith(List.of("zset-max-listpack-entries", isSkipList ? "0" : "128")));
+    private static Conversation talkOf(Map<String, Double> set, int listpackLimit) {
+        Conversation talk = new Conversation(Rooms.storageWith(List.of("zset-max-listpack-entries", "" + listpackLimit)));
         set.forEach((member, score) -> talk.ask(
                 "ZADD z " + String.valueOf(score).replace("Infinity", "inf") + " " + member));
         return talk;
@@ -191,7 +177,8 @@ class RangeProperties {
         Arbitrary<Map<String, Double>> level = Arbitraries.maps(members, Arbitraries.just(0.0)).ofMinSize(1);
         Arbitrary<String> bounds = Arbitraries.of("0", "(0", "1", "(1", "0.5", "-inf", "inf", "(inf", "2");
         Arbitrary<String> ends = Arbitraries.of("[a", "(a", "[c", "(c", "[bb", "(e", "-", "+");
-        Arbitrary<String> ranks = Arbitraries.of("0", "1", "2", "-1", "-2", "-4", "9");
+        Arbitrary<String> ranks = Arbitraries.of("0", "1", "2", "-1", "-2", "-4", "9",
+                "9223372036854775807", "-9223372036854775808");
         return Arbitraries.oneOf(
                 Combinators.combine(mixed, asked(" BYSCORE", bounds)).as(Case::new),
                 Combinators.combine(level, asked(" BYLEX", ends)).as(Case::new),
@@ -202,7 +189,6 @@ class RangeProperties {
         Arbitrary<Integer> offsets = Arbitraries.of(0, 0, 0, 1, 1, 2, 7, -1);
         Arbitrary<Integer> counts = Arbitraries.of(-1, -2, 0, 1, 2, 9);
         return Combinators.combine(ends, ends, Arbitraries.of(true, false), offsets, counts)
-                .as((first, last, reverse, offset, count) -> new Asked(order, first, last, reverse, offset, count))
-                .filter(asked -> !asked.first().equals("+") && !asked.last().equals("-"));
+                .as((first, last, reverse, offset, count) -> new Asked(order, first, last, reverse, offset, count));
     }
 }
