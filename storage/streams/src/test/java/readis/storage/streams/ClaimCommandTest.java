@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import readis.protocol.Reply;
 import readis.storage.Conversation;
 import readis.storage.Rooms;
@@ -49,34 +47,10 @@ class ClaimCommandTest {
     }
 
     @Test
-    void xautoclaimSaysWhereToGoOn() {
-        talk.ask("XDEL a 1-0");
-        assertThat(talk.ask("XAUTOCLAIM a g q 100 0 COUNT 2 JUSTID")).isEqualTo(Reply.array(
-                Reply.bulk("3-0"), Reply.array(Reply.bulk("2-0")), Reply.array(Reply.bulk("1-0"))));
-        assertThat(talk.ask("XAUTOCLAIM a g q 100 3-0 JUSTID")).isEqualTo(Reply.array(
-                Reply.bulk("0-0"), Reply.array(Reply.bulk("3-0")), Reply.EMPTY_ARRAY));
-    }
-
-    @Test
     void lastIdMovesTheGroupForwardOnly() {
         talk.ask("XCLAIM a g p 0 9-9 LASTID 5-0");
         assertThat(talk.heardReplay()).containsExactly("XGROUP SETID a g 5-0 ENTRIESREAD 3");
         talk.ask("XCLAIM a g p 0 9-9 LASTID 4-0");
         assertThat(talk.heardReplay()).isEmpty();
-    }
-
-    /// The clock shows 1700000000000.
-    @ParameterizedTest
-    @CsvSource({"TIME -1, 0", "TIME 0, 1700000000000", "TIME 1699999999999, 1", "TIME 1700000000001, 0", "IDLE -1, 0",
-        "IDLE 1700000000000, 1700000000000", "IDLE 1700000000001, 0"})
-    void aDeliveryTimeBeforeTheEpochOrInTheFutureBecomesNow(String option, long idle) {
-        Conversation server = new Conversation(Rooms.STORAGE);
-        server.ask("XADD a 1-0 f v");
-        server.ask("XGROUP CREATE a g 0");
-
-        server.ask("XCLAIM a g p 0 1-0 FORCE JUSTID " + option);
-
-        assertThat(server.ask("XPENDING a g - + 1")).isEqualTo(
-                Reply.array(Reply.array(Reply.bulk("1-0"), Reply.bulk("p"), Reply.integer(idle), Reply.integer(1))));
     }
 }

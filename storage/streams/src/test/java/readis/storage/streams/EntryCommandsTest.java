@@ -24,14 +24,6 @@ class EntryCommandsTest {
     }
 
     @Test
-    void idsGrowWhateverTheClockDoes() {
-        talk.ask("XADD a 1800000000000-7 f v");
-        assertThat(talk.ask("XADD a * f v")).isEqualTo(Reply.bulk("1800000000000-8"));
-        talk.ask("XADD a 1800000000000-18446744073709551615 f v");
-        assertThat(talk.ask("XADD a * f v")).isEqualTo(Reply.bulk("1800000000001-0"));
-    }
-
-    @Test
     void behindTheLastIdOfAllNothingCanBeAdded() {
         talk.ask("XADD a 18446744073709551615-18446744073709551615 f v");
         assertThat(talk.ask("XADD a * f v")).isEqualTo(
@@ -77,23 +69,5 @@ class EntryCommandsTest {
         talk.ask("XSETID a 2-0");
         assertThat(talk.heardEvents()).containsExactly("new a", "xadd a", "xadd a", "xtrim a", "xtrim a", "xadd a", "xdel a",
                 "xsetid a");
-    }
-
-    @Test
-    void anEmptyStreamIsStillAStream() {
-        talk.ask("XADD a 1-1 f v");
-        talk.ask("XDEL a 1-1");
-        assertThat(talk.ask("XLEN a")).isEqualTo(Reply.integer(0));
-        assertThat(talk.ask("TYPE a")).isEqualTo(Reply.simple("stream"));
-        assertThat(talk.ask("XADD a 1-1 f v")).isInstanceOf(Reply.Error.class);
-    }
-
-    @Test
-    void xsetidMayNotGoBackBehindWhatWasDeleted() {
-        talk.ask("XADD a 5-0 f v");
-        talk.ask("XDEL a 5-0");
-        assertThat(talk.ask("XSETID a 4-0")).isEqualTo(
-                Reply.error("ERR The ID specified in XSETID is smaller than current max_deleted_entry_id"));
-        assertThat(talk.ask("XSETID a 5-0")).isEqualTo(Reply.OK);
     }
 }

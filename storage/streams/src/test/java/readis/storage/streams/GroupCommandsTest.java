@@ -25,19 +25,6 @@ class GroupCommandsTest {
     }
 
     @Test
-    void whatIsThereAlreadyOrIsNotThereIsNoChange() {
-        talk.ask("XGROUP CREATE a g $ MKSTREAM");
-        talk.ask("XGROUP CREATECONSUMER a g p");
-        talk.heardEvents();
-        talk.heardEffects();
-        assertThat(talk.ask("XGROUP CREATECONSUMER a g p")).isEqualTo(Reply.integer(0));
-        assertThat(talk.ask("XGROUP DELCONSUMER a g q")).isEqualTo(Reply.integer(0));
-        assertThat(talk.ask("XGROUP DESTROY a h")).isEqualTo(Reply.integer(0));
-        assertThat(talk.heardEvents()).isEmpty();
-        assertThat(talk.heardReplay()).isEmpty();
-    }
-
-    @Test
     void acknowledgingIsReplayedButAnnouncesNothing() {
         talk.ask("XADD a 1-0 f v");
         talk.ask("XGROUP CREATE a g 0");

@@ -3,6 +3,7 @@ package readis.storage.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,13 +68,26 @@ class GroupMachineProperties {
         return transcript;
     }
 
+    /// Errors are compared by their code only.
     private Reply compare(Conversation server, String line, Step step) {
         Reply reply = StreamModel.withoutNodes(server.ask(line));
         Reply actual = reply instanceof Reply.Error ? Reply.error(ReplyText.of(reply).split(" ", 2)[0]) : reply;
         Reply expected = predict(line, server.clock().millis());
-        assertThat(actual).withFailMessage(() -> "at the step %s, the reply to %s must be%n  %s%nbut is%n  %s"
-                .formatted(step, line, ReplyText.of(expected), ReplyText.of(actual))).isEqualTo(expected);
+        assertThat(actual).withFailMessage(() -> "at the step %s, the reply to %s %s"
+                .formatted(step, line, difference(ReplyText.of(expected), ReplyText.of(actual)))).isEqualTo(expected);
         return actual;
+    }
+
+    /// XINFO's replies are long, so this shows only the text around the first difference.
+    private static String difference(String expected, String actual) {
+        int position = Arrays.mismatch(expected.toCharArray(), actual.toCharArray());
+        return "must be%n  %s%nbut is%n  %s".formatted(around(position, expected), around(position, actual));
+    }
+
+    private static String around(int position, String text) {
+        int from = Math.max(0, position - 70);
+        int to = Math.min(text.length(), position + 30);
+        return (from > 0 ? "..." : "") + text.substring(from, to) + (to < text.length() ? "..." : "");
     }
 
     private Reply predict(String line, long now) {

@@ -66,15 +66,4 @@ class GroupReadCommandTest {
                 .handle(session, Request.of("XREAD", "STREAMS", "a", "1"));
         assertThat(reply).isEqualTo(new Reply.Map(List.of(Reply.entry("a", Reply.array(entry("2-0"))))));
     }
-
-    @Test
-    void thePlusOfXreadIsTheLastEntry() {
-        assertThat(talk.ask("XREAD STREAMS a +")).isEqualTo(read(entry("2-0")));
-        talk.ask("XDEL a 2-0");
-        assertThat(talk.ask("XREAD STREAMS a +")).isEqualTo(read(entry("1-0")));
-        talk.ask("XDEL a 1-0");
-        assertThat(talk.ask("XREAD STREAMS a +")).isEqualTo(Reply.NULL_ARRAY);
-        assertThat(talk.ask("XREADGROUP GROUP g p STREAMS a +")).isEqualTo(
-                Reply.error("ERR Invalid stream ID specified as stream command argument"));
-    }
 }

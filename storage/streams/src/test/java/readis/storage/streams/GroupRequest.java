@@ -37,6 +37,15 @@ record GroupRequest(List<String> words, long now) {
         return has(name) ? number(after(name)) : otherwise;
     }
 
+    /// The COUNT of XREADGROUP and XINFO: 0 means no limit, and a negative one means the default.
+    long limit(long byDefault) {
+        long count = option("COUNT", -1);
+        if (count == 0) {
+            return Long.MAX_VALUE;
+        }
+        return count < 0 ? byDefault : count;
+    }
+
     int id(int position) {
         return Integer.parseInt(word(position).replace("(", "").substring("0-".length()));
     }

@@ -21,7 +21,8 @@ final class GroupScripts {
             "XDELEX a IDS 2 0-1", "XDELEX a ACKED DELREF IDS 1 0-1", "XACKDEL a g IDS 2 0-2 x", "XACKDEL a g IDS 0 0-1",
             "XCLAIM a g r 0 0-1 LASTID 0-99 x", "XAUTOCLAIM a g r 0 0-0 COUNT 0", "XREADGROUP GROUP g r STREAMS a a > x",
             "XREADGROUP GROUP g r STREAMS a $", "XGROUP CREATE b h x MKSTREAM", "XGROUP SETID a g 0-0 ENTRIESREAD -2",
-            "XGROUP SETID a g 0-0 MKSTREAM", "XADD a DELREF MAXLEN 0 0-0 f v", "XTRIM a MAXLEN 0 LIMIT 1");
+            "XGROUP SETID a g 0-0 MKSTREAM", "XADD a DELREF MAXLEN 0 0-0 f v", "XTRIM a MAXLEN 0 LIMIT 1",
+            "XREADGROUP GROUP g r STREAMS a +");
 
     private static final String KEY = "a|a|a|a|b";
     private static final String KEY_AND_GROUP = "a g|a g|a g|a h|a h|b g";
@@ -75,7 +76,7 @@ final class GroupScripts {
     }
 
     private static Arbitrary<String> claims() {
-        String times = "|||IDLE 10|IDLE -1|TIME 0|TIME -1|TIME " + (TestDatabase.START + 10);
+        String times = "|||IDLE 10|IDLE -1|IDLE 9999999999999|TIME 0|TIME -1|TIME " + (TestDatabase.START + 10);
         return Arbitraries.oneOf(
                 line("XCLAIM", KEY_AND_GROUP, CONSUMER, MIN_IDLE, ID, ID, times, "||RETRYCOUNT 0|RETRYCOUNT 5", "|FORCE",
                         "|JUSTID", "|||LASTID 0-1|LASTID 0-4"),
@@ -96,8 +97,8 @@ final class GroupScripts {
         return Arbitraries.oneOf(
                 line("XPENDING|XINFO CONSUMERS", KEY_AND_GROUP),
                 line("XPENDING", KEY_AND_GROUP, "||IDLE 10|IDLE 11", "-|-|0-2|(0-1", "+|+|0-2|(0-3", "0|1|9|9|-1", "||p|q"),
-                line("XINFO GROUPS", KEY),
-                line("XINFO STREAM", KEY, "FULL", "|COUNT 1|COUNT 2"));
+                line("XINFO GROUPS|XINFO STREAM", KEY),
+                line("XINFO STREAM", KEY, "FULL", "|COUNT 1|COUNT 2|COUNT -1"));
     }
 
     /// A command line with one alternative of each part. `|` separates the alternatives, and an empty one omits the part.

@@ -54,7 +54,7 @@ final class GroupedStreamModel {
         if (!keys.stream().allMatch(key -> streams.get(key).groups.containsKey(request.word(2)))) {
             return NO_GROUP;
         }
-        long count = request.option("COUNT", 0) > 0 ? request.option("COUNT", 0) : Long.MAX_VALUE;
+        long count = request.limit(Long.MAX_VALUE);
         List<Reply> found = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             GroupModel group = streams.get(keys.get(i)).groups.get(request.word(2));
@@ -157,19 +157,28 @@ final class GroupedStreamModel {
         return switch (request.word(1)) {
             case "GROUPS" -> forEachGroup(name -> groups.get(name).info(name));
             case "CONSUMERS" -> inGroup(request.word(3), group -> group.consumersInfo(request.now()));
-            default -> fullInfo(request.option("COUNT", 10) == 0 ? Long.MAX_VALUE : request.option("COUNT", 10));
+            default -> streamInfo(request);
         };
     }
 
-    private Reply fullInfo(long count) {
-        return new Reply.Map(List.of(
+    /// `XINFO STREAM key [FULL [COUNT count]]`
+    private Reply streamInfo(GroupRequest request) {
+        List<Reply.Entry> fields = new ArrayList<>(List.of(
                 Reply.entry("length", Reply.integer(ids.size())),
                 Reply.entry("last-generated-id", idReply(added)),
                 Reply.entry("max-deleted-entry-id", idReply(maxDeleted)),
                 Reply.entry("entries-added", Reply.integer(added)),
-                Reply.entry("recorded-first-entry-id", idReply(ids.isEmpty() ? 0 : ids.first())),
-                Reply.entry("entries", new Reply.Array(ids.stream().limit(count).map(this::entry).toList())),
-                Reply.entry("groups", forEachGroup(name -> groups.get(name).fullInfo(name, count)))));
+                Reply.entry("recorded-first-entry-id", idReply(ids.isEmpty() ? 0 : ids.first()))));
+        if (request.has("FULL")) {
+            long count = request.limit(10);
+            fields.add(Reply.entry("entries", new Reply.Array(ids.stream().limit(count).map(this::entry).toList())));
+            fields.add(Reply.entry("groups", forEachGroup(name -> groups.get(name).fullInfo(name, count))));
+        } else {
+            fields.add(Reply.entry("groups", Reply.integer(groups.size())));
+            fields.add(Reply.entry("first-entry", ids.isEmpty() ? Reply.NULL : entry(ids.first())));
+            fields.add(Reply.entry("last-entry", ids.isEmpty() ? Reply.NULL : entry(ids.last())));
+        }
+        return new Reply.Map(fields);
     }
 
     private Reply forEachGroup(Function<String, Reply> info) {

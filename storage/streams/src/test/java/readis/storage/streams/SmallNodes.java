@@ -1,7 +1,6 @@
 package readis.storage.streams;
 
 import java.util.List;
-import readis.protocol.Reply;
 import readis.protocol.command.Command;
 import readis.storage.Rooms;
 
@@ -20,21 +19,7 @@ final class SmallNodes {
 
     /// All commands of this module; nodes hold at most this many entries.
     static Rooms rooms(long entries) {
-        return rooms(of(entries));
-    }
-
-    /// The same, with a CONFIG SET that changes the limits.
-    static Rooms configurable(long entries) {
         NodeLimits limits = of(entries);
-        Command config = Command.named("config").syntax("SET name value").runs((_, request) -> {
-            limits.directives().stream().filter(setting -> request.word(2).equalsIgnoreCase(setting.name()))
-                    .findFirst().orElseThrow().set(request.word(3).toString());
-            return Reply.OK;
-        });
-        return rooms(limits).and((_, _) -> List.of(config));
-    }
-
-    private static Rooms rooms(NodeLimits limits) {
         return (keyspace, clock) -> {
             List<Command> small = StreamRoom.rows(keyspace, clock, limits);
             return Rooms.STORAGE.commands(keyspace, clock).stream().map(row -> small.stream()

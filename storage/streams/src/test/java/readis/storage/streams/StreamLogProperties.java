@@ -32,7 +32,7 @@ class StreamLogProperties {
     @Law("STO-50")
     @StatisticsReport(onFailureOnly = true)
     void aStreamIsAList(@ForAll("conversations") List<Step> conversation, @ForAll("nodes") int nodes) {
-        int most = isAList(conversation, SmallNodes.configurable(nodes));
+        int most = isAList(conversation, Rooms.configurable(List.of("stream-node-max-entries", "" + nodes)));
         Statistics.label("several nodes").collect(most > 1);
         Statistics.label("several nodes").coverage(several -> several.check(true).percentage(share -> share >= 10));
     }

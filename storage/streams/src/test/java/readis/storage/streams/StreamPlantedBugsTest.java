@@ -37,7 +37,7 @@ class StreamPlantedBugsTest {
     @Rejects("STO-50")
     void theLastDeletedIdCountsAsTheGreatest() {
         PlantedBug.in(StreamValue.class).replace("deleted && id.isAfter(maxDeleted)", "deleted")
-                .assertCaughtBy(DeletionProperties.class, "theMetadataFollowsTheDeletions");
+                .assertCaughtBy(StreamLogProperties.class, "aStreamIsAList");
     }
 
     @Test
