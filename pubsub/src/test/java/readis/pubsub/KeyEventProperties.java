@@ -10,12 +10,13 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.command.Directive;
 
-/// Keyspace notifications with real commands as their source. [NotificationProperties] generates the events directly.
+/// Keyspace notifications, with real commands as the source of events.
 class KeyEventProperties {
 
     private static final int SUBSCRIBER = 1;
@@ -23,6 +24,7 @@ class KeyEventProperties {
     private static final String CLASSES_IN_A = "g$lshzxetd";
 
     /// A script with every class of event. After each line are its events, each with the letter of its class.
+    /// PFCOUNT changes its key, by caching the result, but that is never published.
     private static final String SCRIPT = """
             GET k -> m keymiss
             SET k v PX 1 -> n new, $ set, g expire
@@ -31,6 +33,7 @@ class KeyEventProperties {
             SADD k x; DEL k -> n new, s sadd, g del
             HSET k f x; DEL k -> n new, h hset, g del
             ZADD k 1 x; DEL k -> n new, z zadd, g del
+            PFADD k x; PFCOUNT k; DEL k -> n new, $ pfadd, g del
             XGROUP CREATE k g 0 MKSTREAM; XADD k 1 f x -> n new, t xgroup-create, t xadd
             XGROUP CREATE k h 0; XGROUP SETID k h $; XGROUP DESTROY k h -> t xgroup-create, t xgroup-setid, t xgroup-destroy
             XREADGROUP GROUP g p STREAMS k >; XACK k g 1 -> t xgroup-createconsumer
@@ -46,9 +49,11 @@ class KeyEventProperties {
         Transcript transcript = new Transcript(server);
         Directive<String> setting = server.messages().notifications().classes();
         transcript.play(SUBSCRIBER, "PSUBSCRIBE *");
+        transcript.play(WRITER, "SELECT 1");
         for (String letters : settings) {
             setting.set(letters);
-            assertThatThrownBy(() -> setting.set("KEAmn?")).isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> setting.set("KEAmn?"))
+                    .hasMessage("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
             for (String row : SCRIPT.lines().toList()) {
                 String[] linesAndEvents = row.split(" -> ", 2);
                 transcript.play(WRITER, linesAndEvents[0]);
@@ -64,10 +69,10 @@ class KeyEventProperties {
             boolean isEnabled = letters.replace("A", CLASSES_IN_A).contains(event.substring(0, 1));
             String name = event.substring(2);
             if (isEnabled && letters.contains("K")) {
-                messages.add("pmessage * __keyspace@0__:k " + name);
+                messages.add("pmessage * __keyspace@1__:k " + name);
             }
             if (isEnabled && letters.contains("E")) {
-                messages.add("pmessage * __keyevent@0__:" + name + " k");
+                messages.add("pmessage * __keyevent@1__:" + name + " k");
             }
         }
         return messages;
@@ -102,12 +107,11 @@ class KeyEventProperties {
                 .flatMap(classes -> Arbitraries.of("KE", "EK", "K", "E", "").map(channels -> channels + classes));
     }
 
-    /// The key has any byte in its middle, so that half of them are invalid UTF-8.
-    @Property
+    /// The key has any byte in its middle. Half of the bytes are invalid UTF-8 there.
+    @Property(tries = 200)
     @Law("PUB-5")
-    void aMessageNamesTheDatabaseAndTheExactKey(@ForAll byte middle) {
+    void aMessageNamesTheDatabaseAndTheExactKey(@ForAll @IntRange(max = 15) int database, @ForAll byte middle) {
         String key = "a" + (char) Byte.toUnsignedInt(middle) + "b";
-        int database = Byte.toUnsignedInt(middle) % 16;
         Studio server = new Studio();
         server.messages().notifications().classes().set("KEm");
         server.ask(SUBSCRIBER, "PSUBSCRIBE __keyspace@*__:a?b __keyevent@*");

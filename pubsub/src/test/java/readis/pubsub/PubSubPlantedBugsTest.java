@@ -68,14 +68,14 @@ class PubSubPlantedBugsTest {
     @Rejects("PUB-5")
     void allClassesIncludeNewKeys() {
         PlantedBug.in(KeyspaceNotifications.class).replace("letters + IN_ALL", "letters + SHOWN")
-                .assertCaughtBy(NotificationProperties.class, "whatIsNamedIsTold");
+                .assertCaughtBy(KeyEventProperties.class, "theLettersSelectTheEventsOfCommands");
     }
 
     @Test
     @Rejects("PUB-5")
     void keyeventMessagesDependOnK() {
         PlantedBug.in(KeyspaceNotifications.class).replace("letters.indexOf(BY_EVENT)", "letters.indexOf(BY_KEY)")
-                .assertCaughtBy(NotificationProperties.class, "whatIsNamedIsTold");
+                .assertCaughtBy(KeyEventProperties.class, "theLettersSelectTheEventsOfCommands");
     }
 
     @Test
