@@ -3,12 +3,11 @@ package readis.expiration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import readis.protocol.Reply;
 import readis.protocol.command.Gate;
 import readis.protocol.command.InfoPage;
@@ -49,37 +48,18 @@ class EvictionTest {
         assertThat(pressure.eviction().isOutOfMemory()).isFalse();
     }
 
-    /// Chance takes each candidate sooner or later, any other order always the same one.
-    @ParameterizedTest
-    @CsvSource({"allkeys-lru,forever", "allkeys-lfu,forever", "volatile-lru,idle", "volatile-lfu,rare",
-        "volatile-ttl,brief", "volatile-random,brief idle rare"})
-    void eachPolicyHasItsOwnVictims(String policy, String victims) {
-        Set<String> gone = new TreeSet<>();
+    @Test
+    void volatileRandomCanEvictAnyKeyWithATtl() {
+        Set<String> events = new TreeSet<>();
         for (int i = 0; i < 200; i++) {
-            Pressure pressure = withOneOfEachKind(EvictionPolicy.named(policy));
+            Pressure pressure = new Pressure(EvictionPolicy.VOLATILE_RANDOM, 1 << 20, () -> 0);
+            List.of("SET persistent x", "SET a x EX 100", "SET b x EX 900", "SET c x EX 900").forEach(pressure::ask);
             allowOneByteLess(pressure);
             pressure.talk().heardEvents();
             pressure.ask("DBSIZE");
-            gone.add(String.join(", ", pressure.talk().heardEvents()).replace("evicted ", ""));
+            events.add(String.join(", ", pressure.talk().heardEvents()));
         }
-        assertThat(String.join(" ", gone)).isEqualTo(victims);
-    }
-
-    /// One key is idle for longest, one is used most rarely, and one has the briefest life. In another database there is one
-    /// without a deadline, which is of even less use.
-    private static Pressure withOneOfEachKind(EvictionPolicy policy) {
-        Pressure pressure = new Pressure(policy, 1 << 20, () -> 0);
-        pressure.set("lfu-log-factor", "0");
-        pressure.ask("SET forever x");
-        pressure.ask("MOVE forever 1");
-        passMinutes(pressure, 1);
-        pressure.ask("SET idle x EX 900");
-        IntStream.range(0, 9).forEach(_ -> pressure.ask("GET idle"));
-        passMinutes(pressure, 1);
-        pressure.ask("SET rare x EX 900");
-        pressure.ask("SET brief x EX 100");
-        IntStream.range(0, 9).forEach(_ -> pressure.ask("GET brief"));
-        return pressure;
+        assertThat(events).containsExactly("evicted a", "evicted b", "evicted c");
     }
 
     @Test

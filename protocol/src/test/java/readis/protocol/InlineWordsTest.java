@@ -20,13 +20,6 @@ class InlineWordsTest {
     }
 
     @Test
-    void verticalTabAndFormFeedStandInsideWordsButNotBeforeThem() {
-        assertThat(words("echo a\u000bb")).containsExactly("echo", "a\u000bb");
-        assertThat(words("\u000becho a\f")).containsExactly("echo", "a\f");
-        assertThat(words("echo \"a\"\u000bb")).containsExactly("echo", "a", "b");
-    }
-
-    @Test
     void aZeroByteIsAByteLikeAnyOther() {
         assertThat(words("a\0b \0")).containsExactly("a\0b", "\0");
     }

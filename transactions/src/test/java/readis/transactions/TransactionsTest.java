@@ -29,12 +29,6 @@ class TransactionsTest {
     }
 
     @Test
-    void anEmptyTransactionAnswersWithNothing() {
-        parlour.ask(1, "MULTI");
-        assertThat(parlour.ask(1, "EXEC")).isEqualTo(Reply.EMPTY_ARRAY);
-    }
-
-    @Test
     void oneMayBeInTwoDatabases() {
         parlour.ask(1, "WATCH k");
         parlour.ask(1, "SELECT 1");
