@@ -75,7 +75,7 @@ final class Gates implements AutoCloseable {
         Path folder = work.resolve(name);
         Sources.delete(folder);
         files.forEach((file, text) -> Sources.write(folder.resolve(file), text));
-        return Submission.testsOf(course, exercise, folder).with(exercise, folder);
+        return Submission.testsOf(exercise, folder).with(exercise, folder);
     }
 
     /// What comes as a surprise with few tries is looked at once more with all: chance is no complaint.

@@ -18,7 +18,6 @@ final class Grader implements AutoCloseable {
     private final Examination examination;
     private List<Path> compiledTests = List.of();
     private Path testClasses = Path.of("");
-    private List<String> studentTypes = List.of();
 
     /// @param folder where the tests run
     Grader(ClassPath classPath, Path folder) {
@@ -72,7 +71,6 @@ final class Grader implements AutoCloseable {
     /// Prepares [#run]. The test JVM starts meanwhile.
     List<CompileError> compile(Submission submission) {
         examination.start();
-        studentTypes = submission.studentTypes();
         Path classes = submission.classes();
         List<CompileError> errors = Compilation.compile(List.copyOf(submission.sources()), classPath.all(), classes);
         if (errors.isEmpty()) {
@@ -110,8 +108,8 @@ final class Grader implements AutoCloseable {
 
     /// Runs one task on the submission that was compiled last.
     TaskResult run(Submission submission, ExerciseTask task, Thoroughness thoroughness) {
-        Order order = new Order(List.of(submission.classes().toString()), testClasses.toString(), studentTypes,
-                task.number(), "", thoroughness);
+        Order order = new Order(List.of(submission.classes().toString()), testClasses.toString(),
+                submission.exercise().stub(), task.number(), "", thoroughness);
         Examination.Result result = examination.run(order, TimeLimit.ofCpuSeconds(task.seconds()));
         return new TaskResult(task, result.outcomes(), result.trouble(), result.printed());
     }

@@ -71,8 +71,10 @@ final class Harnesses {
 
     private CompileError error(Path file, String name) {
         List<String> harnesses = submission.exercise().harnesses().stream().map(StudentFile::simpleName).toList();
-        return new CompileError(file.toString(), 0, 0, "%s %s. %s".formatted(name.replace('/', '.'), REFUSAL,
-                harnesses.isEmpty() ? "Do not use it" : "You may use " + String.join(", ", harnesses)), "");
+        // In the exercise's own folder, a helper that the student has added is among the graded tests.
+        String remedy = graded.containsKey(name) ? ". If you wrote that class, move it into this file" : "";
+        return new CompileError(file.toString(), 0, 0, "%s %s. %s%s".formatted(name.replace('/', '.'), REFUSAL,
+                harnesses.isEmpty() ? "Do not use it" : "You may use " + String.join(", ", harnesses), remedy), "");
     }
 
     /// The class file, if it belongs to the graded tests, to the kit or to the tests of a module.

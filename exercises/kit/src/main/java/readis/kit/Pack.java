@@ -40,6 +40,7 @@ record Pack(Grading grading, PrintStream out) {
             out.println("written: " + zip);
             files.keySet().forEach(name -> out.println(Report.printable("  " + name)));
             intake.notes().forEach(note -> out.println(Report.printable(note)));
+            warnAboutAddedTests(submission);
             if (!errors.isEmpty()) {
                 out.println(Report.printable("These files do not compile, and would get 0 points:\n"
                         + errors.getFirst().text(exercise.folder().toString())));
@@ -49,6 +50,18 @@ record Pack(Grading grading, PrintStream out) {
             throw new KitException("nothing was written, because " + rejected.getMessage());
         } finally {
             Sources.delete(work);
+        }
+    }
+
+    /// In the exercise's own folder, a file that the student has added to the tests cannot be told from a provided one.
+    private void warnAboutAddedTests(Submission submission) {
+        for (Path file : submission.tests()) {
+            String text = Sources.read(file);
+            if (!submission.isStudents(file) && !ReleasedFiles.contains(grading.exercise(), text)
+                    && !text.contains(Task.class.getName())) {
+                out.println(Report.printable(("Left out %s, which counts as provided. If you wrote it and your tests need "
+                        + "it, move its code into a packed file.").formatted(file.getFileName())));
+            }
         }
     }
 

@@ -55,8 +55,7 @@ class IntakeTest {
     }
 
     private Submission accept() throws Exception {
-        intake = new Intake(toy.course(),
-                Submission.testsOf(toy.course(), toy.exercise(), Files.createTempDirectory(root, "work")));
+        intake = new Intake(toy.course(), Submission.testsOf(toy.exercise(), Files.createTempDirectory(root, "work")));
         return intake.accept(Student.of(upload));
     }
 

@@ -41,7 +41,7 @@ class MutationAnalysis {
         Path work = exercise.folder().resolve("target/pit");
         Sources.delete(work);
         Starter.solution(course, exercise).forEach((name, text) -> Sources.write(work.resolve(name), text));
-        Submission solution = Submission.testsOf(course, exercise, work).with(exercise, work);
+        Submission solution = Submission.testsOf(exercise, work).with(exercise, work);
         Path classes = work.resolve("classes");
         Path tests = work.resolve("test-classes");
         List<Path> classPath = Stream.concat(Stream.of(classes, tests), ClassPath.current().all().stream()).toList();
@@ -78,8 +78,8 @@ class MutationAnalysis {
     }
 
     /// A [Trial] runs in another process, which PIT's mutations do not reach.
-    private String gradedTests(Exercise exercise) {
-        return Submission.testsOf(course, exercise, exercise.results()).tests().stream()
+    private static String gradedTests(Exercise exercise) {
+        return Submission.testsOf(exercise, exercise.results()).tests().stream()
                 .map(file -> StudentFile.parse(file.toString(), Sources.read(file)))
                 .filter(test -> test.identifiers().contains("Task") && !test.identifiers().contains("Trial"))
                 .map(StudentFile::primaryType).collect(Collectors.joining(","));

@@ -3,8 +3,6 @@ package readis.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OwnTestsTest {
 
     private static final String CATCHES = "@Test void twoIsTwo() { Assertions.assertEquals(2, Counter.two()); }";
-    private static final String HELPER = "package toy; class Helper { static void check() { assert Counter.two() == 2; } }";
+    private static final String HELPER = "class Helper { static void check() { assert Counter.two() == 2; } }";
     private static final String SKIPPED_BY_JQWIK = "@DisplayName(\"mixed\") @net.jqwik.api.Example void mixed() { }";
 
     /// Each of these would catch the bug if it ran, or if a false assumption were a failure.
@@ -34,7 +32,7 @@ class OwnTestsTest {
     private Path root;
 
     private String card(String members) {
-        return card(members, "");
+        return card(members, HELPER);
     }
 
     private String card(String members, String otherClasses) {
@@ -49,9 +47,6 @@ class OwnTestsTest {
                 }
                 %s
                 """.formatted(members, otherClasses));
-        if (members.contains("Helper")) {
-            toy.write("src/test/java/toy/Helper.java", HELPER);
-        }
         return toy.card();
     }
 
@@ -94,9 +89,9 @@ class OwnTestsTest {
     }
 
     @Test
-    void aSecondClassInTheFileFailsNoTaskAndTheCardSaysThatItIsIgnored() {
-        assertThat(card(CATCHES, "class MoreProperties { " + SKIPPED_BY_JQWIK + " }")).contains("100 / 100",
-                "Ignored the class MoreProperties in test/java/toy/CounterProperties.java: the graded code does not use it");
+    void aSecondClassInTheFileIsNotRun() {
+        assertThat(card("@Test void passes() { }", "class MoreProperties { " + CATCHES + SKIPPED_BY_JQWIK + " }"))
+                .contains(" 50 / 100", "none of its tests fails. Only this class is run");
     }
 
     @Test
@@ -104,28 +99,19 @@ class OwnTestsTest {
         ToyCourse toy = ToyCourse.in(root);
         toy.handIn("", "");
         toy.write("src/test/java/toy/ScratchTest.java",
-                "package toy; import org.junit.jupiter.api.*; class ScratchTest { " + SKIPPED_BY_JQWIK + " }");
-        assertThat(toy.card()).contains("100 / 100", "Ignored test/java/toy/ScratchTest.java");
+                "package toy; import org.junit.jupiter.api.*; class ScratchTest { " + SKIPPED + " }");
+        assertThat(toy.card()).contains("100 / 100");
     }
 
     @Test
-    void aHelperInTheExercisesFolderIsPacked() {
+    void aHelperInTheExercisesFolderGetsAWarningAndARemedy() {
         ToyCourse toy = TrialTest.prove(root);
-        toy.write("src/test/java/toy/CounterProperties.java", "package toy; class CounterProperties { Helper helper; }");
-        toy.write("src/test/java/toy/Helper.java", HELPER);
-        assertThat(toy.run("--pack", root.resolve("work.zip"))).contains("\n  src/test/java/toy/Helper.java\n")
-                .doesNotContain("GradeTest").endsWith("exit 0");
-    }
-
-    @Test
-    void noProvidedFileOfTheCourseCountsAsAdded() {
-        Course course = Course.here();
-        assertThat(course.exercises()).allSatisfy(exercise -> {
-            Set<String> provided = new HashSet<>(Submission.of(exercise).files().keySet());
-            provided.removeIf(name -> name.startsWith(Sources.MAIN));
-            provided.removeAll(Starter.files(course, exercise).keySet());
-            assertThat(Submission.testsOf(course, exercise, root).files()).containsOnlyKeys(provided);
-        });
+        toy.write("src/test/java/toy/CounterProperties.java",
+                "package toy; class CounterProperties { Helper helper = new Helper(); }");
+        toy.write("src/test/java/toy/Helper.java", "package toy; class Helper { }");
+        assertThat(toy.run("--pack", root.resolve("work.zip")))
+                .contains("Left out Helper.java", "If you wrote that class, move it into this file")
+                .doesNotContain("Left out GradeTest", "Left out CounterProperties").endsWith("exit 1");
     }
 
     @Test
@@ -142,5 +128,14 @@ class OwnTestsTest {
         toy.write(tests, Sources.read(toy.folder().resolve(tests))
                 .replace("@Task(3)", "@Task(3) @org.junit.jupiter.api.Disabled"));
         assertThat(toy.grade().lost()).containsExactly(2, 3);
+    }
+
+    @Test
+    void aGradedPropertyThatJqwikSkipsFailsOnlyItsTask() {
+        ToyCourse toy = ToyCourse.in(root);
+        toy.handIn("", "");
+        toy.write("src/test/java/toy/MixedProperties.java", "package toy; import org.junit.jupiter.api.*; "
+                + "class MixedProperties { @readis.kit.Task(2) " + SKIPPED_BY_JQWIK + " }");
+        assertThat(toy.grade().lost()).containsExactly(2);
     }
 }
