@@ -28,8 +28,12 @@ record KeyTransfer(List<Request> preamble, List<Request> commands) {
 
     /// The connection failed before any of the commands was answered, probably while it was cached.
     static final class StaleConnectionException extends IOException {
-        private StaleConnectionException(IOException cause) {
+        /// What failed, in the words of [KeyTransfer#failure].
+        final String action;
+
+        private StaleConnectionException(String action, IOException cause) {
             super(cause);
+            this.action = action;
         }
     }
 
@@ -44,7 +48,7 @@ record KeyTransfer(List<Request> preamble, List<Request> commands) {
             return broken(connection, "writing", List.of());
         } catch (IOException closed) {
             connection.close();
-            throw new StaleConnectionException(closed);
+            throw new StaleConnectionException("writing to target instance", closed);
         }
         return receive(connection);
     }
@@ -70,7 +74,7 @@ record KeyTransfer(List<Request> preamble, List<Request> commands) {
             } catch (IOException closed) {
                 if (i <= preamble.size() && refusals.isEmpty()) {
                     connection.close();
-                    throw new StaleConnectionException(closed);
+                    throw new StaleConnectionException("reading to target instance", closed);
                 }
                 return broken(connection, "reading", accepted);
             }

@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.lifecycle.BeforeTry;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
@@ -27,8 +31,9 @@ class MigrateCommandProperties {
     /// The source has `x`, with a TTL, and this key, which is not valid UTF-8. It lacks `gone`.
     private static final String BINARY = "y\u00ffy";
     private static final String TTL = "5000000000";
+    private static final String REFUSAL = "ERR Target instance replied with error: ERR refused ";
 
-    /// @param refused how the requests begin that the target refuses
+    /// One MIGRATE, and how the requests begin that the target refuses.
     record Call(List<String> keys, int database, int timeout, String options, String login, String refused) {
 
         String line() {
@@ -36,123 +41,159 @@ class MigrateCommandProperties {
             return "MIGRATE b 1 %s %s %s%s%s%s".formatted(key, database, timeout, options, login,
                     key.isEmpty() ? " KEYS " + String.join(" ", keys) : "");
         }
+
+        /// The requests before the keys, given the database that the target is known to have selected.
+        List<String> preamble(int selected) {
+            return Stream.of(login.strip().replace("AUTH2", "AUTH"), selected == database ? "" : "SELECT " + database)
+                    .filter(request -> !request.isEmpty()).toList();
+        }
+
+        String restore(String key) {
+            return "RESTORE-ASKING %s %s dump%s".formatted(key, key.equals("x") ? TTL : "0",
+                    options.contains("REPLACE") ? " REPLACE" : "");
+        }
+
+        boolean isRefused(String request) {
+            return request.startsWith(refused);
+        }
     }
 
     private ScriptedNode node;
     private ScriptedTarget target;
-    /// The model: the requests that the target should receive, and the database that it is known to have selected.
-    private final List<String> pipeline = new ArrayList<>();
-    private int selected;
+    private final List<Request> effects = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
+
+    @BeforeTry
+    void start() {
+        node = new ScriptedNode("a", Topology.of("a master - 1"));
+        target = new ScriptedTarget();
+        node.migrationPool = target;
+        node.keyspace.effects().listen(unit -> unit.forEach(effect -> effects.add(effect.request())));
+        node.keyspace.listen(event -> events.add(event.name() + " " + event.key().toLatin1()));
+    }
 
     /// The calls share a connection, so each meets what the earlier ones have left, also after a refusal.
+    /// Unlike Redis, the source sends a repeated key only once.
     @Property(tries = 300)
     @Law("CLU-3")
-    void aKeyLeavesExactlyIfTheTargetHasAcceptedIt(@ForAll("calls") List<Call> calls, @ForAll boolean hasModuleData,
-            @ForAll boolean targetHasModule) {
-        start();
-        target.hasModule = targetHasModule;
-        node.moduleData.addAll(hasModuleData ? List.of(Request.of("TAG")) : List.of());
-        List<Request> effects = new ArrayList<>();
-        node.keyspace.effects().listen(unit -> unit.forEach(effect -> effects.add(effect.request())));
-        List<String> events = new ArrayList<>();
-        node.keyspace.listen(event -> events.add(event.name() + " " + event.key().toLatin1()));
+    void aKeyLeavesExactlyIfTheTargetHasAcceptedIt(@ForAll("calls") List<Call> calls) {
+        int selected = -1;
         for (Call call : calls) {
-            createKeys();
-            events.clear();
-            effects.clear();
-            pipeline.clear();
-            target.received.clear();
             target.refused = call.refused();
+            String reply = migrate(call.line());
 
-            List<String> present = call.keys().stream().filter(key -> !key.equals("gone")).toList();
-            List<String> refusals = expect(call, present.stream().map(key -> restore(call, key)).toList());
-            boolean isPreambleRefused = refusals.contains("AUTH") || refusals.contains("SELECT");
-            List<String> accepted = present.stream()
-                    .filter(key -> !isPreambleRefused && !restore(call, key).startsWith(call.refused())).toList();
-            List<String> moduleRefusals = expect(call, accepted.stream().filter(_ -> hasModuleData)
-                    .flatMap(_ -> Stream.of("ASKING", "TAG")).toList());
-            moduleRefusals.removeIf(command -> command.equals("TAG") && !targetHasModule);
-            refusals.addAll(moduleRefusals);
-            List<String> moved = call.options().contains("COPY") || !moduleRefusals.isEmpty() ? List.of() : accepted;
+            List<String> present = call.keys().stream().distinct().filter(key -> !key.equals("gone")).toList();
+            if (present.isEmpty()) {
+                assertThat(reply).as(call.line()).isEqualTo("NOKEY");
+                assertThat(target.received).as("what %s sends", call.line()).isEmpty();
+                continue;
+            }
+            List<String> preamble = call.preamble(selected);
+            List<String> pipeline = Stream.concat(preamble.stream(), present.stream().map(call::restore)).toList();
+            Optional<String> refusal = pipeline.stream().filter(call::isRefused).findFirst()
+                    .map(request -> REFUSAL + request.split(" ", 2)[0]);
+            boolean keepsAll = call.options().contains("COPY") || preamble.stream().anyMatch(call::isRefused);
+            List<String> moved = present.stream().filter(key -> !keepsAll && !call.isRefused(call.restore(key))).toList();
+            selected = refusal.isEmpty() ? call.database() : -1;
 
-            assertThat(call(call.line())).as(call.line()).isEqualTo(present.isEmpty() ? "NOKEY" : refusals.isEmpty() ? "OK"
-                    : "ERR Target instance replied with error: ERR refused " + refusals.getFirst());
             assertThat(target.received).as("what %s sends", call.line()).isEqualTo(pipeline);
-            assertThat(present.isEmpty() || target.timeout == (call.timeout() > 0 ? call.timeout() : 1000))
-                    .as("whether %s is the timeout of %s", target.timeout, call.line()).isTrue();
+            assertThat(reply).as(call.line()).isEqualTo(refusal.orElse("OK"));
+            assertThat(target.timeout).as("the timeout of %s", call.line())
+                    .isEqualTo(call.timeout() > 0 ? call.timeout() : 1000);
             assertKeysHaveLeft(moved);
-            assertThat(events).filteredOn(event -> event.startsWith("del"))
-                    .isEqualTo(moved.stream().map(key -> "del " + key).toList());
-            assertThat(effects).as("for replicas and the AOF")
-                    .isEqualTo(moved.isEmpty() ? List.of() : List.of(request("DEL " + String.join(" ", moved))));
-            Statistics.collect(!refusals.isEmpty(), !moved.isEmpty());
+            Statistics.collect(refusal.isPresent() && !moved.isEmpty() ? "some keys moved" : "all or none moved");
         }
-        Statistics.coverage(coverage -> coverage.check(true, true).count(count -> count > 10));
-    }
-
-    private static String restore(Call call, String key) {
-        return "RESTORE-ASKING %s %s dump%s".formatted(key, key.equals("x") ? TTL : "0",
-                call.options().contains("REPLACE") ? " REPLACE" : "");
-    }
-
-    /// Adds the commands and their preamble to the expected pipeline, and returns the names of those that will be refused.
-    private List<String> expect(Call call, List<String> commands) {
-        List<String> requests = new ArrayList<>(commands);
-        if (commands.isEmpty()) {
-            return requests;
-        }
-        if (selected != call.database()) {
-            requests.addFirst("SELECT " + call.database());
-        }
-        if (!call.login().isEmpty()) {
-            requests.addFirst(call.login().strip().replace("AUTH2", "AUTH"));
-        }
-        pipeline.addAll(requests);
-        requests.removeIf(request -> !request.startsWith(call.refused()) && (target.hasModule || !request.equals("TAG")));
-        requests.replaceAll(request -> request.split(" ", 2)[0]);
-        selected = requests.isEmpty() ? call.database() : -1;
-        return requests;
+        Statistics.coverage(coverage -> coverage.check("some keys moved").count(count -> count > 10));
     }
 
     /// A password may look like an option.
     @Provide
     Arbitrary<List<Call>> calls() {
-        return Combinators.combine(Arbitraries.of("x", BINARY, "gone").list().uniqueElements().ofMinSize(1).ofMaxSize(3),
+        return Combinators.combine(Arbitraries.of("x", BINARY, "gone").list().ofMinSize(1).ofMaxSize(4),
                 Arbitraries.of(0, 1), Arbitraries.of(-1, 0, 1, Integer.MAX_VALUE),
                 Arbitraries.of("", " COPY", " REPLACE", " REPLACE COPY"),
                 Arbitraries.of("", " AUTH p\u00ffw", " AUTH COPY", " AUTH2 ann REPLACE"),
-                Arbitraries.of("nothing", "AUTH", "SELECT", "RESTORE-ASKING x", "RESTORE-ASKING y", "TAG"))
-                .as(Call::new).list().ofMinSize(1).ofMaxSize(5);
+                Arbitraries.of("nothing", "AUTH", "SELECT", "RESTORE-ASKING x", "RESTORE-ASKING y"))
+                .as(Call::new).list().ofMinSize(1).ofMaxSize(8).withSizeDistribution(RandomDistribution.uniform());
     }
 
-    /// The replies are to SELECT and two keys. A cached connection may be stale, so one that closes early gets a second try.
+    /// TAG is a module's command, which follows each accepted key. A target that lacks the module keeps the bare keys.
+    @Property
+    @Law("CLU-3")
+    void aKeyStaysIfTheTargetRefusesItsModuleData(@ForAll("moduleRefusals") String refused, @ForAll boolean lacksModule,
+            @ForAll boolean copies) {
+        node.moduleData.add(Request.of("TAG"));
+        target.refused = refused;
+        boolean isTagUnknown = refused.equals("TAG") && lacksModule;
+        target.refusal = isTagUnknown ? "ERR unknown command " : target.refusal;
+        String reply = migrate("MIGRATE b 1  0 0 %sAUTH pw KEYS x %s".formatted(copies ? "COPY " : "", BINARY));
+
+        boolean isXRefused = refused.endsWith("x");
+        assertThat(String.join(", ", target.received)).as("what MIGRATE sends")
+                .endsWith("dump, AUTH pw, " + (isXRefused ? "SELECT 0" : "ASKING, TAG") + ", ASKING, TAG");
+        boolean isOk = refused.equals("nothing") || isTagUnknown;
+        assertThat(reply).isEqualTo(isOk ? "OK" : REFUSAL + refused.split(" ", 2)[0]);
+        List<String> arrived = isOk ? List.of("x", BINARY) : isXRefused ? List.of(BINARY) : List.of();
+        assertKeysHaveLeft(copies ? List.of() : arrived);
+    }
+
+    @Provide
+    Arbitrary<String> moduleRefusals() {
+        return Arbitraries.of("nothing", "RESTORE-ASKING x", "TAG");
+    }
+
+    /// The steps are connecting, sending, and the replies to SELECT and two keys. A cached connection may be stale, so one
+    /// that closes before the first key's reply gets a second try.
     @Property
     @Law("CLU-5")
-    void aBrokenConnectionDeletesOnlyTheAcknowledgedKeys(@ForAll @IntRange(max = 2) int replies, @ForAll boolean timesOut) {
-        start();
-        createKeys();
-        target.repliesUntilFailure = replies;
+    void aBrokenConnectionDeletesOnlyTheAcknowledgedKeys(@ForAll @IntRange(max = 4) int step, @ForAll boolean timesOut,
+            @ForAll @IntRange(min = 1, max = 2) int failures) {
+        target.failingStep = step;
+        target.failures = failures;
         target.failure = timesOut ? new MigrationPool.TimedOutException() : new IOException();
-        boolean isRetried = !timesOut && replies < 2;
-        assertThat(call("MIGRATE b 1  0 0 KEYS x " + BINARY))
-                .isEqualTo(isRetried ? "OK" : "IOERR error or timeout reading to target instance");
-        assertKeysHaveLeft(isRetried ? List.of("x", BINARY) : replies == 2 ? List.of("x") : List.of());
-        assertThat(target.hasBeenClosed).as("whether the broken connection is closed").isTrue();
+        boolean recovers = step >= 1 && step <= 3 && !timesOut && failures == 1;
+        String action = switch (step) {
+            case 0 -> "connecting to the client";
+            case 1 -> "writing to target instance";
+            default -> "reading to target instance";
+        };
+        assertThat(migrate("MIGRATE b 1  0 0 KEYS x " + BINARY))
+                .isEqualTo(recovers ? "OK" : "IOERR error or timeout " + action);
+        assertKeysHaveLeft(recovers ? List.of("x", BINARY) : step == 4 ? List.of("x") : List.of());
+        assertThat(target.hasBeenClosed).as("whether the broken connection is closed").isEqualTo(step > 0);
     }
 
-    private void start() {
-        node = new ScriptedNode("a", Topology.of("a master - 1"));
-        target = new ScriptedTarget();
-        node.migrationPool = target;
-        selected = -1;
+    /// Redis reports the refusal, which hides that the second key may now be on both servers.
+    @Example
+    void aBrokenConnectionIsReportedEvenAfterARefusal() {
+        target.refused = "RESTORE-ASKING x";
+        target.failingStep = 4;
+        target.failures = 1;
+        assertThat(migrate("MIGRATE b 1  0 0 KEYS x " + BINARY)).startsWith("IOERR");
+        assertKeysHaveLeft(List.of());
     }
 
-    private void createKeys() {
+    @Example
+    void anInvalidCallSendsNothing() {
+        for (String options : List.of("AUTH", "AUTH2 ann", "MOVE", "KEYS y")) {
+            assertThat(migrate("MIGRATE b 1 x 0 0 " + options)).as(options).startsWith("ERR");
+            assertThat(target.received).isEmpty();
+        }
+    }
+
+    /// Creates both keys, and then records only what this MIGRATE does.
+    private String migrate(String line) {
         call("SET x 1 PX " + TTL);
         call("SET " + BINARY + " 1");
+        List.of(events, effects, target.received).forEach(List::clear);
+        return call(line);
     }
 
     private void assertKeysHaveLeft(List<String> moved) {
+        assertThat(events).filteredOn(event -> event.startsWith("del")).as("the deletions on the source")
+                .isEqualTo(moved.stream().map(key -> "del " + key).toList());
+        assertThat(effects).as("for replicas and the AOF")
+                .isEqualTo(moved.isEmpty() ? List.of() : List.of(request("DEL " + String.join(" ", moved))));
         assertThat(Stream.of("x", BINARY).filter(key -> call("EXISTS " + key).equals("0")).toList())
                 .as("the keys that the source has deleted").hasSameElementsAs(moved);
     }

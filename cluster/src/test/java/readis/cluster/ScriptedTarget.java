@@ -14,25 +14,30 @@ final class ScriptedTarget implements MigrationPool, MigrationPool.Connection {
     final List<String> received = new ArrayList<>();
     /// How the requests begin that it refuses.
     String refused = "nothing";
-    /// Whether it knows TAG, a module's command.
-    boolean hasModule;
-    /// The connection fails once, after this many replies; never if it is negative.
-    int repliesUntilFailure = -1;
+    /// The error is this text and the name of the command.
+    String refusal = "ERR refused ";
+    /// The first `failures` attempts fail at this step: 0 is connecting, 1 sending, and each later one a reply.
+    int failingStep;
+    int failures;
     IOException failure = new IOException();
     boolean hasBeenClosed;
     int timeout;
 
     private final List<String> unanswered = new ArrayList<>();
     private long database = -1;
+    private int step;
 
     @Override
-    public Connection connection(String host, int port, int milliseconds) {
+    public Connection connection(String host, int port, int milliseconds) throws IOException {
         timeout = milliseconds;
+        step = 0;
+        takeStep();
         return this;
     }
 
     @Override
-    public void send(List<Request> requests) {
+    public void send(List<Request> requests) throws IOException {
+        takeStep();
         requests.forEach(request -> unanswered.add(request.words().stream().map(Bytes::toLatin1)
                 .collect(Collectors.joining(" "))));
         received.addAll(unanswered);
@@ -40,14 +45,17 @@ final class ScriptedTarget implements MigrationPool, MigrationPool.Connection {
 
     @Override
     public Reply receive() throws IOException {
-        if (repliesUntilFailure-- == 0) {
+        takeStep();
+        String request = unanswered.removeFirst();
+        return request.startsWith(refused) ? Reply.error(refusal + request.split(" ", 2)[0]) : Reply.OK;
+    }
+
+    private void takeStep() throws IOException {
+        if (step == failingStep && failures > 0) {
+            failures--;
             throw failure;
         }
-        String request = unanswered.removeFirst();
-        if (request.equals("TAG") && !hasModule) {
-            return Reply.error("ERR unknown command 'TAG'");
-        }
-        return request.startsWith(refused) ? Reply.error("ERR refused " + request.split(" ", 2)[0]) : Reply.OK;
+        step++;
     }
 
     @Override
