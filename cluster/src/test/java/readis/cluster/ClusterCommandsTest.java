@@ -101,13 +101,9 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void infoCountsSlotsAndMessages() {
-        ScriptedNode replica = new ScriptedNode("d", Topology.SMALL.with("b master,fail - 2 2", "c master,fail? - 3 3-5"));
-        replica.from("a").gossip("b", NodeFlag.FAIL).send(MessageType.PING);
-        assertThat(replica.call("CLUSTER INFO")).contains("state:fail", "assigned:6", "slots_ok:2", "slots_pfail:3",
-                "slots_fail:1", "known_nodes:5", "size:3", "current_epoch:3", "my_epoch:1", "ping_sent:4", "messages_sent:5",
-                "ping_received:1");
-        assertThat(replica.call("CLUSTER COUNT-FAILURE-REPORTS @b")).isEqualTo("1");
+    void infoCountsMessages() {
+        node.from("d").send(MessageType.PING);
+        assertThat(node.call("CLUSTER INFO")).contains("ping_sent:4", "messages_sent:5", "ping_received:1");
     }
 
     @Test

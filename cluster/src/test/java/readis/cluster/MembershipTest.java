@@ -108,16 +108,6 @@ class MembershipTest {
     }
 
     @Test
-    void aForgottenNodeLeavesItsShardAndTheFile() {
-        ScriptedNode other = new ScriptedNode("b", Topology.SMALL);
-        other.call("CLUSTER FORGET @d");
-        assertThat(other.node("a").replicas()).containsExactly(other.node("e"));
-        assertThat(other.file).doesNotContain(Topology.id("d"));
-        other.call("CLUSTER FORGET @a");
-        assertThat(other.node("e").master()).isEmpty();
-    }
-
-    @Test
     void gossipCannotMakeAReplicaForgetItselfOrItsMaster() {
         ScriptedNode replica = new ScriptedNode("d", Topology.SMALL);
         List<ForgottenNode> bans = Stream.of("a", "d", "e").map(name -> new ForgottenNode(Topology.id(name), 60)).toList();

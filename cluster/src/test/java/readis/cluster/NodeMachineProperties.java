@@ -73,7 +73,10 @@ class NodeMachineProperties {
                 assertThat(Set.copyOf(node.calls)).as("what %s asks of the server", command).isEqualTo(model.calls);
                 assertReplies(reports.all(), command);
                 assertReplies(reports.about(step.id(), step.slot(), step.count()), command);
-                assertThat(call("CLUSTER INFO").lines().limit(9).toList()).isEqualTo(reports.info(node.isUp()));
+                assertThat(call("CLUSTER INFO").lines().limit(9).toList()).as("CLUSTER INFO after %s", command)
+                        .isEqualTo(reports.info(node.isUp()));
+                assertThat(Topology.durable(node.file)).as("nodes.conf after %s", command)
+                        .isEqualTo(Topology.durable(node.map));
                 assertThat(node.file).contains("currentEpoch " + model.currentEpoch + " lastVoteEpoch " + model.lastVote);
                 Statistics.collect(reply.equals(NodeModel.REFUSED) ? "refused" : "accepted");
                 model.calls.forEach(call -> Statistics.collect(call.split(" ", 2)[0]));
@@ -111,7 +114,7 @@ class NodeMachineProperties {
     private String call(String line) {
         String[] words = line.split(" ", -1);
         if (words[0].equals("CONFIG")) {
-            node.set(words[2].replace("cluster-", ""), words[3]);
+            node.set(words[2].replace("cluster-", ""), words[3]).advance(0);
             return "OK";
         }
         Reply reply = node.reply(ScriptedNode.request(line));

@@ -39,7 +39,7 @@ record NodeModelReports(NodeModel node, long pingSent) {
         return replies;
     }
 
-    /// The lines of CLUSTER INFO before the counts of messages.
+    /// The lines of CLUSTER INFO before the counts of messages. Unlike Redis's, the size is current from the start.
     List<String> info(boolean isUp) {
         return List.of("cluster_state:" + (isUp ? "ok" : "fail"), "cluster_slots_assigned:" + node.owners.size(),
                 "cluster_slots_ok:" + countSlots(""), "cluster_slots_pfail:" + countSlots("fail?"),
@@ -91,6 +91,7 @@ record NodeModelReports(NodeModel node, long pingSent) {
         };
     }
 
+    /// Unlike in Redis, a failed master's slots are listed, and those of a master's master never are.
     private String shard(String id) {
         List<Member> shard = members().filter(member -> member.shard.equals(id)).toList();
         Stream<String> ends = ranges(masterOrSelf(shard.getFirst())).entrySet().stream()
