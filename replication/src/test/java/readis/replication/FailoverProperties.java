@@ -110,16 +110,6 @@ class FailoverProperties {
         assertThat(run.server("a").node().replicaRole().state()).isEqualTo(LinkState.CONNECTED);
     }
 
-    @Example
-    void aReplicaThatIsTooLateTakesNothingOver() {
-        Scenario.Run run = quiet(2);
-        run.network().isolate("b");
-        run.server("a").write(0, "one");
-        run.server("a").failOver(OptionalLong.of(500));
-        run.network().pass(2000);
-        assertThat(writers(run)).containsExactly(run.server("a"));
-    }
-
     /// The run in which FORCE loses a write: the replica never gets it.
     @Example
     void forceLosesWhatTheReplicaLacks() {

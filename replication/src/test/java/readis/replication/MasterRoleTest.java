@@ -158,17 +158,6 @@ class MasterRoleTest {
     }
 
     @Test
-    void pingsUnlessAFailoverHasFrozenTheOffset() {
-        master.withReplica(1).set("repl-ping-replica-period 2");
-        master.passSeconds(2);
-        assertThat(master.read(1)).isEqualTo(resp("PING"));
-        master.isClusterFailover = true;
-        master.passSeconds(2);
-        master.replication.replicas().requestAcks();
-        assertThat(master.read(1)).isEmpty();
-    }
-
-    @Test
     void aRestartedMasterResumesItsReplicasAndSendsTheMissedExpirations() {
         master.replication.begin(Optional.of(new ReplicationPosition(MASTER_ID, 100, 0)),
                 List.of(new Effect(2, Request.of("DEL", "k"))));

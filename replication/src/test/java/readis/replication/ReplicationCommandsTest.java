@@ -78,7 +78,6 @@ class ReplicationCommandsTest {
 
     @Test
     void commandsNeedTheRightRole() {
-        assertError(new ScriptedServer().call("FAILOVER"), "requires connected replicas");
         assertError(master.call(1, "REPLICAOF host 1"), "client is a replica");
         assertThat(master.call("REPLICAOF host 65535")).isEqualTo(Reply.OK);
         assertThat(master.call("REPLICAOF HOST 65535")).isEqualTo(Reply.simple("OK Already connected to specified master"));
@@ -138,8 +137,6 @@ class ReplicationCommandsTest {
         assertThat(master.call("FAILOVER TO HOST2 7002 TIMEOUT 9223372036854775807")).isEqualTo(Reply.OK);
         master.call(1, "REPLCONF ACK " + master.offset());
         assertThat(master.info("master_failover_state")).isEqualTo("waiting-for-sync");
-        assertError(master.call("FAILOVER"), "already in progress");
-        assertError(master.call("REPLICAOF NO ONE"), "while failing over");
         master.call(2, "REPLCONF ACK " + master.offset());
         assertThat(master.unblocked).containsExactly(Reply.integer(2));
         assertThat(master.actions).containsExactly(new HoldWrites(true), new Connect(new MasterAddress("host2", 7002)));

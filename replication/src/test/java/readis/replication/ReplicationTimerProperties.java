@@ -15,12 +15,16 @@ class ReplicationTimerProperties {
 
     private static final int NEVER = 20;
 
+    /// CLUSTER FAILOVER freezes the master's offset, so that neither a PING nor a GETACK may be sent.
     @Property
-    void aMasterPingsOncePerPeriod(@ForAll @IntRange(min = 1, max = 4) int period) {
+    void aMasterPingsOncePerPeriod(@ForAll @IntRange(min = 1, max = 4) int period, @ForAll boolean isFrozen) {
         ScriptedServer master = new ScriptedServer().withReplica(1);
         master.set("repl-ping-replica-period " + period);
+        master.isClusterFailover = isFrozen;
         master.passSeconds(12);
-        assertThat(master.read(1)).isEqualTo(ScriptedServer.resp("PING").repeat(12 / period));
+        master.replication.replicas().requestAcks();
+        String stream = ScriptedServer.resp("PING").repeat(12 / period) + ScriptedServer.resp("REPLCONF GETACK *");
+        assertThat(master.read(1)).isEqualTo(isFrozen ? "" : stream);
     }
 
     @Property

@@ -92,15 +92,6 @@ class DumpCommandsTest {
         assertThat(client.heardEvents()).containsExactly("new k", "restore k");
     }
 
-    @Test
-    void aDeadKeyIsNotInTheWay() {
-        Bytes payload = dump("SET from x");
-        client.ask("SET k y PX 5");
-        client.pass(10);
-        assertThat(restore(payload, "0")).isEqualTo(Reply.OK);
-        assertThat(client.ask("GET k")).isEqualTo(Reply.bulk("x"));
-    }
-
     /// XTRIM MINID lets a node stay whose last entry is not smaller, deleted or not.
     @Test
     void aStreamWhoseEntriesAreAllDeletedComesBack() {

@@ -78,7 +78,7 @@ class AofSettingsProperties {
         server.set("aof-disable-auto-gc", yesOrNo(keepsHistory));
         server.set("aof-timestamp-enabled", yesOrNo(hasTimestamps));
 
-        server.say("INCR a", "BGREWRITEAOF");
+        server.say("INCR a", "BGREWRITEAOF", "INCR a");
 
         String base = usesRdb ? "appendonly.aof.2.base.rdb" : "appendonly.aof.2.base.aof";
         List<String> files = new ArrayList<>(List.of("appendonly.aof.manifest", base, "appendonly.aof.2.incr.aof"));

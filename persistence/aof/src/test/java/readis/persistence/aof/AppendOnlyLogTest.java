@@ -49,17 +49,6 @@ class AppendOnlyLogTest {
     }
 
     @Test
-    void aRewriteBeginsTheNextFiles() {
-        LogHouse house = LogHouse.on(disk);
-        house.say("SET a x");
-        assertThat(house.rewrite()).isEqualTo(Reply.simple("Background append only file rewriting started"));
-        house.say("SET b y");
-        assertThat(disk.list(LogHouse.DIRECTORY)).containsExactly(
-                "appendonly.aof.2.base.rdb", "appendonly.aof.2.incr.aof", "appendonly.aof.manifest");
-        assertThat(LogHouse.on(disk.kill()).contents()).isEqualTo(house.contents());
-    }
-
-    @Test
     void aFileThatTheManifestNamesMustBeThere() {
         LogHouse.on(disk).say("SET a x");
         disk.delete(LogHouse.DIRECTORY.resolve(INCREMENT));

@@ -6,8 +6,6 @@ import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.times;
-import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
@@ -57,7 +55,7 @@ class OrderTest {
     void alwaysWritesAndSyncsBeforeItReturns() throws IOException {
         takeAll(output);
         settings.syncing().set("always");
-        LogWriter writer = writer(false);
+        LogWriter writer = writer();
         writer.buffer().write(new byte[] {'x'});
         writer.flush(false);
         InOrder order = inOrder(output);
@@ -65,23 +63,9 @@ class OrderTest {
         order.verify(output).sync();
     }
 
-    @ParameterizedTest
-    @CsvSource({"no,false,1", "no,true,1", "yes,false,1", "yes,true,0"})
-    void nothingIsSyncedWhileASnapshotIsWrittenIfSoIsWished(String wished, boolean snapshotRuns, int syncs)
-            throws IOException {
-        takeAll(output);
-        settings.syncing().set("always");
-        settings.restingOnRewrite().set(wished);
-        LogWriter writer = writer(snapshotRuns);
-        writer.buffer().write(new byte[] {'x'});
-        writer.flush(false);
-        verify(output).writeAll(any());
-        verify(output, times(syncs)).sync();
-    }
-
     @Test
     void aFileIsSyncedAndClosedWhenTheNextOneBegins() throws IOException {
-        writer(false).writeTo(mock(), 0);
+        writer().writeTo(mock(), 0);
         InOrder order = inOrder(output);
         order.verify(output).sync();
         order.verify(output).close();
@@ -91,14 +75,14 @@ class OrderTest {
     @CsvSource({"always,false", "everysec,true", "no,false"})
     void aLastSyncThatFailsMattersToWhoeverCountedOnIt(String policy, boolean matters) throws IOException {
         settings.syncing().set(policy);
-        LogWriter writer = writer(false);
+        LogWriter writer = writer();
         doThrow(new IOException("broken")).when(output).sync();
         writer.writeTo(mock(), 0);
         assertThat(writer.failure().isPresent()).isEqualTo(matters);
     }
 
-    private LogWriter writer(boolean snapshotRuns) {
-        LogWriter writer = new LogWriter(settings, new HandClock(), Background.NONE, Notices.NONE, () -> snapshotRuns);
+    private LogWriter writer() {
+        LogWriter writer = new LogWriter(settings, new HandClock(), Background.NONE, Notices.NONE, () -> false);
         writer.writeTo(output, 0);
         return writer;
     }

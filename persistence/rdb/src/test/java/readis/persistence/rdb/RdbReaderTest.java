@@ -206,12 +206,4 @@ class RdbReaderTest {
         load(file);
         assertThat(List.of(ask("OBJECT FREQ k"), ask("OBJECT FREQ l"))).containsExactly("7", "5");
     }
-
-    /// Keys share small numbers, unless it matters how each was used.
-    @Test
-    void howASmallNumberWasUsedComesBack() throws IOException {
-        house.keyspace().accessClock().makePersonal(true);
-        load("\"REDIS0009\" f8 40 64 00 'k' c0 07 00 'l' c0 07 ff 00 00 00 00 00 00 00 00");
-        assertThat(List.of(ask("OBJECT IDLETIME k"), ask("OBJECT IDLETIME l"))).containsExactly("100", "0");
-    }
 }

@@ -1,7 +1,6 @@
 package readis.persistence.rdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
@@ -61,7 +60,8 @@ class RoundTripProperties {
 
     @Property
     @Law("PER-6")
-    void aChangedValueIsNoticedOnlyIfWriterAndReaderUseChecksums(@ForAll boolean writerDoes, @ForAll boolean readerDoes) {
+    void aChangedValueIsNoticedOnlyIfWriterAndReaderUseChecksums(@ForAll boolean writerDoes, @ForAll boolean readerDoes)
+            throws IOException {
         Conversation client = new Conversation(Archive.rooms());
         client.ask("SET k value");
         String file = Archive.save(client, "rdbchecksum", writerDoes ? "yes" : "no").toLatin1();
@@ -73,7 +73,7 @@ class RoundTripProperties {
         if (writerDoes && readerDoes) {
             assertThatThrownBy(reader::readAll).hasMessageContaining("Wrong RDB checksum");
         } else {
-            assertThatCode(reader::readAll).doesNotThrowAnyException();
+            reader.readAll();
             assertThat(client.ask("GET k")).isEqualTo(Reply.bulk("valuE"));
         }
     }

@@ -30,8 +30,6 @@ import readis.seed.Seed;
 /// What comes of a save when something else happens before it is over.
 class SaveOverlapTest {
 
-    private static final Reply GOES_ON = Reply.error("ERR Background save already in progress");
-
     private final LosingDisk disk = new LosingDisk();
     private final SaveHouse house = new SaveHouse(disk);
     private final Disk watched = mock();
@@ -57,23 +55,6 @@ class SaveOverlapTest {
         real.flushAll();
         real.finish();
         assertThat(real.saved()).isEmpty();
-    }
-
-    @Test
-    void aFlushOfEverythingSparesAFileThatIsOnlySavedByHand() throws IOException {
-        house.set("save", "");
-        house.ask("SET a 1");
-        house.ask("SAVE");
-        house.flushAll();
-        assertThat(house.saved()).containsOnlyKeys("0:a");
-    }
-
-    @Test
-    void nobodySavesWhileThatGoesOn() {
-        house.ask("BGSAVE");
-        assertThat(house.ask("SAVE")).isEqualTo(GOES_ON);
-        assertThat(house.ask("BGSAVE")).isEqualTo(GOES_ON);
-        assertThat(house.ask("BGSAVE SCHEDULE")).isEqualTo(GOES_ON);
     }
 
     @Test

@@ -25,7 +25,7 @@ class SavesMachineProperties {
     private static final String IN_PROGRESS = "ERR Background save already in progress";
     private static final List<String> SAVE_POINTS = List.of("6 2", "4 1 1 2", "");
 
-    /// Times are seconds since its start.
+    /// Times are seconds since the server's start.
     private static final class Model {
 
         long now;
@@ -112,7 +112,8 @@ class SavesMachineProperties {
             happen(event, server, model);
             disk.breakDown(model.isDiskFull);
             assertThat(Stream.of("rdb_changes_since_last_save", "rdb_last_save_time", "rdb_saves", "rdb_bgsave_in_progress",
-                    "rdb_last_bgsave_status").map(server::figure).collect(Collectors.joining(" "))).as("after %s", event)
+                    "rdb_last_bgsave_status").map(server::figure).collect(Collectors.joining(" ")))
+                    .as("unsaved changes, last save, saves, in progress and status after %s", event)
                     .isEqualTo("%s %s %s %s %s", model.dirty, HandClock.BEGINNING / 1000 + model.lastSave, model.saves,
                             model.isSaving ? 1 : 0, model.hasFailed ? "err" : "ok");
             assertThat(server.ask("LASTSAVE")).isEqualTo(Reply.integer(HandClock.BEGINNING / 1000 + model.lastSave));
