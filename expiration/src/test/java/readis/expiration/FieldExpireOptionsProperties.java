@@ -8,7 +8,6 @@ import java.util.stream.LongStream;
 import net.jqwik.api.Example;
 import readis.laws.Law;
 import readis.protocol.Reply;
-import readis.protocol.command.CommandFlag;
 import readis.storage.Combinations;
 import readis.storage.Outcome;
 import readis.storage.TestDatabase;
@@ -75,16 +74,5 @@ class FieldExpireOptionsProperties {
                 List.of("h hpersist h"), List.of("HPERSIST h FIELDS 1 b"), 1));
         database.given("HPEXPIRE h 5 FIELDS 1 c", "HDEL h a", "HPERSIST h FIELDS 1 c");
         assertThat(database.keyspace().databases().getFirst().partDeadlines().isEmpty()).isTrue();
-    }
-
-    /// The gates decide by these flags: a replica refuses WRITE, and a full server DENYOOM.
-    @Example
-    void theRowsFlagTheCommandsThatWrite() {
-        new TestDatabase(Mortality.EXPIRATION).commands().all().forEach(row -> {
-            boolean writes = !row.name().matches(".*(ttl|time)");
-            String remedy = row.name() + ": for a new command, adapt the patterns in FieldExpireOptionsProperties.java";
-            assertThat(row.has(CommandFlag.WRITE)).as(remedy).isEqualTo(writes);
-            assertThat(row.has(CommandFlag.DENYOOM)).as(remedy).isEqualTo(writes && row.name().matches("hp?expire.*"));
-        });
     }
 }

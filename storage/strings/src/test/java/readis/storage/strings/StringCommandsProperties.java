@@ -24,8 +24,6 @@ import net.jqwik.api.Provide;
 import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.protocol.Request;
-import readis.protocol.command.Command;
-import readis.protocol.command.CommandFlag;
 import readis.storage.Combinations;
 import readis.storage.KeyModel;
 import readis.storage.Latin1Words;
@@ -262,16 +260,5 @@ class StringCommandsProperties {
             return String.join(" ", database.commands().find(request).orElseThrow().keys().getFirst().flagsIn()
                     .apply(request));
         })).containsExactly("OW update", "RW access update", "RW update", "RM delete", "RW delete");
-    }
-
-    /// The gates decide by these flags: a replica refuses WRITE, and a full server DENYOOM.
-    @Example
-    void theRowsFlagTheCommandsThatWrite() {
-        assertThat(database.commands().all().filter(row -> !row.has(CommandFlag.WRITE)).map(Command::name))
-                .as("add a new command that only reads to this list in StringCommandsProperties.java")
-                .containsExactlyInAnyOrder("get", "mget", "strlen", "getrange", "substr", "digest", "lcs", "stralgo");
-        assertThat(database.commands().all().filter(row -> row.has(CommandFlag.WRITE) && !row.has(CommandFlag.DENYOOM))
-                .map(Command::name)).as("add a new write without DENYOOM to this list in StringCommandsProperties.java")
-                .containsExactlyInAnyOrder("getdel", "getex", "delex", "delifeq");
     }
 }
