@@ -86,8 +86,8 @@ class OwnCommandsAclProperties {
             assertThat(changed).noneMatch(key -> key.startsWith("1 "));
         }
         if (alice == Access.RW && bob == Access.RW && maySelect) {
-            assertThat(reply).as("the request must succeed with full access: correct it in TEMPLATES")
-                    .doesNotContain("Error[");
+            assertThat(reply).as("the request must succeed with full access: correct it in TEMPLATES, or create what it "
+                    + "needs in resetAndLogIn").doesNotContain("Error[");
         }
         Statistics.label("changed").collect(!changed.isEmpty()).coverage(seen -> seen.check(true).count(n -> n > 200));
     }

@@ -1,39 +1,28 @@
 package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.docs.OwnCommandsAclProperties.TEMPLATES;
 
-import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import readis.laws.PlantedBug;
-import readis.protocol.Reply;
-import readis.server.Oracle;
-import readis.server.TestServer;
-import readis.server.WireClient;
 
 /// Checks that `OwnCommandsAclProperties` is complete, and that it catches the bugs it is there for.
 @Tag("ci")
-class OwnCommandsOracleTest {
+class OwnCommandsOracleTest extends OnBothServers {
 
+    /// One request is enough for a new container. A new subcommand of one of Redis's containers needs its own.
     @Test
     void everyCommandThatRedisLacksIsChecked() {
-        try (Oracle oracle = Oracle.start(); WireClient redis = oracle.connect();
-                TestServer server = TestServer.start(); WireClient readis = server.connect()) {
-            Differences.read(Repository.here()).named("bundled-modules");
-            List<String> shared = commands(redis);
-            List<String> added = commands(readis).stream().filter(name -> !shared.contains(name)).toList();
-            List<String> checked = OwnCommandsAclProperties.TEMPLATES.stream().map(line -> line.replaceFirst(" .*", ""))
-                    .toList();
-            assertThat(added).filteredOn(name -> !checked.contains(name)).as("add a request for each of these commands, "
-                    + "with its name in lower case, to TEMPLATES in OwnCommandsAclProperties.java").isEmpty();
-        }
-    }
-
-    private static List<String> commands(WireClient client) {
-        return ((Reply.Array) client.call("COMMAND LIST")).items().stream()
-                .map(name -> ((Reply.Bulk) name).value().toString().replaceFirst("\\|.*", "")).toList();
+        differences.named("bundled-modules");
+        Stream<String> added = readis.server().table().commands().stream()
+                .flatMap(command -> oracleLacks(command) ? Stream.of(command) : command.subcommands().stream())
+                .filter(this::oracleLacks).map(command -> command.fullName().replace('|', ' '));
+        assertThat(added.filter(name -> TEMPLATES.stream().noneMatch(request -> (request + " ").startsWith(name + " "))))
+                .as("add a request for each, in lower case, to TEMPLATES in OwnCommandsAclProperties.java").isEmpty();
     }
 
     @ParameterizedTest
