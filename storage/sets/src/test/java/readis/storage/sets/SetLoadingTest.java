@@ -28,7 +28,7 @@ class SetLoadingTest {
     @CsvSource({"2, intset, listpack", "3, hashtable, hashtable"})
     void aLoadedSetObeysTheLimitsAndKeepsItsMembers(int size, String ofNumbers, String ofListpack) {
         SetEncodings encodings = new SetEncodings(new SipHash(1, 2));
-        encodings.directives().forEach(limit -> limit.set("2"));
+        encodings.directives().stream().filter(limit -> limit.name().endsWith("-entries")).forEach(limit -> limit.set("2"));
         Intset numbers = Intset.empty();
         Listpack pack = new Listpack();
         List<Bytes> members = new ArrayList<>();
