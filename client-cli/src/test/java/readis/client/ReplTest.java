@@ -291,7 +291,7 @@ class ReplTest {
 
         private void converse(boolean stopsServer) {
             try (ReplSession session = new ReplSession(Target.DEFAULT, server, false, ReplyFormatter.TERMINAL,
-                    new Screen(new PrintStream(terminal.output()), System.err), () -> 0)) {
+                    new Screen(new PrintStream(terminal.output()), new PrintStream(terminal.output())), () -> 0)) {
                 session.connect();
                 Optional<Path> history = Optional.of(folder.resolve(historyName));
                 editor = Repl.editor(terminal, history, session, stopsServer);
