@@ -134,7 +134,7 @@ class StatisticsReportProperties {
     @Example
     void theSettingsChooseWhichPercentilesAreShown() {
         Directive<?> tracking = statistics.directives().getFirst();
-        Directive<?> percentiles = statistics.directives().getLast();
+        Directive<?> percentiles = statistics.directives().get(1);
         statistics.ran(get, 4000, false);
         assertThat(lines("Latencystats")).contains("latency_percentiles_usec_get:p50=4.015,p99=4.015,p99.9=4.015");
 

@@ -18,7 +18,6 @@ import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
 import readis.protocol.Bytes;
-import readis.protocol.command.Directive;
 import readis.seed.Seed;
 import readis.storage.Rooms;
 import readis.storage.SipHash;
@@ -105,9 +104,8 @@ class EncodingProperties {
 
     private static SortedSetEncodings encodings(int entries) {
         SortedSetEncodings encodings = new SortedSetEncodings(new SipHash(1, 2), Seed.random());
-        for (Directive<?> directive : encodings.directives()) {
-            directive.set(String.valueOf(directive.name().endsWith("entries") ? entries : LONGEST));
-        }
+        encodings.directives().getFirst().set(String.valueOf(entries));
+        encodings.directives().get(1).set(String.valueOf(LONGEST));
         return encodings;
     }
 

@@ -13,7 +13,7 @@ final class SmallNodes {
     /// Nodes of at most this many entries.
     static NodeLimits of(long entries) {
         NodeLimits limits = new NodeLimits();
-        limits.directives().getLast().set(String.valueOf(entries));
+        limits.directives().get(1).set(String.valueOf(entries));
         return limits;
     }
 
