@@ -55,6 +55,13 @@ class RequestDifferencesOracleTest extends OnBothServers {
         }
     }
 
+    @Test
+    void aDoubleHasItsShortestDigits() {
+        differences.named("double-digits");
+        assertThat(toRedis.call("ZINCRBY scores 9876e18 m")).isEqualTo(Reply.bulk("9875999999999999000000"));
+        assertThat(toReadis.call("ZINCRBY scores 9876e18 m")).isEqualTo(Reply.bulk("9.876e+21"));
+    }
+
     /// Redis's reply depends on whether the platform's `char` is signed, so it is not compared.
     @Test
     void aRangeInAPatternComparesUnsignedBytes() {
