@@ -45,7 +45,7 @@ class NodeMachineProperties {
             "CLUSTER SETSLOT $slot IMPORTING @b;CLUSTER SETSLOT $slot NODE @a", "CLUSTER SETSLOT 0 NODE @a",
             "CLUSTER SETSLOT 0 NODE $id;CLUSTER SETSLOT 1 NODE $id", "CLUSTER REPLICATE $id",
             "CLUSTER FLUSHSLOTS;CLUSTER REPLICATE $id", "CLUSTER FORGET $id", "CLUSTER FORGET @b", "CLUSTER BUMPEPOCH",
-            "CLUSTER SET-CONFIG-EPOCH $epoch", "SET #0x 1", "SET #0y 1", "SET #2x 1", "FLUSHALL",
+            "CLUSTER SET-CONFIG-EPOCH $epoch", "SET #0x 1", "SET #0y 1", "SET #2x 1", "FLUSHALL", "CLUSTER SAVECONFIG",
             "CONFIG SET cluster-allow-replica-migration no;CLUSTER SETSLOT 0 NODE @b;CLUSTER SETSLOT 1 NODE @b",
             "CONFIG SET cluster-announce-hostname my.test", "CONFIG SET cluster-preferred-endpoint-type $endpoint");
     /// A reset leaves little to change, so it is rare.

@@ -95,6 +95,7 @@ final class NodeModel {
             case "REPLICATE" -> replicate(arguments.getFirst());
             case "FORGET" -> forget(arguments.getFirst());
             case "RESET" -> reset(arguments.contains("HARD"));
+            case "SAVECONFIG" -> OK;
             default -> throw new IllegalArgumentException(name);
         };
     }

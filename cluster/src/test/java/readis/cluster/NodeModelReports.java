@@ -20,6 +20,7 @@ record NodeModelReports(NodeModel node, long pingSent) {
         replies.put("CLUSTER NODES", members().map(member -> line(member) + "\n").collect(Collectors.joining()));
         replies.put("CLUSTER SLOTS", slots());
         replies.put("CLUSTER SHARDS", array(members().map(member -> member.shard).distinct().map(this::shard)));
+        replies.put("CLUSTER MYID", node.myself.id);
         replies.put("CLUSTER MYSHARDID", node.myself.shard);
         replies.put("DBSIZE", String.valueOf(node.keys.size()));
         return replies;
@@ -30,6 +31,7 @@ record NodeModelReports(NodeModel node, long pingSent) {
         Member member = node.members.get(id);
         Map<String, String> replies = new LinkedHashMap<>();
         replies.put("CLUSTER REPLICAS " + id, node.isMaster(id) ? array(replicasOf(id).map(this::line)) : NodeModel.REFUSED);
+        replies.put("CLUSTER SLAVES " + id, replies.get("CLUSTER REPLICAS " + id));
         replies.put("CLUSTER COUNT-FAILURE-REPORTS " + id,
                 member == null ? NodeModel.REFUSED : String.valueOf(member.reporters.size()));
         replies.put("CLUSTER COUNTKEYSINSLOT " + slot,
