@@ -17,9 +17,11 @@ import readis.storage.modules.ModuleContext;
 class Invalidation {
 
     private static final Bytes UNLINK = Bytes.of("UNLINK");
+    /// The most keys that one propagated UNLINK names.
     private static final int KEYS_A_REQUEST = 1000;
 
     private final ModuleContext server;
+    /// One tag index per database.
     private final TaggedKeys tagged;
 
     Invalidation(ModuleContext server, TaggedKeys tagged) {

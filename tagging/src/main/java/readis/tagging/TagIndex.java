@@ -26,8 +26,11 @@ final class TagIndex {
     private static final int TAG = 256;
 
     private final SipHash hashing;
+    /// Maps a key to its tags.
     private final Dict<Set<Bytes>> tags;
+    /// Maps a tag to its keys, its *bearers*.
     private final Dict<Bearers> keys;
+    /// The number of key-tag pairs, for the estimate of memory.
     private long pairs;
 
     TagIndex(SipHash hashing) {

@@ -24,6 +24,7 @@ final class TaggedKeys implements KeyspaceListener {
     private final Map<Contents, TagIndex> indexes = new WeakHashMap<>();
     private List<TagIndex> inUse = List.of();
     private boolean isChanged;
+    /// True while an invalidation deletes keys, because it updates the index itself.
     private boolean isPaused;
 
     TaggedKeys(Keyspace keyspace) {
