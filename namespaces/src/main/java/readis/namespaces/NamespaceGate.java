@@ -15,9 +15,12 @@ class NamespaceGate implements Gate {
     private static final Request ANY_READ = Request.of("DBSIZE");
 
     private final ModuleContext server;
+    /// Finds a namespace by its name, or by the number of its database.
     private final NamespaceTable table;
     private final Quotas quotas;
+    /// Recreates missing namespaces from their users' saved rules.
     private final SavedDefinitions definitions;
+    /// Applies the default TTL, early if the next command of a transaction or script depends on it.
     private final NamespaceObserver observer;
 
     NamespaceGate(ModuleContext server, NamespaceTable table, Quotas quotas, SavedDefinitions definitions,

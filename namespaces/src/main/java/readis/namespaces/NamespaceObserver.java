@@ -23,6 +23,7 @@ final class NamespaceObserver implements KeyspaceListener {
     private final ModuleContext server;
     private final NamespaceTable table;
     private final Quotas quotas;
+    /// The keys with a new value, each with its database. Those that still have no TTL at the end get the default.
     private final Set<Place> written = new LinkedHashSet<>();
 
     NamespaceObserver(ModuleContext server, NamespaceTable table, Quotas quotas) {
