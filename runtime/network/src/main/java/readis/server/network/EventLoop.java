@@ -14,9 +14,12 @@ public final class EventLoop {
 
     private static final int INPUT_SIZE = 64 * 1024;
 
+    /// The network, real or simulated.
     private final Transport transport;
     private ByteBuffer input = ByteBuffer.allocate(INPUT_SIZE);
+    /// This round's calls of handlers.
     private List<Runnable> ready = List.of();
+    /// Events that need no waiting, such as input that TLS, the encryption layer, has already read from a socket.
     private List<Runnable> scheduled = new ArrayList<>();
 
     public EventLoop(Transport transport) {
