@@ -19,15 +19,18 @@ import readis.protocol.Bytes;
 /// counters adjacent in memory.
 final class HotKeySketch {
 
+    /// The counters per bucket.
     static final int PLACES = 4;
 
     /// Longer key names are truncated, to bound memory.
     static final int LONGEST_KEY = 1024;
 
+    /// The hash of each counter's key. The next three arrays have the same indexes.
     private final long[] identities;
     private final double[] counts;
     private final int[] databases;
     private final Bytes[] keys;
+    /// The decayed total of all requests.
     private double all;
 
     /// A key and its estimated count.
