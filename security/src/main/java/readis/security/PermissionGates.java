@@ -11,6 +11,7 @@ import readis.protocol.command.Session;
 /// ACL LOG context differ.
 public final class PermissionGates {
 
+    /// Records denials for ACL LOG.
     private final AccessLog log;
     private final ConnectedClients clients;
 

@@ -15,6 +15,10 @@ import readis.protocol.command.KeySpec;
 /// selector that allows all of it, so `(+get ~a*) (+set ~b*)` does not allow `SET a1 x` (law SEC-1).
 ///
 /// Selectors are immutable: applying a rule returns a new one.
+///
+/// @param commands the allowed commands
+/// @param keys glob patterns, each with read or write access, or both
+/// @param channels glob patterns of the allowed channels
 record Selector(CommandRules commands, KeyRules keys, ChannelRules channels) {
 
     static final Selector ALL = new Selector(CommandRules.ALL, KeyRules.ALL, ChannelRules.ALL);

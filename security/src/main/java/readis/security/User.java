@@ -18,6 +18,7 @@ public final class User implements Permissions {
 
     private final Bytes name;
     private final Supplier<RuleContext> context;
+    /// The current rules. Clients share this user, so their next command sees a change.
     private UserRules rules;
 
     User(Bytes name, UserRules rules, Supplier<RuleContext> context) {
