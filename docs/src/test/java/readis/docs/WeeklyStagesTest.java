@@ -30,6 +30,7 @@ import readis.site.Project;
 class WeeklyStagesTest {
 
     private static final Path CONTENTS = Path.of("docs/README.md");
+    private static final Path SYLLABUSES = Path.of("docs/syllabuses.md");
     private static final Pattern EXERCISE = Pattern.compile("\\b(\\d\\d[a-z])\\b(?:, tasks? (\\d)(?: (?:to|and) (\\d))?)?");
 
     @TempDir
@@ -72,7 +73,7 @@ class WeeklyStagesTest {
         found("book --program (\\d\\d)", section(syllabus)).forEach(start ->
                 chapters.stream().takeWhile(page -> !page.getFileName().toString().startsWith(start)).forEach(pages::add));
         weeks(syllabus).headMap(Math.max(1, week), true).values().stream().flatMap(row -> found("]\\(([^)#]+)\\)", row))
-                .map(CONTENTS::resolveSibling).filter(chapters::contains).forEach(pages::add);
+                .map(SYLLABUSES::resolveSibling).filter(chapters::contains).forEach(pages::add);
 
         List<String> done = weeks(syllabus).headMap(week, true).values().stream().flatMap(WeeklyStagesTest::workIn).toList();
         List<YourTurnTask> tasks = YourTurnTask.all().stream().filter(task -> done.contains(task.id())).toList();
@@ -84,7 +85,8 @@ class WeeklyStagesTest {
     }
 
     private static String section(String syllabus) {
-        return found("(?ms)^#+ " + syllabus + "\n(.*?)^#", YourTurnTask.read(CONTENTS)).findFirst().orElseThrow();
+        return found("(?ms)^#+ " + syllabus + "\n(.*?)(?:^#|\\z)", YourTurnTask.read(SYLLABUSES)).findFirst()
+                .orElseThrow();
     }
 
     /// The rows of a syllabus.

@@ -19,9 +19,9 @@ final class PrintEdition {
     static final Path ADDRESS = Path.of("print.html");
 
     private static final Path LAWS = Path.of("docs/laws.md");
-    /// The pages that are printed besides the chapters, which depend on them.
-    private static final List<Path> OTHER_PAGES =
-            List.of(Contents.FRONT_PAGE, LAWS, Path.of("docs/what-can-be-lost.md"), Terms.GLOSSARY);
+    /// The pages that are printed besides the chapters.
+    private static final List<Path> OTHER_PAGES = List.of(Contents.FRONT_PAGE, Path.of("docs/syllabuses.md"),
+            Path.of("docs/interview.md"), LAWS, Path.of("docs/what-can-be-lost.md"), Terms.GLOSSARY);
     /// A law's ID and its statement.
     private static final int PRINTED_LAW_COLUMNS = 2;
 
