@@ -31,14 +31,22 @@ class ClusterTranscriptTest {
 
     @Test
     void theTranscriptMatches() {
-        Page chapter = Page.read(Repository.here().docs().resolve("09-cluster.md"));
-        List<String> lines = chapter.fences().stream().filter(fence -> fence.info().equals("cluster"))
-                .flatMap(fence -> fence.lines().stream()).toList();
+        List<String> lines = transcriptsIn("docs/09-cluster.md");
         assertThat(lines).isNotEmpty();
         for (int i = 0; i < lines.size(); i += 2) {
             String[] call = lines.get(i).split("> ", 2);
             String request = ID.matcher(call[1]).replaceAll(name -> ids.get(index(name.group(1))));
             assertThat(users.get(index(call[0])).call(request)).as(lines.get(i)).isEqualTo(lines.get(i + 1));
         }
+    }
+
+    @Test
+    void theReadmeShowsAnExcerpt() {
+        assertThat(transcriptsIn("docs/09-cluster.md")).containsSubsequence(transcriptsIn("cluster/README.md"));
+    }
+
+    private static List<String> transcriptsIn(String page) {
+        return Page.read(Repository.here().root().resolve(page)).fences().stream()
+                .filter(fence -> fence.info().equals("cluster")).flatMap(fence -> fence.lines().stream()).toList();
     }
 }

@@ -18,6 +18,7 @@ import readis.docs.Repository.Room;
 class ModuleReadmesTest {
 
     private static final String README = "wire/README.md";
+    private static final String TOP = "# Wire\n![A wire](wire.svg)\n## " + ReadmeRules.PATH_HEADING + "\n";
 
     private final Repository repository = Repository.here();
     private final Path runtime = repository.root().resolve("runtime");
@@ -70,35 +71,54 @@ class ModuleReadmesTest {
         SmallRepository small = SmallRepository.in(folder)
                 .write("wire/Wire.java", "class Wire { void send() { } void end() {" + "\n".repeat(200) + "} }")
                 .write("exercises/01a/exercise.properties", "kind = rebuild\ntask.1.blank = wire.Wire#send\n")
-                .write(README, "# Wire\n## " + ReadmeRules.PATH_HEADING
-                        + "\n| [Wire](Wire.java) | `send`, `receive`, `end` | " + "word ".repeat(70) + "|\n");
+                .write(README, "# Wire\n## " + ReadmeRules.PATH_HEADING + "\n"
+                        + step(1, "word ".repeat(70), "Wire", "`send`, `receive`, `end`"));
         assertThat(new ReadmeRules(small.repository()).guidedPath(folder.resolve("wire"))).containsExactly(
-                "the path has 1 files, not three to six", "Wire.send solves 01a: link it above the table",
+                "the path has 1 files, not three to six", "Wire.send solves 01a: link it before step 1",
                 "there is no Wire.receive", "the path has 202 lines, more than " + ReadmeRules.MOST_LINES,
-                "a note on Wire.java has over 69 words");
+                "neither a picture nor an example precedes the path", "a note of step 1 has over 69 words");
+    }
+
+    private static String step(int number, String note, String type, String names) {
+        return "### %1$s. An idea\n\n%2$s\n\nRead [`%3$s`](%3$s.java): %4$s.\n\n".formatted(number, note, type, names);
     }
 
     @Test
-    void aSolutionOnThePathIsAnnouncedAboveTheTable(@TempDir Path folder) {
-        String heading = "# Wire\n## " + ReadmeRules.PATH_HEADING + "\n";
+    void aStepOrTermThatTheSiteWouldMisplaceIsReported(@TempDir Path folder) {
+        SmallRepository small = SmallRepository.in(folder).write(README, TOP
+                + step(2, "Why.", "Wire", "`send`") + step(2, "Why.", "Wire", "`end`") + """
+                An afterthought.
+
+                ### Terms in the source
+
+                | step | name | meaning |
+                |---|---|---|
+                | 2 | `end` | close |
+                | 1, 2 | `send` | write |
+                | | `Plug` | socket |
+                """);
+        assertThat(new ReadmeRules(small.repository()).guidedPath(folder.resolve("wire"))).endsWith(
+                "the heading of step 1 must begin with \"1.\"",
+                "step 2 must end with a paragraph such as: Read [`File`](path): `a`, `b`.",
+                "a term's step must be one step's number, or empty: 1, 2");
+    }
+
+    @Test
+    void aSolutionOnThePathIsAnnouncedBeforeTheSteps(@TempDir Path folder) {
         String warning = "Do [01a](../exercises/01a/README.md) first.\n";
-        String table = """
-                | [Plug](Plug.java) | `fit` | . |
-                | [Wire](Wire.java) | `end` | . |
-                | [Wire](Wire.java) | `send` | . |
-                | [Lamp](Lamp.java) | `glow` | . |
-                """;
+        String steps = step(1, "Why.", "Plug", "`fit`") + step(2, "Why.", "Wire", "`end`")
+                + step(3, "Why.", "Wire", "`send`") + step(4, "Why.", "Lamp", "`glow`");
         SmallRepository small = SmallRepository.in(folder)
                 .write("wire/Plug.java", "class Plug { void fit() { } }")
                 .write("wire/Wire.java", "class Wire { void send() { } void end() { } }")
                 .write("wire/Lamp.java", "class Lamp { void glow() { } }")
                 .write("exercises/01a/exercise.properties", "kind = rebuild\ntask.1.blank = wire.Wire#send\n");
         ReadmeRules rules = new ReadmeRules(small.repository());
-        small.write(README, heading + warning + table);
+        small.write(README, TOP + warning + steps);
         assertThat(rules.guidedPath(folder.resolve("wire"))).isEmpty();
-        small.write(README, heading + table + warning);
+        small.write(README, TOP + steps.replace("Why.", warning));
         assertThat(rules.guidedPath(folder.resolve("wire")))
-                .containsExactly("Wire.send solves 01a: link it above the table");
+                .containsExactly("Wire.send solves 01a: link it before step 1");
     }
 
     @Test
@@ -106,10 +126,9 @@ class ModuleReadmesTest {
         SmallRepository small = SmallRepository.in(folder)
                 .write("wire/Wire.java", "class Wire { void send() { frame(); } void frame() { end(); } void end() { } }")
                 .write("exercises/01b/exercise.properties", "kind = repair\nstub = wire.Wire\n")
-                .write(README, "# Wire\n## " + ReadmeRules.PATH_HEADING
-                        + "\n| [Wire](Wire.java) | `send` | . |\n| [Wire](Wire.java) | `end` | . |\n");
+                .write(README, TOP + step(1, "Why.", "Wire", "`send`") + step(2, "Why.", "Wire", "`end`"));
         assertThat(new ReadmeRules(small.repository()).guidedPath(folder.resolve("wire")))
-                .contains("the path skips Wire.frame, which leads to end", "Wire solves 01b: link it above the table");
+                .contains("the path skips Wire.frame, which leads to end", "Wire solves 01b: link it before step 1");
     }
 
     @Test

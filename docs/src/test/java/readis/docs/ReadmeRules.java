@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import readis.docs.JavaFile.Member;
 
@@ -21,11 +22,14 @@ final class ReadmeRules {
     static final String PATH_HEADING = "The core idea in 30 minutes";
     /// Half an hour, at the pace of a reader who is new to the code.
     static final int MOST_LINES = 160;
-    /// A longer note holds several ideas: give the file a second row.
+    /// A longer note holds several ideas: give the file a second step.
     static final int MOST_NOTE_WORDS = 69;
 
     private static final String TEST = "./readis test ";
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[[^]]+]\\(([^)]+)\\) \\|([^|]*)\\|([^|]*)\\|");
+    private static final String TERMS_HEADING = "\n### Terms in the source";
+    private static final Pattern READ = Pattern.compile("(?m)(?<=\n\n)Read \\[[^]]+]\\(([^)]+)\\): (`\\w+`(?:, `\\w+`)*)\\.$");
+    private static final Pattern FIGURE = Pattern.compile("(?m)^!\\[.*");
+    private static final Pattern TERM_STEP = Pattern.compile("(?m)^\\| *([^ |-][^|]*?) *\\|");
     private static final Pattern NAME = Pattern.compile("`(\\w+)`");
     private static final Pattern OWN_CALL = Pattern.compile("(?<![.\\w])[a-z]\\w*(?=\\()|(?<=this::)\\w+");
     private static final Pattern BLANKED = Pattern.compile("(\\w+)#(\\w+)");
@@ -53,7 +57,7 @@ final class ReadmeRules {
     }
 
     /// The README begins with three to six files. The members that it names exist and are short. If one of them solves
-    /// an exercise, the text above the table links that exercise, so that a student can do it first.
+    /// an exercise, the text before the first step links that exercise, so that a student can do it first.
     List<String> guidedPath(Path module) {
         String[] sections = Repository.read(module.resolve("README.md")).split("\n## ", -1);
         if (sections.length < 2 || !sections[1].startsWith(PATH_HEADING)) {
@@ -65,7 +69,7 @@ final class ReadmeRules {
             complaints.add("the path has %s files, not three to six".formatted(stops.size()));
         }
         List<Member> members = membersOf(stops.keySet());
-        String introduction = ROW.split(sections[1], 2)[0];
+        String introduction = sections[1].split("\n### ", 2)[0];
         stops.forEach((file, names) -> {
             complaints.addAll(unannouncedSolutions(file, names, introduction));
             complaints.addAll(skippedMethods(typeIn(file), names, members));
@@ -74,8 +78,43 @@ final class ReadmeRules {
         if (lines > MOST_LINES) {
             complaints.add("the path has %s lines, more than %s".formatted(lines, MOST_LINES));
         }
-        ROW.matcher(sections[1]).results().filter(row -> row.group(3).strip().split(" ", -1).length > MOST_NOTE_WORDS)
-                .forEach(row -> complaints.add("a note on %s has over %s words".formatted(row.group(1), MOST_NOTE_WORDS)));
+        if (!sections[0].contains("\n![") && !sections[0].contains("\n```")) {
+            complaints.add("neither a picture nor an example precedes the path");
+        }
+        complaints.addAll(malformedSteps(sections[1]));
+        return complaints;
+    }
+
+    /// The steps are numbered in order, and each row of the terms belongs to one of them, or to none.
+    private static List<String> malformedSteps(String section) {
+        String[] stepsAndTerms = section.split(TERMS_HEADING, 2);
+        List<String> steps = Stream.of(stepsAndTerms[0].split("\n### ", -1)).skip(1).toList();
+        List<String> numbers = IntStream.rangeClosed(1, steps.size()).mapToObj(String::valueOf).toList();
+        List<String> complaints = new ArrayList<>();
+        for (int index = 0; index < steps.size(); index++) {
+            complaints.addAll(malformedStep(numbers.get(index), steps.get(index)));
+        }
+        if (stepsAndTerms.length == 2) {
+            TERM_STEP.matcher(stepsAndTerms[1]).results().map(row -> row.group(1))
+                    .filter(step -> !step.equals("step") && !numbers.contains(step))
+                    .forEach(step -> complaints.add("a term's step must be one step's number, or empty: " + step));
+        }
+        return complaints;
+    }
+
+    /// A step is a heading, and then one or more notes, each with the line that says what to read.
+    private static List<String> malformedStep(String number, String step) {
+        List<String> complaints = new ArrayList<>();
+        if (!step.startsWith(number + ". ")) {
+            complaints.add("the heading of step %1$s must begin with \"%1$s.\"".formatted(number));
+        }
+        List<String> notes = List.of(READ.split(FIGURE.matcher(step).replaceAll("").replaceFirst(".*", ""), -1));
+        if (notes.size() == 1 || !notes.getLast().isBlank()) {
+            complaints.add("step %s must end with a paragraph such as: Read [`File`](path): `a`, `b`.".formatted(number));
+        }
+        if (notes.stream().anyMatch(note -> note.strip().split("\\s+", -1).length > MOST_NOTE_WORDS)) {
+            complaints.add("a note of step %s has over %s words".formatted(number, MOST_NOTE_WORDS));
+        }
         return complaints;
     }
 
@@ -85,11 +124,11 @@ final class ReadmeRules {
         return checkStops(stops, membersOf(stops.keySet()), new ArrayList<>());
     }
 
-    /// The files of a path, each with the names in all its rows.
+    /// The files of a path, each with the names in all its steps.
     private static Map<Path, List<String>> stopsOf(Path module, String section) {
         Map<Path, List<String>> stops = new LinkedHashMap<>();
-        ROW.matcher(section).results().forEach(row ->
-                stops.computeIfAbsent(module.resolve(row.group(1)), _ -> new ArrayList<>()).addAll(namesIn(row)));
+        READ.matcher(section).results().forEach(line ->
+                stops.computeIfAbsent(module.resolve(line.group(1)), _ -> new ArrayList<>()).addAll(namesIn(line)));
         return stops;
     }
 
@@ -98,8 +137,8 @@ final class ReadmeRules {
                 .toList()).stream().flatMap(file -> file.members().stream()).toList();
     }
 
-    private static List<String> namesIn(MatchResult row) {
-        return NAME.matcher(row.group(2)).results().map(found -> found.group(1)).toList();
+    private static List<String> namesIn(MatchResult line) {
+        return NAME.matcher(line.group(2)).results().map(found -> found.group(1)).toList();
     }
 
     private List<String> unannouncedSolutions(Path file, List<String> names, String introduction) {
@@ -107,7 +146,7 @@ final class ReadmeRules {
         return solutions.stream()
                 .filter(solution -> methods.contains(solution.method()) || typeIn(file).equals(solution.method()))
                 .filter(solution -> !introduction.contains("exercises/" + solution.exercise() + "/"))
-                .map(solution -> "%s solves %s: link it above the table".formatted(solution.method(), solution.exercise()))
+                .map(solution -> "%s solves %s: link it before step 1".formatted(solution.method(), solution.exercise()))
                 .toList();
     }
 

@@ -28,8 +28,7 @@ class ReplicaTranscriptTest {
     @Test
     void theReplicaSyncsFullyAndThenPartially() {
         Map<String, ReplUser> byPort = Map.of("6380", atMaster, "6381", atReplica);
-        Iterator<String> lines = Page.read(Repository.here().docs().resolve("08-replication.md")).fences().stream()
-                .filter(fence -> fence.info().equals("servers")).flatMap(fence -> fence.lines().stream()).iterator();
+        Iterator<String> lines = transcriptsIn("docs/08-replication.md").iterator();
         while (lines.hasNext()) {
             String line = lines.next();
             if (line.equals("-- wait for the replica --")) {
@@ -44,5 +43,15 @@ class ReplicaTranscriptTest {
         try (ReplUser newcomer = ReplUser.at(master)) {
             assertThat(newcomer.awaitPrompt()).endsWith("(master)>");
         }
+    }
+
+    @Test
+    void theReadmeShowsAnExcerpt() {
+        assertThat(transcriptsIn("docs/08-replication.md")).containsSubsequence(transcriptsIn("replication/README.md"));
+    }
+
+    private static List<String> transcriptsIn(String page) {
+        return Page.read(Repository.here().root().resolve(page)).fences().stream()
+                .filter(fence -> fence.info().equals("servers")).flatMap(fence -> fence.lines().stream()).toList();
     }
 }

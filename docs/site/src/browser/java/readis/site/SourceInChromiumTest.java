@@ -113,9 +113,10 @@ class SourceInChromiumTest {
     void theArrowKeysStepThroughARunAndPassOverFoldedMethods() {
         openExample();
         Wcag.check(page);
+        page.locator("#fold").check();
         press("ArrowRight", 8);
         assertThat(page.locator(".running samp:visible")).hasText(Pattern.compile("total 1 → 12"));
-        page.locator("#unfold").check();
+        page.locator("#fold").uncheck();
         press("ArrowLeft", 1);
         assertThat(page.locator(".running")).containsText("return price / 10");
         // axe takes a button that has scrolled partly under a sticky bar for one that is too small.
@@ -138,6 +139,7 @@ class SourceInChromiumTest {
     @Test
     void thePlayerOpensFoldsAndShowsAnOutcomeOnlyAfterItsCall() {
         openExample();
+        page.locator("#fold").check();
         page.locator("#player button:text('4 steps are in folded methods')").click();
         assertThat(page.locator("#open-folds")).isHidden();
         press("ArrowRight", 9);
@@ -150,6 +152,7 @@ class SourceInChromiumTest {
     @Test
     void anOutcomeDoesNotWaitForAFoldedCall() {
         openExample();
+        page.locator("#fold").check();
         press("ArrowRight", 7);
         assertThat(page.locator(".now span:has-text('gross 11')")).isVisible();
     }
@@ -178,11 +181,13 @@ class SourceInChromiumTest {
     @Test
     void theSwitchAndTheMomentSurviveBack() {
         openExample();
-        page.locator("#unfold").check();
+        assertThat(page.locator(".methods details pre")).isVisible();
+        page.locator("#fold").check();
         page.locator("button:has-text('A refund')").click();
         page.locator("header .home").click();
         page.goBack();
-        assertThat(page.locator(".methods details pre")).isVisible();
+        assertThat(page.locator(".methods details pre")).isHidden();
+        assertThat(page.locator("#fold")).isChecked();
         assertThat(page.locator(".ran:has-text('throw new')")).isVisible();
     }
 

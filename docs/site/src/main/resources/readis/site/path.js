@@ -1,31 +1,31 @@
-// A guided path: the switch for the folded methods, and the moments and steps of its recorded example.
+// A guided path: the switch that folds the answers to exercises, and the moments and steps of its recorded example.
 "use strict";
 {
   const all = (selector, root = document) => [...root.querySelectorAll(selector)];
   const folds = all(".methods details");
-  const unfold = document.getElementById("unfold");
+  const foldAll = document.getElementById("fold");
   const player = document.getElementById("player");
   const moments = all("option", player ?? document.head).map(option => option.value);
 
   // Step 0 is the whole moment, and `calls` has the reader's choice for each moment and method.
   // The state is saved because Back loads a page from the disk again.
-  const state = { open: [], moment: moments[0], step: 0, calls: {} };
+  const state = { folded: [], moment: moments[0], step: 0, calls: {} };
   const withStorage = action => { try { action(sessionStorage); } catch { /* the browser forbids storage */ } };
   const save = () => withStorage(storage => storage.setItem(location.pathname, JSON.stringify(state)));
   withStorage(storage => Object.assign(state, JSON.parse(storage.getItem(location.pathname))));
 
   function noteFolds() {
-    state.open = folds.filter(fold => fold.open).map(fold => fold.id);
-    unfold.checked = state.open.length === folds.length;
+    state.folded = folds.filter(fold => !fold.open).map(fold => fold.id);
+    foldAll.checked = state.folded.length === folds.length;
     if (player) offerFolds();
     save();
   }
 
-  if (unfold) {
-    unfold.parentNode.hidden = false;
-    folds.forEach(fold => fold.open = state.open.includes(fold.id));
+  if (foldAll) {
+    foldAll.parentNode.hidden = false;
+    folds.forEach(fold => fold.open = !state.folded.includes(fold.id));
     folds.forEach(fold => fold.addEventListener("toggle", noteFolds));
-    unfold.addEventListener("change", () => folds.forEach(fold => fold.open = unfold.checked));
+    foldAll.addEventListener("change", () => folds.forEach(fold => fold.open = !foldAll.checked));
   }
 
   const numberOf = step => Number(step.dataset.step);

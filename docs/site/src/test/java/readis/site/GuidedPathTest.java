@@ -49,22 +49,23 @@ class GuidedPathTest {
     @Test
     void thePageStandsAlone() {
         assertThat(page.select("main").text()).doesNotContain("SHO-2", "unused").containsSubsequence("Who pays?",
-                "chapter 2", "customer -> till", "exercise 01a", "Two tills.", "A sale", "int total;", "void sell", "SHO-1",
-                "Double the tax.", "./readis book --path shop");
+                "chapter 2", "customer -> till", "exercise 01a", "Two tills.", "A sale", "1. A till adds up",
+                "Cents need no rounding.", "int total;", "void sell", "SHO-1", "Double the tax.", "./readis book --path shop");
     }
 
     @Test
     void aCallOfAMethodOnThePathStaysOnThePage() {
-        assertThat(page.select("#step-1-add a:containsOwn(tax)").attr("href")).isEqualTo("#Till.tax(int)");
+        assertThat(page.select("#step-1-Till-add a:containsOwn(tax)").attr("href")).isEqualTo("#Till.tax(int)");
         assertThat(page.getElementById("Till.tax(int)").tagName()).isEqualTo("details");
     }
 
     @Test
     void withoutScriptsTheFirstMomentShowsOnlyTheLinesThatRan() {
         assertThat(page.select("[data-moment]:not([hidden])").eachAttr("data-moment")).containsOnly("0");
-        assertThat(page.select("#step-1-add .ran").eachAttr("data-line")).containsExactly("16", "17", "18", "19", "20");
-        assertThat(page.select("#step-1-add .calls:not([hidden]) > :not([hidden])").text()).isEqualTo("call 1 of 2 on left");
-        assertThat(page.select("#step-1-add .shown span").eachText())
+        assertThat(page.select("#step-1-Till-add .ran").eachAttr("data-line")).containsExactly("16", "17", "18", "19", "20");
+        assertThat(page.select("#step-1-Till-add .calls:not([hidden]) > :not([hidden])").text())
+                .isEqualTo("call 1 of 2 on left");
+        assertThat(page.select("#step-1-Till-add .shown span").eachText())
                 .containsExactly("price 10", "price 10", "tax(price) 1", "gross 11", "total 1 → 12");
     }
 
@@ -185,14 +186,14 @@ class GuidedPathTest {
     void valuesAreReadableAndLookingChangesNone() {
         assertThat(beside(page, 2, "Receipt scan")).containsExactly("code \"<b>\\r\"; now start+5 ms");
         assertThat(beside(page, 2, "return new")).singleElement().asString().endsWith("returns Receipt(\"60+2\")");
-        assertThat(page.select("#step-1-tax .calls em").eachText()).containsExactly("on left", "on left", "on right");
+        assertThat(page.select("#step-1-Till-tax .calls em").eachText()).containsExactly("on left", "on left", "on right");
     }
 
     @Test
     void aFailingTestIsShownUpToItsFailure(@TempDir Path folder) throws IOException {
         Document broken = afterEdit(folder, "price / 10", "price / 5");
         assertThat(broken.select(".broken").text()).contains("The example fails", "<34>", "<37>");
-        assertThat(broken.select(".moment h3").eachText()).containsExactly("1. A sale");
+        assertThat(broken.select(".moment h3").eachText()).containsExactly("A. A sale");
         assertThat(beside(broken, 0, "return price")).containsExactly("returns 2", "returns 4");
     }
 
@@ -200,7 +201,7 @@ class GuidedPathTest {
     @Tag("slow")
     void anEndlessLoopIsStopped(@TempDir Path folder) throws IOException {
         assertThat(afterEdit(folder, "add(price);", "while (price > 0) { tax(price); }").select(".broken").text())
-                .contains("endless loop in", "Till.sell (line 12)", "1. A sale", "Only the first 1500 steps");
+                .contains("endless loop in", "Till.sell (line 12)", "A. A sale", "Only the first 1500 steps");
     }
 
     @Test

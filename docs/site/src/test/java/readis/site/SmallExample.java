@@ -32,17 +32,17 @@ final class SmallExample {
 
                 The customer, as [chapter 2](../docs/logs.md) explains.
 
+                    customer -> till
+
                 ## The core idea in 30 minutes
 
                 Begin with [the example](src/test/java/shop/ShopExampleTest.java).
 
-                | file | what to read | what to notice |
-                |---|---|---|
-                | [`Till`](src/main/java/shop/Till.java) | `sell`, `add`, `tax`, `scan` | `total` is in cents. |
+                ### 1. A till adds up
 
-                ## In one picture
+                Cents need no rounding.
 
-                    customer -> till
+                Read [`Till`](src/main/java/shop/Till.java): `sell`, `add`, `tax`, `scan`.
 
                 ## The laws
 

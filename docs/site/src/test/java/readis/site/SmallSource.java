@@ -128,10 +128,26 @@ final class SmallSource {
                 # 02 · Store
                 ## The core idea in 30 minutes
 
-                | file | what to read | what to notice |
+                Follow one put.
+
+                ### 1. A put counts
+
+                STO-1, and [logs](../docs/logs.md).
+
+                Read [`Store`](src/main/java/store/Store.java): `put`, `size`.
+
+                ### 2. A gate decides
+
+                Otherwise any put would count.
+
+                Read [`Gate`](src/main/java/store/Gate.java): `allows`.
+
+                ### Terms in the source
+
+                | step | name | meaning |
                 |---|---|---|
-                | [`Store`](src/main/java/store/Store.java) | `put`, `size` | STO-1, and [logs](../docs/logs.md). |
-                | [`Gate`](src/main/java/store/Gate.java) | `allows` | A gate decides. |
+                | 1 | `size` | the sum |
+                | | `Server` | not on the path |
                 """);
         book.add("docs/puts.md", """
                 # Puts

@@ -152,31 +152,50 @@ class SourceBrowserTest {
     @Test
     void aGuidedPathShowsExactlyTheNamedMethodsBesideTheNote() throws IOException {
         Element step = book.page("store/core-idea.html").selectFirst(".step");
-        assertThat(step.select(".notice p a").eachAttr("href")).containsExactly("../laws.html#STO-1", "../logs.html");
+        assertThat(step.select(".notice p:first-child a").eachAttr("href")).containsExactly("../laws.html#STO-1", "../logs.html");
         assertThat(step.select(".methods code > span:matches(^public|^///)").eachText()).containsExactly(
                 "/// Keeps STO-1, and knows nothing of SHA-1.", "public void put(String key) {",
                 "public void put(int count) {", "public int size() {");
         assertThat(links(book.page("store/README.html"), "main a"))
-                .contains("Read this path as one page core-idea.html", "put core-idea.html#step-1-put");
+                .contains("Read this path as one page core-idea.html", "put core-idea.html#step-1-Store-put");
     }
 
     @Test
-    void splittingARowGivesEachNoteItsMethodsAndKeepsEveryAddress(@TempDir Path folder) throws IOException {
+    void eachStepHasItsTitleAndOnlyItsOwnTerms() throws IOException {
+        Element page = book.page("store/core-idea.html");
+        assertThat(page.select(".step h2").eachText()).containsExactly("1. A put counts", "2. A gate decides");
+        assertThat(page.select(".terms[open] dl").eachText()).containsExactly("size the sum");
+        assertThat(page.select("#step-1 .terms[open]")).hasSize(1);
+    }
+
+    @Test
+    void aPathWithoutARecordedExampleShowsItsOpeningInstead() throws IOException {
+        assertThat(book.page("store/core-idea.html").select("main").text()).contains("Follow one put.")
+                .doesNotContain("Read this path as one page", "All files of this module");
+    }
+
+    @Test
+    void eachNoteOfAStepPrecedesItsOwnMethods(@TempDir Path folder) throws IOException {
         SmallBook split = SmallSource.in(folder);
-        split.add("store/README.md", Files.readString(folder.resolve("store/README.md")).replace("`put`, `size`",
-                "`put` | A put counts. |\n| [`Store`](src/main/java/store/Store.java) | `size`"));
+        split.edit("store/README.md", "`put`, `size`.",
+                "`put`.\n\nThe size is a sum.\n\nRead [`Store`](src/main/java/store/Store.java): `size`.");
         split.write();
         Element page = split.page("store/core-idea.html");
-        assertThat(page.select(".step h2").eachText()).containsExactly("1. Store", "1. Store, continued", "2. Gate");
-        assertThat(page.select(".step:contains(STO-1, and logs) [data-method]").eachAttr("data-method"))
-                .containsExactly("size");
-        assertThat(page.select("[id]").eachAttr("id")).doesNotHaveDuplicates()
-                .containsAll(book.page("store/core-idea.html").select("[id]").eachAttr("id"));
+        assertThat(page.select("#step-1").text())
+                .containsSubsequence("STO-1, and logs", "void put", "The size is a sum.", "int size()")
+                .containsOnlyOnce("STO-1, and logs");
+        assertThat(page.select("[id]").eachAttr("id")).doesNotHaveDuplicates();
     }
 
     @Test
-    void aGuidedPathFoldsOnlyWhatAnExerciseAsksToWrite() throws IOException {
-        assertThat(book.page("store/core-idea.html").select(".methods details:not([open]):has(pre) summary").eachText())
+    void aStepNamesOnlyThoseFunctionsOfRedisThatBelongToItsMethods() throws IOException {
+        assertThat(book.page("store/core-idea.html").select(".step .in-source").eachText())
+                .containsExactly("In Redis: dbSize (db.c).");
+    }
+
+    @Test
+    void whatAnExerciseAsksToWriteIsOpenAndCanBeFolded() throws IOException {
+        assertThat(book.page("store/core-idea.html").select(".methods details[open]:has(pre) summary").eachText())
                 .containsExactly("size, which you write in exercise 02a");
         assertThat(book.page("store/core-idea.html").select(".exercises a").eachText()).containsExactly("02a", "02b");
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.commonmark.ext.gfm.tables.TableCell;
+import org.commonmark.node.Code;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlBlock;
@@ -19,6 +20,7 @@ final class BookLinks {
 
     private static final Path SOURCE_MAP = Path.of("docs/redis-source-map.md");
     private static final Path COMMANDS = Path.of("docs/commands.md");
+    private static final String INSERTED = "<p class=\"in-source\">";
 
     private final SourceIndex index;
     private final Snippets snippets;
@@ -69,14 +71,12 @@ final class BookLinks {
     }
 
     /// The columns are Redis's file, its functions, and the links to ours. The table of missing features has no third.
-    /// A row does not say which of its functions is which of our members, so the note names all of both.
     private void addCounterparts(BookPage page, List<TableCell> row) {
         String file = Tables.text(row.get(0));
-        String counterpart = Tables.text(row.get(1)) + (file.isBlank() ? "" : " (" + file + ")")
-                + (Tables.all(Link.class, row.get(2)).size() > 1 ? ", for " + Tables.text(row.get(2)) + " together" : "");
-        for (Link link : Tables.all(Link.class, row.get(2))) {
-            named(fileOf(page, link), Tables.text(link)).forEach(member -> notes.addCounterpart(member, counterpart));
-        }
+        List<List<Member>> ours = Tables.all(Link.class, row.get(2)).stream()
+                .map(link -> named(fileOf(page, link), Tables.text(link))).toList();
+        notes.addCounterpart(new Counterpart(Tables.text(row.get(1)) + (file.isBlank() ? "" : " (" + file + ")"),
+                Tables.all(Code.class, row.get(1)).size(), Tables.text(row.get(2)), ours));
     }
 
     /// A command's heading is followed by its syntax, and then by a paragraph that begins with its summary.
@@ -101,7 +101,12 @@ final class BookLinks {
 
     static void insertAfter(Node block, String html) {
         HtmlBlock paragraph = new HtmlBlock();
-        paragraph.setLiteral("<p class=\"in-source\">" + html + "</p>");
+        paragraph.setLiteral(INSERTED + html + "</p>");
         block.insertAfter(paragraph);
+    }
+
+    /// Whether [#insertAfter] has added this block.
+    static boolean isInserted(Node block) {
+        return block instanceof HtmlBlock html && html.getLiteral().startsWith(INSERTED);
     }
 }

@@ -5,39 +5,29 @@ import static readis.site.Frame.escaped;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.node.Code;
 import org.commonmark.node.Heading;
-import org.commonmark.node.HtmlBlock;
-import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
-import org.commonmark.node.Paragraph;
 import readis.site.BookPage;
-import readis.site.Markdown;
 import readis.site.Tables;
+import readis.site.source.PathStep.Reading;
 
-/// A module's guided path, as its README gives it. Each row of the table is a step: the members that the row names, and a
-/// note on what to notice. Consecutive rows of one file share a number. [PathPage] shows it.
+/// A module's guided path, as its README gives it: an opening, numbered [PathStep]s, and a table of the terms in their
+/// source. [PathPage] shows it.
 final class GuidedPath {
 
     static final String HEADING = "The core idea in 30 minutes";
     static final String ANCHOR = "the-core-idea-in-30-minutes";
-    static final String SAMPLE_HEADING = "A sample to follow";
-
-    record Step(Path file, List<Code> names, TableCell note) {
-
-        String name() {
-            return file.getFileName().toString().replaceFirst("\\.java$", "");
-        }
-    }
+    static final String TERMS_HEADING = "Terms in the source";
 
     private final BookPage readme;
     private final Heading heading;
-    private final List<Step> steps = new ArrayList<>();
+    private final List<PathStep> steps = new ArrayList<>();
     private final SourceIndex index;
     private final Optional<Story> story;
 
@@ -49,7 +39,7 @@ final class GuidedPath {
 
     /// The files that a page links in its guided path; none if it has no path.
     static List<Path> files(BookPage page) {
-        return heading(page, HEADING).stream().flatMap(GuidedPath::blocksAfter)
+        return heading(page, HEADING).stream().flatMap(GuidedPath::wholeSection)
                 .flatMap(block -> Tables.all(Link.class, block).stream()).map(link -> BookLinks.fileOf(page, link)).toList();
     }
 
@@ -57,9 +47,9 @@ final class GuidedPath {
         this.readme = readme;
         this.heading = heading;
         this.index = index;
-        blocksAfter(heading).filter(TableBlock.class::isInstance).flatMap(table -> Tables.rows(table, "file").stream())
-                .forEach(row -> Tables.all(Link.class, row.get(0)).forEach(link -> steps.add(
-                        new Step(BookLinks.fileOf(readme, link), Tables.all(Code.class, row.get(1)), row.get(2)))));
+        wholeSection(heading).filter(Heading.class::isInstance).map(Heading.class::cast)
+                .filter(title -> Tables.text(title).matches("\\d+\\. .*"))
+                .forEach(title -> steps.add(PathStep.of(readme, steps.size() + 1, title, blocksAfter(title).toList())));
         story = blocksAfter(heading).flatMap(block -> Tables.all(Link.class, block).stream())
                 .filter(link -> link.getDestination().endsWith(Story.FILE_SUFFIX)).findFirst()
                 .flatMap(link -> index.file(BookLinks.fileOf(readme, link)))
@@ -76,6 +66,12 @@ final class GuidedPath {
         return Stream.iterate(heading.getNext(), node -> node != null && !(node instanceof Heading), Node::getNext);
     }
 
+    /// With its subsections.
+    private static Stream<Node> wholeSection(Heading heading) {
+        return Stream.iterate(heading.getNext(), Objects::nonNull, Node::getNext)
+                .takeWhile(node -> !(node instanceof Heading next && next.getLevel() <= heading.getLevel()));
+    }
+
     BookPage readme() {
         return readme;
     }
@@ -85,21 +81,25 @@ final class GuidedPath {
         return Hrefs.anchorOf(readme.file().getParent());
     }
 
-    /// The README's question and its answer, which links the chapter.
+    /// The README's question, its answer, which links the chapter, the picture and the transcript.
     List<Node> introduction() {
-        return blocksAfter(readme.document().getFirstChild()).filter(Paragraph.class::isInstance).toList();
+        return withoutAddedLinks(readme.document().getFirstChild());
     }
 
-    /// The figures above the path's table, with the text after them, or else the picture of the whole module.
-    List<Node> picture() {
-        List<Node> figures = blocksAfter(heading).takeWhile(block -> !(block instanceof TableBlock))
-                .dropWhile(block -> !isFigure(block)).toList();
-        return figures.isEmpty() ? section("In one picture") : figures;
+    /// What the path's section says before its first step.
+    List<Node> opening() {
+        return withoutAddedLinks(heading);
     }
 
-    private static boolean isFigure(Node block) {
-        return block.getFirstChild() instanceof Image
-                || block instanceof HtmlBlock html && html.getLiteral().startsWith("<figure");
+    private static List<Node> withoutAddedLinks(Node heading) {
+        return blocksAfter(heading).filter(block -> !BookLinks.isInserted(block)).toList();
+    }
+
+    /// The name and the meaning of each term that the README assigns to a step.
+    List<List<TableCell>> terms(PathStep step) {
+        return section(TERMS_HEADING).stream().flatMap(block -> Tables.rows(block, "step").stream())
+                .filter(row -> Tables.text(row.getFirst()).equals(String.valueOf(step.number())))
+                .map(row -> row.subList(1, row.size())).toList();
     }
 
     /// An edit that violates a law, and the command that runs the law's test.
@@ -111,18 +111,17 @@ final class GuidedPath {
         return heading(readme, title).stream().flatMap(GuidedPath::blocksAfter).toList();
     }
 
-    /// What a path without a recorded example offers instead.
-    List<Node> sample() {
-        return heading(readme, SAMPLE_HEADING).stream().flatMap(GuidedPath::blocksAfter).toList();
-    }
-
     /// The start of the README's section on laws: a table of the central ones, or a reference to another module's.
     List<Node> laws() {
         return section("The laws");
     }
 
-    List<Step> steps() {
+    List<PathStep> steps() {
         return steps;
+    }
+
+    List<Reading> readings() {
+        return steps.stream().flatMap(step -> step.readings().stream()).toList();
     }
 
     /// The example that the README links in the path's section.
@@ -144,46 +143,27 @@ final class GuidedPath {
     }
 
     List<Member> members() {
-        return steps.stream().flatMap(step -> members(step).stream()).toList();
+        return readings().stream().flatMap(reading -> members(reading).stream()).toList();
     }
 
-    List<Member> members(Step step) {
-        return step.names().stream().flatMap(name -> members(step, name).stream()).toList();
+    List<Member> members(Reading reading) {
+        return reading.names().stream().flatMap(name -> members(reading, name).stream()).toList();
     }
 
     /// All overloads of a name.
-    List<Member> members(Step step, Code name) {
-        return index.named(step.file(), name.getLiteral());
+    List<Member> members(Reading reading, Code name) {
+        return index.named(reading.file(), name.getLiteral());
     }
 
-    /// Links this page from the README, and each name in the table to its place on this page, where it may be folded.
+    /// Links this page from the README, and each name to read to its place on this page.
     void linkFromReadme() {
         String href = new Hrefs(readme.address()).to(address());
         BookLinks.insertAfter(heading, Hrefs.link(href, "Read this path as one page") + ", with its code.");
-        for (Step step : steps) {
-            for (Code name : step.names()) {
-                name.insertBefore(Laws.html("<a href=\"%s#%s\">".formatted(href, escaped(anchor(step, name)))));
+        for (Reading reading : readings()) {
+            for (Code name : reading.names()) {
+                name.insertBefore(Laws.html("<a href=\"%s#%s\">".formatted(href, escaped(reading.anchor(name)))));
                 name.insertAfter(Laws.html("</a>"));
             }
         }
-    }
-
-    /// Whether the step before it is in the same file.
-    boolean isContinuation(Step step) {
-        int position = steps.indexOf(step);
-        return position > 0 && steps.get(position - 1).file().equals(step.file());
-    }
-
-    long number(Step step) {
-        return steps.subList(0, steps.indexOf(step) + 1).stream().filter(other -> !isContinuation(other)).count();
-    }
-
-    /// Splitting a row changes no address, because a continuation's has its file's number and its own row.
-    String anchor(Step step) {
-        return "step-" + number(step) + (isContinuation(step) ? "-row-" + (steps.indexOf(step) + 1) : "");
-    }
-
-    String anchor(Step step, Code name) {
-        return "step-" + number(step) + "-" + name.getLiteral();
     }
 }

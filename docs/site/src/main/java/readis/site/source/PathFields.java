@@ -7,23 +7,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import readis.site.source.GuidedPath.Step;
+import readis.site.source.PathStep.Reading;
 
 /// The fields that a path's methods use. Each is shown in the first step that uses it.
 final class PathFields {
 
     private final SourceIndex index;
-    private final Map<Step, List<Member>> fields = new HashMap<>();
+    private final Map<Reading, List<Member>> fields = new HashMap<>();
 
     PathFields(GuidedPath path, SourceIndex index) {
         this.index = index;
         Set<Member> earlier = new HashSet<>();
-        for (Step step : path.steps()) {
-            List<Member> used = path.members(step).stream().flatMap(method -> index.references(method).stream())
+        for (Reading reading : path.readings()) {
+            List<Member> used = path.members(reading).stream().flatMap(method -> index.references(method).stream())
                     .filter(this::isOfAField).map(Reference::target).distinct().filter(field -> !earlier.contains(field))
-                    .sorted(Comparator.comparing(field -> !field.file().path().equals(step.file()))).toList();
+                    .sorted(Comparator.comparing(field -> !field.file().path().equals(reading.file()))).toList();
             earlier.addAll(used);
-            fields.put(step, used);
+            fields.put(reading, used);
         }
     }
 
@@ -36,9 +36,9 @@ final class PathFields {
         return target.kind() == Member.Kind.FIELD && (target.file().equals(use.file()) || !isConstant && !isComponent);
     }
 
-    /// Those of the step's own file come first.
-    List<Member> of(Step step) {
-        return fields.get(step);
+    /// Those of the reading's own file come first.
+    List<Member> of(Reading reading) {
+        return fields.get(reading);
     }
 
     /// The lines of some fields of one file, and the header and closing brace of each type around them.

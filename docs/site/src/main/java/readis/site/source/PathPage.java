@@ -16,9 +16,9 @@ import org.commonmark.node.Node;
 import readis.site.Address;
 import readis.site.Markdown;
 import readis.site.source.ExerciseMethods.Demand;
-import readis.site.source.GuidedPath.Step;
+import readis.site.source.PathStep.Reading;
 
-/// A [GuidedPath] as a page that stands alone: the README's introduction and picture, the example, the steps with their
+/// A [GuidedPath] as a page that stands alone: the README's introduction, the example, the steps with their terms,
 /// fields and methods, the central laws, and an edit to try. The README's links must already be those of the site.
 final class PathPage {
 
@@ -49,24 +49,24 @@ final class PathPage {
                     .forEach(declared -> anchors.putIfAbsent(declared, method.anchor()));
             anchors.put(method, method.anchor());
         }
-        path.steps().forEach(step -> fields.of(step).forEach(field -> anchors.put(field, fieldsAnchor(step))));
+        path.readings().forEach(reading -> fields.of(reading).forEach(field -> anchors.put(field, fieldsAnchor(reading))));
         return anchors;
     }
 
-    private String fieldsAnchor(Step step) {
-        return "fields-of-" + path.anchor(step);
+    private static String fieldsAnchor(Reading reading) {
+        return "fields-of-" + reading.anchor(reading.names().getFirst());
     }
 
     String sidebar() {
         return "<h2>Steps</h2>\n<ul>\n" + run.map(_ -> "<li>" + Hrefs.link("#example", "The example")).orElse("")
-                + path.steps().stream().filter(step -> !path.isContinuation(step))
-                        .map(step -> "<li>" + Hrefs.link("#" + path.anchor(step), step.name())).collect(joining("\n"))
+                + path.steps().stream().map(step -> "<li>" + Hrefs.link("#" + step.anchor(), step.title()))
+                        .collect(joining("\n"))
                 + run.map(_ -> "\n<li>" + Hrefs.link("#break-it", "Break it")).orElse("") + "\n</ul>\n";
     }
 
     String html(Optional<GuidedPath> next) {
-        return html(path.introduction()) + html(path.picture()) + warning() + sample()
-                + run.map(shown -> shown.section(code, hrefs)).orElse("")
+        return html(path.introduction()) + warning()
+                + run.map(shown -> shown.section(code, hrefs)).orElseGet(() -> html(path.opening()))
                 + path.steps().stream().map(this::section).collect(joining())
                 + laws() + run.map(shown -> breakIt() + shown.controls()).orElse("")
                 + next.map(this::linkTo).orElse("");
@@ -76,58 +76,66 @@ final class PathPage {
         return blocks.stream().map(Markdown::html).collect(joining());
     }
 
-    private String sample() {
-        return path.sample().isEmpty() ? ""
-                : "<h2 id=\"sample\">%s</h2>\n%s".formatted(GuidedPath.SAMPLE_HEADING, html(path.sample()));
-    }
-
     private String warning() {
         List<Demand> demands = path.members().stream().flatMap(method -> exercises.askingFor(method).stream()).toList();
         List<String> links = demands.stream().map(demand -> Hrefs.link(
                 hrefs.to(Address.ofPage(demand.exercise().resolve("README.md"))), demand.id())).distinct().sorted().toList();
         String toggle = demands.stream().allMatch(Demand::isRepair) ? ""
-                : " <label hidden><input type=\"checkbox\" id=\"unfold\"> Show the folded methods</label>";
+                : " <label hidden><input type=\"checkbox\" id=\"fold\"> Hide the methods that you will write</label>";
         return links.isEmpty() ? "" : "<p class=\"exercises\">This page gives away part of exercise%s %s.%s</p>\n"
                 .formatted(links.size() > 1 ? "s" : "", String.join(", ", links), toggle);
     }
 
-    private String section(Step step) {
-        List<Member> methods = path.members(step);
+    private String section(PathStep step) {
         return """
                 <section class="step" id="%s">
-                <div class="notice"><h2>%s. %s%s</h2>
-                <p>%s</p>
-                %s%s</div>
+                <h2>%s</h2>
+                %s</section>
+                """.formatted(step.anchor(), escaped(step.title()), step.readings().stream()
+                .map(reading -> reading(reading, reading.equals(step.readings().getFirst()) ? terms(step) : ""))
+                .collect(joining()));
+    }
+
+    private String terms(PathStep step) {
+        String items = path.terms(step).stream().map(term -> "<dt>%s</dt><dd>%s</dd>\n"
+                .formatted(Markdown.inside(term.getFirst()), Markdown.inside(term.getLast()))).collect(joining());
+        return items.isEmpty() ? ""
+                : "<details class=\"terms\" open><summary>%s</summary><dl>\n%s</dl></details>\n"
+                        .formatted(GuidedPath.TERMS_HEADING, items);
+    }
+
+    private String reading(Reading reading, String terms) {
+        List<Member> methods = path.members(reading);
+        return """
+                <div class="notice">
+                %s%s%s%s%s</div>
                 <div class="fields" id="%s">%s</div>
                 <div class="methods">
                 %s</div>
-                </section>
-                """.formatted(path.anchor(step), path.number(step),
-                Hrefs.link(hrefs.to(Address.ofSource(step.file())), step.name()),
-                path.isContinuation(step) ? ", continued" : "", Markdown.inside(step.note()),
-                code.notes().inRedis(methods).map("<p class=\"in-source\">%s</p>\n"::formatted).orElse(""),
-                code.index().file(step.file()).map(file -> code.termsIn(file, methods)).orElse(""),
-                fieldsAnchor(step), fieldListings(step),
-                step.names().stream().map(name -> overloads(step, name)).collect(joining()));
+                """.formatted(html(reading.note()), Markdown.html(reading.line()),
+                code.notes().inRedis(methods).map("<p class=\"in-source\">%s</p>\n"::formatted).orElse(""), terms,
+                code.index().file(reading.file()).map(file -> code.termsIn(file, methods)).orElse(""),
+                fieldsAnchor(reading), fieldListings(reading),
+                reading.names().stream().map(name -> overloads(reading, name)).collect(joining()));
     }
 
-    private String fieldListings(Step step) {
+    private String fieldListings(Reading reading) {
         StringBuilder html = new StringBuilder();
-        fields.of(step).stream().collect(groupingBy(Member::file, LinkedHashMap::new, toList()))
+        fields.of(reading).stream().collect(groupingBy(Member::file, LinkedHashMap::new, toList()))
                 .forEach((file, ofFile) -> html.append(code.forExcerpt(file, hrefs)
                         .excerpt(fields.lines(ofFile), hrefs.to(file), "after-" + escaped(ofFile.getFirst().anchor()))));
         return html.toString();
     }
 
-    private String overloads(Step step, Code name) {
-        List<Member> methods = path.members(step, name);
-        String id = escaped(path.anchor(step, name));
+    private String overloads(Reading reading, Code name) {
+        List<Member> methods = path.members(reading, name);
+        String id = escaped(reading.anchor(name));
         return methods.isEmpty()
                 ? "<p id=\"%s\" class=\"broken\">The file has no %s.</p>\n".formatted(id, Markdown.html(name))
                 : "<div id=\"%s\">\n%s</div>\n".formatted(id, methods.stream().map(this::listing).collect(joining()));
     }
 
-    /// Folded if an exercise asks the student to write it.
+    /// The reader can fold it if an exercise asks the student to write it.
     private String listing(Member method) {
         CodeListing listing = code.forExcerpt(method.file(), hrefs);
         run.ifPresent(shown -> shown.mark(listing, method));
@@ -138,7 +146,7 @@ final class PathPage {
                 .distinct().collect(joining(" and "));
         String attributes = "id=\"%s\" data-method=\"%s\"".formatted(id, method.simpleName());
         return askedBy.isEmpty() ? "<div %s>\n%s</div>\n".formatted(attributes, html)
-                : "<details %s><summary><code>%s</code>, which you write in exercise %s</summary>\n%s</details>\n"
+                : "<details %s open><summary><code>%s</code>, which you write in exercise %s</summary>\n%s</details>\n"
                         .formatted(attributes, method.simpleName(), askedBy, html);
     }
 

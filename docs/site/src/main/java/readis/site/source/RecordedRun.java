@@ -71,10 +71,10 @@ record RecordedRun(Story story, Recording recording) {
         return escaped(name(moment));
     }
 
-    /// With its position in the run, unless the recording ended before it.
+    /// With a letter for its position in the run, unless the recording ended before it. The path's steps have the numbers.
     private String name(int moment) {
-        String number = moments().contains(moment) ? (moments().indexOf(moment) + 1) + ". " : "";
-        return number + story.moments().get(moment).name();
+        String letter = moments().contains(moment) ? Character.toString('A' + moments().indexOf(moment)) + ". " : "";
+        return letter + story.moments().get(moment).name();
     }
 
     private String moment(int moment, LinkedCode code, Hrefs hrefs) {

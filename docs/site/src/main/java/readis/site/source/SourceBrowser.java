@@ -193,8 +193,8 @@ public final class SourceBrowser {
     }
 
     private String editedNotice(GuidedPath path) {
-        String names = path.steps().stream().filter(step -> edited.contains(step.file())).map(GuidedPath.Step::name)
-                .distinct().collect(joining(", "));
+        String names = path.readings().stream().filter(reading -> edited.contains(reading.file()))
+                .map(PathStep.Reading::type).distinct().collect(joining(", "));
         return names.isEmpty() ? "" : """
                 <div class="edited"><p>You have edited %s. The listings and values show your version, but the texts on this
                 page describe the unedited code.</p></div>
