@@ -193,7 +193,7 @@ class GuidedPathTest {
     void aFailingTestIsShownUpToItsFailure(@TempDir Path folder) throws IOException {
         Document broken = afterEdit(folder, "price / 10", "price / 5");
         assertThat(broken.select(".broken").text()).contains("The example fails", "<34>", "<37>");
-        assertThat(broken.select(".moment h3").eachText()).containsExactly("A. A sale");
+        assertThat(broken.select(".moment h3").eachText()).containsExactly("(a) A sale");
         assertThat(beside(broken, 0, "return price")).containsExactly("returns 2", "returns 4");
     }
 
@@ -201,7 +201,7 @@ class GuidedPathTest {
     @Tag("slow")
     void anEndlessLoopIsStopped(@TempDir Path folder) throws IOException {
         assertThat(afterEdit(folder, "add(price);", "while (price > 0) { tax(price); }").select(".broken").text())
-                .contains("endless loop in", "Till.sell (line 12)", "A. A sale", "Only the first 1500 steps");
+                .contains("endless loop in", "Till.sell (line 12)", "(a) A sale", "Only the first 1500 steps");
     }
 
     @Test

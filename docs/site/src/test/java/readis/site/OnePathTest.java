@@ -45,8 +45,8 @@ class OnePathTest {
     void usage() throws IOException {
         book.edit(TILL, ": tax(20)", ": tax(30)");
         Document page = writePath();
-        assertThat(terminal.toString()).contains("<60+3>", "\"C. A scan\", at ShopExampleTest.java:33: assertEquals(");
-        assertThat(page.select(".moment:not([hidden]) h3").eachText()).containsExactly("C. A scan");
+        assertThat(terminal.toString()).contains("<60+3>", "\"(c) A scan\", at ShopExampleTest.java:33: assertEquals(");
+        assertThat(page.select(".moment:not([hidden]) h3").eachText()).containsExactly("(c) A scan");
         assertThat(page.select(".failed").eachAttr("data-line")).containsExactly("33");
         assertThat(book.site().resolve("index.html")).doesNotExist();
         assertThat(terminal.toString()).doesNotContain("passes");
@@ -103,7 +103,7 @@ class OnePathTest {
         book.edit(TEST, "left.add(1);", "left.add(1); scan();");
         book.edit(TEST, "**A scan.** It reads one byte.", "**A scan**");
         book.edit(TEST, "**A refund.**", "**A refund**.");
-        assertThat(writePath().select(".moment h3").eachText()).containsExactly("A. A scan", "B. A sale", "C. A refund");
+        assertThat(writePath().select(".moment h3").eachText()).containsExactly("(a) A scan", "(b) A sale", "(c) A refund");
     }
 
     @Test

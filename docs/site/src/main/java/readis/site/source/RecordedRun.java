@@ -73,7 +73,7 @@ record RecordedRun(Story story, Recording recording) {
 
     /// With a letter for its position in the run, unless the recording ended before it. The path's steps have the numbers.
     private String name(int moment) {
-        String letter = moments().contains(moment) ? Character.toString('A' + moments().indexOf(moment)) + ". " : "";
+        String letter = moments().contains(moment) ? "(%c) ".formatted('a' + moments().indexOf(moment)) : "";
         return letter + story.moments().get(moment).name();
     }
 
