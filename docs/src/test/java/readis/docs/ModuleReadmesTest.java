@@ -104,6 +104,16 @@ class ModuleReadmesTest {
     }
 
     @Test
+    void aReadLineThatTheSiteWouldTakeForProseIsReported(@TempDir Path folder) {
+        for (String ending : List.of("", ".\nAnd more.")) {
+            String note = "Why.\n\nRead [`Wire`](Wire.java): `send`" + ending + "\n\nWhy else.";
+            SmallRepository small = SmallRepository.in(folder).write(README, TOP + step(1, note, "Wire", "`end`"));
+            assertThat(new ReadmeRules(small.repository()).guidedPath(folder.resolve("wire")))
+                    .contains("step 1 has a line that must have the form: Read [`File`](path): `a`, `b`.");
+        }
+    }
+
+    @Test
     void aSolutionOnThePathIsAnnouncedBeforeTheSteps(@TempDir Path folder) {
         String warning = "Do [01a](../exercises/01a/README.md) first.\n";
         String steps = step(1, "Why.", "Plug", "`fit`") + step(2, "Why.", "Wire", "`end`")

@@ -27,7 +27,8 @@ final class ReadmeRules {
 
     private static final String TEST = "./readis test ";
     private static final String TERMS_HEADING = "\n### Terms in the source";
-    private static final Pattern READ = Pattern.compile("(?m)(?<=\n\n)Read \\[[^]]+]\\(([^)]+)\\): (`\\w+`(?:, `\\w+`)*)\\.$");
+    private static final Pattern READ =
+            Pattern.compile("(?<=\n\n)Read \\[[^]]+]\\(([^)]+)\\): (`\\w+`(?:, `\\w+`)*)\\.(?=\n\n|\n?\\z)");
     private static final Pattern FIGURE = Pattern.compile("(?m)^!\\[.*");
     private static final Pattern TERM_STEP = Pattern.compile("(?m)^\\| *([^ |-][^|]*?) *\\|");
     private static final Pattern NAME = Pattern.compile("`(\\w+)`");
@@ -111,6 +112,9 @@ final class ReadmeRules {
         List<String> notes = List.of(READ.split(FIGURE.matcher(step).replaceAll("").replaceFirst(".*", ""), -1));
         if (notes.size() == 1 || !notes.getLast().isBlank()) {
             complaints.add("step %s must end with a paragraph such as: Read [`File`](path): `a`, `b`.".formatted(number));
+        }
+        if (notes.stream().anyMatch(note -> note.contains("\nRead [`"))) {
+            complaints.add("step %s has a line that must have the form: Read [`File`](path): `a`, `b`.".formatted(number));
         }
         if (notes.stream().anyMatch(note -> note.strip().split("\\s+", -1).length > MOST_NOTE_WORDS)) {
             complaints.add("a note of step %s has over %s words".formatted(number, MOST_NOTE_WORDS));

@@ -50,7 +50,8 @@ class GuidedPathTest {
     void thePageStandsAlone() {
         assertThat(page.select("main").text()).doesNotContain("SHO-2", "unused").containsSubsequence("Who pays?",
                 "chapter 2", "customer -> till", "exercise 01a", "Two tills.", "A sale", "1. A till adds up",
-                "Cents need no rounding.", "int total;", "void sell", "SHO-1", "Double the tax.", "./readis book --path shop");
+                "Cents need no rounding.", "int total;", "void sell", "SHO-1", "Double the tax.",
+                "./readis book --path shop");
     }
 
     @Test

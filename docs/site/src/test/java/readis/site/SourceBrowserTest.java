@@ -152,7 +152,8 @@ class SourceBrowserTest {
     @Test
     void aGuidedPathShowsExactlyTheNamedMethodsBesideTheNote() throws IOException {
         Element step = book.page("store/core-idea.html").selectFirst(".step");
-        assertThat(step.select(".notice p:first-child a").eachAttr("href")).containsExactly("../laws.html#STO-1", "../logs.html");
+        assertThat(step.select(".notice p:first-child a").eachAttr("href"))
+                .containsExactly("../laws.html#STO-1", "../logs.html");
         assertThat(step.select(".methods code > span:matches(^public|^///)").eachText()).containsExactly(
                 "/// Keeps STO-1, and knows nothing of SHA-1.", "public void put(String key) {",
                 "public void put(int count) {", "public int size() {");
