@@ -7,10 +7,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import readis.cluster.ClusterMessage.Claim;
 import readis.cluster.ClusterMessage.Extensions;
 import readis.cluster.ClusterMessage.ForgottenNode;
 import readis.cluster.ClusterMessage.Gossip;
 import readis.cluster.ClusterMessage.GossipEntry;
+import readis.laws.Law;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.storage.modules.ClusterView;
@@ -41,6 +43,19 @@ class MembershipTest {
         pongOnLinkTo("z", node.from("b"));
         assertThat(node.map.nodes()).extracting(ClusterNode::ip).containsExactly("a", "z", "c", "d", "e");
         assertThat(node.links.values()).doesNotContain("b", "z");
+    }
+
+    /// The handshake can reveal a replica, which must not own slots.
+    @Test
+    @Law("CLU-18")
+    void anUpdateThatNamesANodeInHandshakeIsIgnored() {
+        node.call("CLUSTER MEET z 6379");
+        node.tick(0);
+        ClusterNode met = node.map.nodes().stream().filter(one -> one.is(NodeFlag.HANDSHAKE)).findFirst().orElseThrow();
+        node.from("b").send(MessageType.UPDATE, new Claim(met.id(), 9, PeerMessage.slots(4)));
+        pongOnLinkTo("z", node.from("z").asReplicaOf("b").flags(Set.of(NodeFlag.REPLICA)));
+        assertThat(met.isReplica()).isTrue();
+        assertThat(node.map.owner(4)).contains(node.node("c"));
     }
 
     @Test
