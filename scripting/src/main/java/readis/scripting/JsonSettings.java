@@ -58,14 +58,11 @@ final class JsonSettings {
         if (index == 1) {
             requireFew(stack, function, 1);
         }
-        if (stack.type(index) <= LuaLibrary.NIL) {
-            return before;
-        }
-        double number = Arguments.number(stack, index, function);
+        int number = Arguments.integer(stack, index, function, before);
         if (number < least || number > most) {
-            throw LuaError.argument(index, function, "expected integer between " + least + " and " + most);
+            throw LuaError.argument(1, function, "expected integer between " + least + " and " + most);
         }
-        return (int) number;
+        return number;
     }
 
     static boolean truth(Stack stack, String function, boolean before) {

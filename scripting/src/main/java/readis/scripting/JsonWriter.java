@@ -70,7 +70,7 @@ final class JsonWriter {
         while (stack.next(-2)) {
             stack.pop(1);
             double key = stack.isNumber(-1) ? stack.toNumber(-1) : 0;
-            if (key < 1 || key != Math.floor(key)) {
+            if (key < 1 || key > Integer.MAX_VALUE || key != Math.floor(key)) {
                 stack.pop(1);
                 return -1;
             }

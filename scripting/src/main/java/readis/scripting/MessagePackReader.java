@@ -22,31 +22,35 @@ final class MessagePackReader {
         return Map.of("pack", MessagePackWriter::pack,
                 "unpack", stack -> unpack(stack, "unpack", 0, 0),
                 "unpack_one", stack -> unpack(stack, "unpack_one", 1, optional(stack, 2, "unpack_one")),
-                "unpack_limit", stack -> unpack(stack, "unpack_limit", (int) Arguments.number(stack, 2, "unpack_limit"),
+                "unpack_limit", stack -> unpack(stack, "unpack_limit", required(stack, 2, "unpack_limit"),
                         optional(stack, 3, "unpack_limit")));
     }
 
-    private static int optional(Stack stack, int index, String function) {
-        return stack.type(index) <= LuaLibrary.NIL ? 0 : (int) Arguments.number(stack, index, function);
+    private static long required(Stack stack, int index, String function) {
+        return ScriptResult.truncated(Arguments.number(stack, index, function));
+    }
+
+    private static long optional(Stack stack, int index, String function) {
+        return stack.type(index) <= LuaLibrary.NIL ? 0 : required(stack, index, function);
     }
 
     /// Reads up to `limit` values, or all when neither limit nor offset say otherwise. Whoever reads a part gets, before the
     /// values, the offset of the rest, or -1 when there is none.
-    private static int unpack(Stack stack, String function, int limit, int offset) {
+    private static int unpack(Stack stack, String function, long limit, long offset) {
         boolean all = limit == 0 && offset == 0;
         Bytes source = Arguments.bytes(stack, 1, function);
         if (offset < 0 || limit < 0) {
             throw LuaError.placed("Invalid request to unpack with offset of %s and limit of %s."
-                    .formatted(offset, source.length()));
+                    .formatted((int) offset, source.length()));
         }
         if (offset > source.length()) {
-            throw LuaError.placed("Start offset %s greater than input length %s.".formatted(offset, source.length()));
+            throw LuaError.placed("Start offset %s greater than input length %s.".formatted((int) offset, source.length()));
         }
         stack.clear();
         if (!all) {
             stack.pushNil();
         }
-        MessagePackReader reader = new MessagePackReader(stack, source, offset);
+        MessagePackReader reader = new MessagePackReader(stack, source, (int) offset);
         int count = 0;
         while (reader.position < source.length() && (all || count < limit)) {
             reader.read();

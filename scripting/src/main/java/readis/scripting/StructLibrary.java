@@ -142,11 +142,11 @@ final class StructLibrary {
 
     private int unpack() {
         Bytes data = Arguments.bytes(stack, 2, function);
-        double start = stack.type(3) <= LuaLibrary.NIL ? 1 : Arguments.number(stack, 3, function);
-        if (start < 1) {
+        long start = stack.type(3) <= LuaLibrary.NIL ? 1 : ScriptResult.truncated(Arguments.number(stack, 3, function));
+        if (start == 0) {
             throw LuaError.argument(3, function, "offset must be 1 or greater");
         }
-        long position = (long) start - 1;
+        long position = start - 1;
         stack.clear();
         while (at < format.length()) {
             char option = format.charAt(at++);
@@ -158,12 +158,12 @@ final class StructLibrary {
             }
             position += unpack(data, (int) position, option, size);
         }
-        stack.push((double) position + 1);
+        stack.push((double) (position + 1));
         return stack.size();
     }
 
     private void requireData(Bytes data, long position, long size) {
-        if (size < 0 || size > data.length() || position > data.length() - size) {
+        if (position < 0 || size < 0 || size > data.length() || position > data.length() - size) {
             throw LuaError.argument(2, function, "data string too short");
         }
     }
