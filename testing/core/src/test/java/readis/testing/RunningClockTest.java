@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -136,6 +137,19 @@ class RunningClockTest {
         Instant before = Instant.now();
         Instant time = clock.instant();
         assertThat(time.minusMillis(TRIES)).isBetween(before, Instant.now());
+    }
+
+    /// The remedy of `docs/testing.md` for an application that computes its deadlines from the system clock.
+    @Test
+    void afterAReturnToTheSystemTimeItsDeadlinesHoldAgain() {
+        long deadline = Instant.now().plus(Duration.ofHours(1)).toEpochMilli();
+        redis.call("SET", "beforeAdvance", "v", "PXAT", deadline);
+        redis.advance(Duration.ofHours(2));
+        redis.call("SET", "afterAdvance", "v", "PXAT", deadline);
+        assertThat(redis.call("EXISTS", "afterAdvance")).isEqualTo(0L);
+        redis.setTime(Instant.now());
+        redis.call("SET", "afterReturn", "v", "PXAT", deadline);
+        assertThat(redis.call("KEYS", "*")).isEqualTo(List.of("afterReturn"));
     }
 
     /// Waiting would take 100 s, and the clock would run on meanwhile.

@@ -76,6 +76,6 @@ class RedisExtensionTest {
     @Test
     void withoutATestThereIsNoServer() {
         assertThatThrownBy(new RedisExtension()::port).isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("The server is not running");
+                .hasMessageContainingAll("The server is not running", "TestRedis.start()");
     }
 }
