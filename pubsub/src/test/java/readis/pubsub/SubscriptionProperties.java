@@ -129,6 +129,7 @@ class SubscriptionProperties {
                 .map(name -> Command.named(name).runs((_, _) -> Reply.OK));
         assertThat(Stream.concat(server.messages().commands().stream(), others).filter(command -> server.messages()
                 .check(server.session(1), command, Request.of(command.name())).equals(Gate.Verdict.PASS)).map(Command::name))
+                .as("if a RESP2 subscriber may run your new command, add it here and to law PUB-3")
                 .containsExactly("subscribe", "unsubscribe", "psubscribe", "punsubscribe", "ssubscribe", "sunsubscribe",
                         "ping", "quit", "reset");
     }
@@ -148,8 +149,10 @@ class SubscriptionProperties {
     @Example
     void theRowsHaveTheFlagsOfRedis() {
         assertThat(new Studio().messages().commands()).filteredOn(row -> !row.isContainer()).allSatisfy(row ->
-                assertThat(row.flags().stream().map(CommandFlag::wireName)).containsExactlyInAnyOrder(
-                        ("pubsub loading stale " + (row.name().endsWith("publish") ? "fast may_replicate" : "noscript"))
-                                .split(" ")));
+                assertThat(row.flags().stream().map(CommandFlag::wireName))
+                        .as("the flags of %s: if it is a new command that needs other flags, filter it out in this test",
+                                row.name())
+                        .containsExactlyInAnyOrder(("pubsub loading stale "
+                                + (row.name().endsWith("publish") ? "fast may_replicate" : "noscript")).split(" ")));
     }
 }

@@ -29,6 +29,7 @@ class PausedRequestProperties {
     private static final List<String> KEYS = List.of("a", "b", "c");
     /// The commands that a write pause covers although they are not flagged as writes: they may reach the replicas.
     private static final Set<String> MAY_REPLICATE = Set.of("eval", "evalsha", "fcall", "pfcount", "publish", "spublish");
+    private static final String REMEDY = "if it is a new command with the flag MAY_REPLICATE, add it to that set here";
 
     /// Sends each command of the table from a client of its own.
     @Property
@@ -42,7 +43,7 @@ class PausedRequestProperties {
             if (isCovered || !command.has(CommandFlag.ADMIN)) {
                 TestClient client = server.connect();
                 client.send(requestFor(command));
-                assertThat(isPostponed(client)).as("%s waits", command.fullName()).isEqualTo(isCovered);
+                assertThat(isPostponed(client)).as("%s waits; %s", command.fullName(), REMEDY).isEqualTo(isCovered);
                 client.close();
             }
         }
@@ -64,7 +65,8 @@ class PausedRequestProperties {
             server.run("CLIENT PAUSE 10 WRITE");
 
             client.send("EXEC");
-            assertThat(isPostponed(client)).as("EXEC of %s waits", command.fullName()).isEqualTo(mayWrite(command));
+            assertThat(isPostponed(client)).as("EXEC of %s waits; %s", command.fullName(), REMEDY)
+                    .isEqualTo(mayWrite(command));
             server.advance(10);
             assertThat(isPostponed(client)).as("EXEC of %s waits after the pause", command.fullName()).isFalse();
             client.close();
