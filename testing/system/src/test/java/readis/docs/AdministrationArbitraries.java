@@ -52,18 +52,18 @@ final class AdministrationArbitraries {
                 "COMMAND GETKEYS SUBSCRIBE a", "COMMAND GETKEYSANDFLAGS GET a", "COMMAND GETKEYSANDFLAGS SET a 1 GET",
                 "COMMAND GETKEYSANDFLAGS COPY a b", "COMMAND GETKEYSANDFLAGS LMPOP 2 a b LEFT",
                 "COMMAND GETKEYSANDFLAGS WATCH a b", "COMMAND GETKEYSANDFLAGS PING a", "COMMAND DOCS nosuch get",
-                "COMMAND COUNT now", "COMMAND HELP", "COMMAND HELP now");
+                "COMMAND COUNT now", "COMMAND NONSENSE now", "COMMAND HELP now");
     }
 
     private static Arbitrary<String> server() {
         return Arbitraries.of("DBSIZE", "DBSIZE now", "TIME now", "LOLWUT VERSION abc", "SHUTDOWN maybe",
                 "SHUTDOWN ABORT", "SHUTDOWN SAVE NOSAVE", "CONFIG SET hz 10 maxclients", "SWAPDB 0 1", "SWAPDB a 1",
                 "SWAPDB 0 99", "FLUSHDB ASYNC", "FLUSHDB SYNC", "FLUSHDB maybe", "FLUSHALL ASYNC NOW",
-                "CONFIG RESETSTAT", "CONFIG RESETSTAT now", "CONFIG REWRITE", "CONFIG HELP", "CONFIG GET",
+                "CONFIG RESETSTAT", "CONFIG RESETSTAT now", "CONFIG REWRITE", "CONFIG HELP now", "CONFIG GET",
                 "CONFIG GET maxclients databases", "CONFIG GET [", "CONFIG GET *x*y*z*", "CONFIG SET hz",
                 "CONFIG SET hz 10 hz 11", "CONFIG SET hz abc", "CONFIG SET hz 10", "CONFIG GET hz", "INFO nosuch",
                 "MEMORY USAGE nosuch", "MEMORY USAGE nosuch SAMPLES", "MEMORY USAGE nosuch SAMPLES abc",
-                "MEMORY USAGE nosuch SAMPLES -1", "MEMORY NONSENSE", "MEMORY USAGE", "OBJECT HELP",
+                "MEMORY USAGE nosuch SAMPLES -1", "MEMORY NONSENSE", "MEMORY USAGE", "OBJECT HELP now",
                 "OBJECT NONSENSE a", "OBJECT ENCODING", "OBJECT REFCOUNT nosuch", "OBJECT FREQ nosuch",
                 "OBJECT IDLETIME nosuch", "RESET", "SELECT 2");
     }

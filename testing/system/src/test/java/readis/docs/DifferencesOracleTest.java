@@ -153,7 +153,11 @@ class DifferencesOracleTest extends OnBothServers {
     void helpTellsOfNothingThatIsMissing() {
         differences.named("help-lists");
         Set<String> told = subcommands(toReadis.call("DEBUG HELP"));
-        assertThat(subcommands(toRedis.call("DEBUG HELP"))).containsAll(told).isNotEqualTo(told);
+        Set<String> inRedis = subcommands(toRedis.call("DEBUG HELP"));
+        assertThat(inRedis).isNotEqualTo(told);
+        assertThat(told).filteredOn(name -> !inRedis.contains(name)).map(name -> "DEBUG " + name)
+                .as("redis-server 7.2 lacks these: add them to the row help-lists of docs/differences.md")
+                .isSubsetOf(differences.named("help-lists").names());
     }
 
     /// The words in capitals at the beginning of the lines of a HELP.

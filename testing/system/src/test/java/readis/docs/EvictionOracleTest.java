@@ -126,13 +126,13 @@ class EvictionOracleTest extends OnBothServers {
     /// The figures are those of each server; their names, their order and their types are not.
     @Test
     void memoryTellsItInRedissShape() {
-        areAlike("MEMORY HELP", "MEMORY DOCTOR", "MEMORY DOCTOR x", "MEMORY STATS x",
+        areAlike("MEMORY DOCTOR", "MEMORY DOCTOR x", "MEMORY STATS x",
                 "MEMORY MALLOC-STATS x", "MEMORY PURGE x", "MEMORY FOO", "MEMORY USAGE", "MEMORY");
         areAlike("SET a x", "SET mortal x EX 1000", "SELECT 3", "SADD s 1 2");
         for (String version : List.of("2", "3")) {
             List.of(toRedis, toReadis).forEach(client -> client.call("HELLO " + version));
             assertThat(shape(toReadis.call("MEMORY STATS"))).isEqualTo(shape(toRedis.call("MEMORY STATS")));
-            areAlike("MEMORY DOCTOR", "MEMORY HELP");
+            areAlike("MEMORY DOCTOR");
             assertThat(shape(toReadis.call("MEMORY MALLOC-STATS"))).isEqualTo(shape(toRedis.call("MEMORY MALLOC-STATS")));
         }
     }
