@@ -24,7 +24,8 @@ final class GeneratedPage {
             write(page, text);
         }
         assertThat(Files.exists(page) ? Repository.read(page) : "")
-                .as("%s has drifted from the code: run %s, and commit the page", page.getFileName(),
+                .as("%s has drifted from the code: run %s, and read the page's diff. Commit it only if you intended every "
+                        + "change: any other is a bug in the code", page.getFileName(),
                         text.startsWith(NOTE) ? COMMAND : "this test with -Dregenerate=true")
                 .isEqualTo(text);
     }

@@ -7,22 +7,30 @@ import static readis.server.newer.Probes.data;
 import static readis.server.newer.Probes.follow;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import readis.protocol.Reply;
+import readis.protocol.command.Command;
 import readis.server.Oracle;
 import readis.server.TestServer;
 import readis.server.WireClient;
 
-/// Commands newer than 7.2 reply as in Redis 8.8, and Redis 7.2 can replay their effects.
+/// Commands newer than 7.2 have the replies and flags of Redis 8.8 or Valkey, and Redis 7.2 can replay their effects.
 @Tag("ci")
 class NewerCommandsOracleTest {
 
     private static final int ROUNDS = 80;
     private static final int WRITES = 40;
+    /// The position of the flags in a reply of COMMAND INFO.
+    private static final int FLAGS_FIELD = 2;
+    /// The row `field-expiry-oom` of `docs/differences.md`.
+    private static final Set<String> KEEP_DENYOOM = Set.of("hexpire", "hpexpire", "hexpireat", "hpexpireat");
 
     @AutoClose
     private final TestServer server = TestServer.startOnSystemClock();
@@ -43,6 +51,41 @@ class NewerCommandsOracleTest {
                 List.of(readis, redis).forEach(client -> client.call("FLUSHALL"));
             }
         }
+    }
+
+    @Test
+    void commandsOfNewerRedisHaveItsFlags() {
+        compareFlags(NewerServer.REDIS_8_8, "(7\\.4|8)\\..*");
+    }
+
+    @Test
+    void commandsOfValkeyHaveItsFlags() {
+        compareFlags(NewerServer.VALKEY_9_1, "9\\..*");
+    }
+
+    /// No reply shows a missing flag, such as DENYOOM, until a gate should have refused the command.
+    private void compareFlags(NewerServer newer, String sincePattern) {
+        List<String> names = server.server().table().all().filter(command -> command.since().matches(sincePattern))
+                .map(Command::fullName).toList();
+        try (Oracle oracle = newer.start(); WireClient original = oracle.connect()) {
+            assertThat(names).isNotEmpty().allSatisfy(name -> assertThat(flags(readis, name))
+                    .as("the flags of %s, compared with %s", name, newer)
+                    .containsExactlyInAnyOrderElementsOf(expectedFlags(original, name)));
+        }
+    }
+
+    private static List<Reply> expectedFlags(WireClient original, String name) {
+        List<Reply> flags = new ArrayList<>(flags(original, name));
+        if (KEEP_DENYOOM.contains(name)) {
+            flags.add(Reply.simple("denyoom"));
+        }
+        return flags;
+    }
+
+    private static List<Reply> flags(WireClient client, String name) {
+        Reply info = ((Reply.Array) client.call("COMMAND INFO " + name)).items().getFirst();
+        assertThat(info).as("%s is unknown to the server of the version in its row's since", name).isNotEqualTo(Reply.NULL);
+        return ((Reply.Array) ((Reply.Array) info).items().get(FLAGS_FIELD)).items();
     }
 
     @Test
