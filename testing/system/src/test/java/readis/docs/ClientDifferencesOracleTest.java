@@ -140,6 +140,22 @@ class ClientDifferencesOracleTest extends OnBothServers {
     }
 
     @Test
+    void noloopOmitsTheWritesOfAClientsOwnScript() {
+        differences.named("noloop-script");
+        assertThat(repliesAfterOwnScript(toRedis))
+                .startsWith(new Reply.Push(List.of(Reply.bulk("invalidate"), Reply.array(Reply.bulk("k")))));
+        assertThat(repliesAfterOwnScript(toReadis)).containsOnly(Reply.PONG);
+    }
+
+    /// The invalidation of BCAST is sent at the end of the event loop round, so it precedes the reply to the next request.
+    private static List<Reply> repliesAfterOwnScript(WireClient client) {
+        client.call("HELLO 3");
+        assertThat(client.call("CLIENT TRACKING ON BCAST NOLOOP")).isEqualTo(Reply.OK);
+        assertThat(client.call(Request.of("EVAL", "return redis.call('SET', KEYS[1], 1)", "1", "k"))).isEqualTo(Reply.OK);
+        return List.of(client.call("PING"), client.call("PING"));
+    }
+
+    @Test
     void idleClientsFitIntoTheSmallestMemoryLimit() {
         differences.named("idle-client-memory");
         assertThat(statsWithIdleClients(toRedis, oracle::connect)).containsPattern("evicted_clients:[1-9]");

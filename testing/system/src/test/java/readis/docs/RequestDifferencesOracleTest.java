@@ -12,7 +12,7 @@ import readis.server.WireClient;
 class RequestDifferencesOracleTest extends OnBothServers {
 
     RequestDifferencesOracleTest() {
-        super("--client-query-buffer-limit", "1mb");
+        super("--client-query-buffer-limit", "1mb", "--enable-debug-command", "yes");
     }
 
     @Test
@@ -58,8 +58,11 @@ class RequestDifferencesOracleTest extends OnBothServers {
     @Test
     void aDoubleHasItsShortestDigits() {
         differences.named("double-digits");
-        assertThat(toRedis.call("ZINCRBY scores 9876e18 m")).isEqualTo(Reply.bulk("9875999999999999000000"));
-        assertThat(toReadis.call("ZINCRBY scores 9876e18 m")).isEqualTo(Reply.bulk("9.876e+21"));
+        assertThat(toRedis.call("ZINCRBY scores 95.685651 m")).isEqualTo(Reply.bulk("95.68565099999999"));
+        assertThat(toReadis.call("ZINCRBY scores 95.685651 m")).isEqualTo(Reply.bulk("95.685651"));
+        assertThat(toReadis.call("DEBUG DIGEST")).isNotEqualTo(toRedis.call("DEBUG DIGEST"));
+        assertThat(toReadis.call("ZADD scores 1.5 m")).isEqualTo(toRedis.call("ZADD scores 1.5 m"));
+        assertThat(toReadis.call("DEBUG DIGEST")).isInstanceOf(Reply.Simple.class).isEqualTo(toRedis.call("DEBUG DIGEST"));
     }
 
     /// Redis's reply depends on whether the platform's `char` is signed, so it is not compared.

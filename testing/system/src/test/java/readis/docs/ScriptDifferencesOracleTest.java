@@ -39,6 +39,26 @@ class ScriptDifferencesOracleTest extends OnBothServers {
     }
 
     @Test
+    void undefinedConversionsToIntegersDiffer() {
+        differences.named("script-casts");
+        assertThat(eval(toRedis, "return redis.log(0/0, 'text')").toString()).contains("Invalid debug level");
+        assertThat(eval(toReadis, "return redis.log(0/0, 'text')")).isEqualTo(Reply.NULL);
+        String emptyString = "return (struct.unpack('dc0', struct.pack('d', 1e30)))";
+        assertThat(eval(toRedis, emptyString)).isEqualTo(Reply.bulk(""));
+        assertThat(eval(toReadis, emptyString).toString()).contains("data string too short");
+    }
+
+    /// Redis's result depends on which key `next` returns last, so the small key is tried in several positions.
+    @Test
+    void aTableWithAHugeIntegerKeyIsAlwaysAJsonObject() {
+        differences.named("script-json-keys");
+        String firstCharacters = "local all = '' for key = 1, 10 do "
+                + "all = all .. cjson.encode({[2^40] = 0, [key] = 0}):sub(1, 1) end return all";
+        assertThat(eval(toRedis, firstCharacters).toString()).contains("[[");
+        assertThat(eval(toReadis, firstCharacters)).isEqualTo(Reply.bulk("{".repeat(10)));
+    }
+
+    @Test
     void scriptsMayAskForTheTimeTheyTake() {
         differences.named("script-clock");
         assertThat(eval(toRedis, "return os.clock() >= 0").toString()).contains("nonexistent global variable 'os'");
