@@ -15,8 +15,8 @@ import readis.protocol.Request;
 @Tag("ci")
 class ScriptIntegersOracleTest extends OnBothServers {
 
-    private static final List<String> NUMBERS = List.of("0", "-0.5", "1.9", "-1", "-1.9", "3.5", "14.5", "2^31 - 0.5", "2^31",
-            "-2^31 - 1", "2^32 + 2.5", "-2^32 + 2", "'4294967298'", "1798970012345", "2^63", "-math.huge");
+    private static final List<String> NUMBERS = List.of("0", "-0.5", "1.9", "-1", "-1.9", "3.5", "14.5", "2^31 - 0.5",
+            "2^31", "-2^31 - 1", "2^32 + 2.5", "-2^32 + 2", "'4294967298'", "1798970012345", "2^63", "-math.huge");
 
     /// Each `@` stands for the number. The settings of `cjson` come last, because Redis keeps them for later scripts.
     private static final String SCRIPTS = """
