@@ -6,12 +6,16 @@ import static readis.sentinel.ScriptedSentinel.id;
 import static readis.sentinel.ScriptedSentinel.peer;
 
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
 import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -105,6 +109,42 @@ class ElectionProperties {
         int highest = Collections.max(epochs);
         assertThat(sentinel.masterAddress()).isEqualTo(hosts.get(epochs.indexOf(highest)) + " 6379");
         assertThat(sentinel.process.file()).contains("config-epoch m " + highest, "current-epoch " + highest);
+    }
+
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    void ckquorumCountsTheSentinelsThatAreUp(@ForAll @IntRange(max = 4) int peers, @ForAll @IntRange(max = 4) int up,
+            @ForAll @IntRange(min = 1, max = 5) int quorum) {
+        ScriptedSentinel sentinel = withPeers(peers, quorum);
+        PEERS.stream().skip(up).forEach(sentinel::kill);
+        sentinel.pass(3200);
+        int usable = 1 + Math.min(up, peers);
+        List<String> lacking = Stream.of(usable >= quorum ? "" : "the specified quorum for this master",
+                2 * usable > peers + 1 ? "" : "the majority and authorize a failover").filter(what -> !what.isEmpty())
+                .map("Not enough available Sentinels to reach "::concat).toList();
+        assertThat(sentinel.run("SENTINEL CKQUORUM m")).isEqualTo(lacking.isEmpty()
+                ? "OK " + usable + " usable Sentinels. Quorum and failover authorization can be reached"
+                : "NOQUORUM " + usable + " usable Sentinels. " + String.join(". ", lacking));
+    }
+
+    /// No two voters may share an address: a new ID replaces the peer there, and a known ID leaves it with port 0.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    void peersAreListedAsTheirHellosSay(@ForAll @Size(4) List<@IntRange(max = 3) Integer> hellos) {
+        ScriptedSentinel sentinel = new ScriptedSentinel(2);
+        Map<String, String> addresses = new LinkedHashMap<>();
+        for (int hello : hellos) {
+            String id = id(PEERS.get(hello / 2));
+            String host = PEERS.get(hello % 2);
+            sentinel.hello(host + ",26379," + id + ",0,m,a,6379,0");
+            String address = "ip=" + host + " port=26379";
+            if (!addresses.containsKey(id)) {
+                addresses.values().remove(address);
+            }
+            addresses.replaceAll((_, other) -> other.equals(address) ? "ip=" + host + " port=0" : other);
+            addresses.put(id, address);
+        }
+        assertThat(sentinel.describe("SENTINEL SENTINELS m")).isEqualTo(String.join(" ", addresses.keySet().stream()
+                .map(id -> "name=" + id + " " + addresses.get(id) + " runid=" + id + " flags=sentinel,disconnected "
+                        + "down-after-milliseconds=3000 voted-leader=? voted-leader-epoch=0").toList()));
     }
 
     private static ScriptedSentinel withPeers(int count, int quorum) {

@@ -103,7 +103,6 @@ class FailoverTest {
     void aForcedFailoverNeedsNoVotesAndAbortsIfThePromotionIsNotConfirmed() {
         sentinel.hello("y", 0, "a", 0);
         assertThat(sentinel.run("SENTINEL FAILOVER m")).isEqualTo("OK");
-        assertThat(sentinel.run("SENTINEL FAILOVER m")).startsWith("INPROG");
         for (String state : List.of("wait_start", "select_slave", "send_slaveof_noone", "wait_promotion")) {
             assertThat(sentinel.run("SENTINEL MASTER m"))
                     .contains("flags=master,failover_in_progress,force_failover ", "failover-state=" + state);

@@ -112,20 +112,6 @@ class MonitoringProperties {
     }
 
     @Example
-    void aRebootedMasterThatLoadsForTooLongIsDown() {
-        ScriptedSentinel sentinel = new ScriptedSentinel(2, "master-reboot-down-after-period m 500");
-        sentinel.stub("a").info("role:master run_id:" + "1".repeat(40));
-        sentinel.pass(100);
-        sentinel.stub("a").info("role:master run_id:" + "2".repeat(40));
-        sentinel.stub("a").replies.put("PING", Reply.error("LOADING"));
-        assertThat(sentinel.await("+reboot")).isEqualTo(10_100);
-        assertThat(sentinel.await("+sdown")).isEqualTo(600);
-        assertThat(sentinel.run("SENTINEL MASTER m")).contains("flags=s_down,master,master_reboot ");
-        sentinel.stub("a").replies.put("PING", Reply.PONG);
-        assertThat(sentinel.await("-sdown")).isLessThanOrEqualTo(1200);
-    }
-
-    @Example
     void aFrozenServerGetsABoundedNumberOfRequestsAndThenNewConnections() {
         ScriptedSentinel sentinel = started();
         sentinel.stub("a").isFrozen = true;

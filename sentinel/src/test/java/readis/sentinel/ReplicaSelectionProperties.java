@@ -34,14 +34,52 @@ class ReplicaSelectionProperties {
     @Law("SEN-4")
     void theBestEligibleReplicaIsSelected(@ForAll("replicas") Replica b, @ForAll("replicas") Replica c,
             @ForAll boolean bHasSmallerId) {
+        int lead = b.score(bHasSmallerId) - c.score(!bHasSmallerId);
+        assertThat(selected(withReplicas(b, c, bHasSmallerId))).isEqualTo(lead == 0 ? "none" : lead > 0 ? "b" : "c");
+    }
+
+    /// The master is up, and the only peer never votes.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("SEN-3")
+    void aForcedFailoverPromotesTheBestReplicaWithoutVotes(@ForAll("replicas") Replica b, @ForAll("replicas") Replica c) {
+        ScriptedSentinel sentinel = withReplicas(b, c, true);
+        sentinel.hello("y", 0, "a", 0);
+        int lead = b.score(true) - c.score(false);
+        String refusal = "NOGOODSLAVE No suitable replica to promote";
+        assertThat(sentinel.run("SENTINEL FAILOVER m")).isEqualTo(lead == 0 ? refusal : "OK");
+        assertThat(sentinel.run("sentinel failover m"))
+                .isEqualTo(lead == 0 ? refusal : "INPROG Failover already in progress");
+        sentinel.pass(300);
+        assertThat(sentinel.stub("b").received("SLAVEOF NO ONE")).hasSize(lead > 0 ? 1 : 0);
+        assertThat(sentinel.stub("c").received("SLAVEOF NO ONE")).hasSize(lead < 0 ? 1 : 0);
+    }
+
+    /// The replica is discovered through the master's INFO. It reports twice, and the second report replaces the first.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    void aReplicaIsListedAsItLastReported(@ForAll @IntRange(max = 2) int priority, @ForAll boolean isLinkUp,
+            @ForAll boolean isAnnounced) {
+        ScriptedSentinel sentinel = new ScriptedSentinel(1);
+        sentinel.stub("a").info("role:master slave0:ip=b,port=7,state=online");
+        sentinel.stub("b").replicates("z", "master_link_status:down master_link_down_since_seconds:9 replica_announced:0");
+        sentinel.pass(200);
+        sentinel.stub("b").replicates("a", "slave_priority:%s slave_repl_offset:4294967296 replica_announced:%s "
+                .formatted(priority, isAnnounced ? 1 : 0)
+                + (isLinkUp ? "" : "master_link_status:down master_link_down_since_seconds:2"));
+        sentinel.pass(1100);
+        assertThat(sentinel.describe("SENTINEL REPLICAS m")).isEqualTo(!isAnnounced ? "" : ("name=b:7 ip=b port=7 runid= "
+                + "flags=slave down-after-milliseconds=3000 role-reported=slave master-link-down-time=%s "
+                + "master-link-status=%s master-host=a master-port=6379 slave-priority=%s slave-repl-offset=4294967296 "
+                + "replica-announced=1").formatted(isLinkUp ? 0 : 2000, isLinkUp ? "ok" : "err", priority));
+    }
+
+    private static ScriptedSentinel withReplicas(Replica b, Replica c, boolean bHasSmallerId) {
         ScriptedSentinel sentinel = new ScriptedSentinel(1, "known-replica m b 6379", "known-replica m c 6379");
         String fields = "slave_priority:%s slave_repl_offset:%s run_id:%s";
         sentinel.stub("b").replicates("a", fields.formatted(b.priority, b.offset, (bHasSmallerId ? "a" : "C").repeat(40)));
         sentinel.stub("c").replicates("a", fields.formatted(c.priority, c.offset, "B".repeat(40)));
         sentinel.pass(100);
         Stream.of("b", "c").filter(host -> !(host.equals("b") ? b : c).isUp).forEach(sentinel::kill);
-        int lead = b.score(bHasSmallerId) - c.score(!bHasSmallerId);
-        assertThat(selected(sentinel)).isEqualTo(lead == 0 ? "none" : lead > 0 ? "b" : "c");
+        return sentinel;
     }
 
     /// Each age is exactly at its limit, or one millisecond over it.

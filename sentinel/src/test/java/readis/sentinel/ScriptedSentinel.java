@@ -148,6 +148,11 @@ final class ScriptedSentinel {
         return reply;
     }
 
+    /// As [#run], without the fields of an instance that count its link's requests or measure an age.
+    String describe(String line) {
+        return run(line).replaceAll(" (link-[a-z-]+|last-[a-z-]+|info-refresh|role-reported-time)=[0-9]+", "");
+    }
+
     /// Delivers a hello from the sentinel on host `from` directly.
     void hello(String from, long currentEpoch, String master, long configEpoch) {
         hello("%s,26379,%s,%s,m,%s,6379,%s".formatted(from, id(from), currentEpoch, master, configEpoch));

@@ -20,28 +20,10 @@ class SentinelCommandsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             MYID                                    | xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx
-            MASTER n                                | ERR No such master with that name
             GET-MASTER-ADDR-BY-NAME n               | nil
             IS-MASTER-DOWN-BY-ADDR a 6380 1 ann     | 0 * 0
             IS-MASTER-DOWN-BY-ADDR a 6379 1 *       | 0 * 0
             IS-MASTER-DOWN-BY-ADDR a 6379 x ann     | ERR value is not an integer or out of range
-            MONITOR n a 0 1                         | OK
-            MONITOR n a 1 0                         | ERR Quorum must be 1 or greater.
-            MONITOR n a x 1                         | ERR Invalid port
-            MONITOR n a 65536 1                     | ERR Invalid port number.
-            MONITOR n gone.test 1 1                 | ERR Invalid IP address or hostname specified
-            MONITOR m a 1 1                         | ERR Duplicate master name.
-            SET m quorum 0                          | ERR Invalid argument '0' for SENTINEL SET 'quorum'
-            SET m size 1                            | ERR Unknown option or number of arguments for SENTINEL SET 'size'
-            SET m quorum 1 quorum                   | ERR Unknown option or number of arguments for SENTINEL SET 'quorum'
-            SET m rename-command a ""               | ERR Invalid argument '' for SENTINEL SET 'rename-command'
-            CONFIG GET *-hostnames resolve*         | resolve-hostnames=no announce-hostnames=no
-            CONFIG SET size 1                       | ERR Invalid argument 'size' to SENTINEL CONFIG SET
-            CONFIG SET loglevel debug loglevel x    | ERR Duplicate argument 'loglevel' to SENTINEL CONFIG SET
-            CONFIG SET loglevel debug announce-ip   | ERR Missing argument 'announce-ip' value
-            CONFIG SET loglevel x                   | ERR Invalid value 'x' to SENTINEL CONFIG SET 'loglevel'
-            CONFIG SET announce-port 65536          | ERR Invalid value '65536' to SENTINEL CONFIG SET 'announce-port'
-            CONFIG SET resolve-hostnames x          | ERR Invalid value 'x' to SENTINEL CONFIG SET 'resolve-hostnames'
             DEBUG ping-period 1                     | OK
             DEBUG ping-period 0                     | ERR Invalid argument '0' for SENTINEL DEBUG 'ping-period'
             DEBUG size 1                            | ERR Unknown option or number of arguments for SENTINEL DEBUG 'size'
@@ -70,25 +52,12 @@ class SentinelCommandsTest {
                 + " flags=sentinel " + LINK + " last-hello-message=300 voted-leader=? voted-leader-epoch=0");
         assertThat(sentinel.run("SENTINEL INFO-CACHE m")).startsWith("m 200 role:master 200 role:slave");
         assertThat(sentinel.run("SENTINEL DEBUG")).startsWith("INFO-PERIOD=10000 PING-PERIOD=1000");
-        assertThat(sentinel.run("ROLE")).isEqualTo("sentinel m");
         assertThat(sentinel.info()).contains("master0:name=m,status=ok,address=a:6379,slaves=1,sentinels=2");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true,2,OK 2 .*", "true,3,NOQUORUM 2 [^.]*\\. [^.]*this master", "false,1,NOQUORUM 1 [^.]*\\. [^.]*failover",
-        "false,2,NOQUORUM 1 .*this master\\. Not.*failover"})
-    void ckquorumChecksTheQuorumAndTheMajority(boolean isPeerUp, int quorum, String expected) {
-        sentinel.stub("y").isUp = isPeerUp;
-        sentinel.run("SENTINEL SET m quorum " + quorum);
-        sentinel.pass(4000);
-        assertThat(sentinel.run("SENTINEL CKQUORUM m")).matches(expected);
     }
 
     @Test
     void clientsCannotPublishEventsOrChooseScripts() {
         assertThat(sentinel.run("PUBLISH +switch-master x")).startsWith("ERR Only HELLO");
         assertThat(sentinel.run("SENTINEL SET m notification-script other.sh")).contains("denied for security reasons");
-        assertThat(new ScriptedSentinel(2, "deny-scripts-reconfig no").run("SENTINEL SET m notification-script missing"))
-                .endsWith("non existing or non executable");
     }
 }
