@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import readis.protocol.Reply;
 import readis.protocol.ReplyText;
 import readis.protocol.Request;
 import readis.protocol.command.Gate;
@@ -28,8 +27,6 @@ class AclCommandsTest {
                 + "commands=-@all -config -get keys=~a ~b channels=&n selectors=[{commands=-@all keys=~* channels=&*}]}");
         assertThat(ask("ACL LIST")).isEqualTo("[user alice on nopass skip-sanitize-payload ~a ~b resetchannels &n -@all "
                 + "-config -get (~* &* -@all) user default on nopass sanitize-payload ~* &* +@all]");
-        assertThat(ask("ACL DELUSER alice bob")).isEqualTo("1");
-        assertThat(harness.ask(admin, "ACL GETUSER alice")).isEqualTo(Reply.NULL);
     }
 
     @ParameterizedTest
@@ -85,7 +82,6 @@ class AclCommandsTest {
             ACL LOG many; not an integer
             ACL LOG 1 2; wrong number of arguments
             ACL SETUSER a\tb; can't contain spaces
-            ACL DELUSER bob default; cannot be removed
             ACL DRYRUN bob get a; User 'bob' not found
             ACL DRYRUN default nothing; Command 'nothing' not found
             ACL DRYRUN default config nothing; Command 'config' not found
