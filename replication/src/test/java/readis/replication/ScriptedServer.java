@@ -52,10 +52,11 @@ final class ScriptedServer implements Replication.Port {
     static final String FULLRESYNC = "+FULLRESYNC " + MASTER_ID + " " + MASTER_OFFSET + "\r\n";
 
     /// Enough rows to tell the [features][StreamFeature] of the stream apart.
-    private static final CommandTable DATA_COMMANDS = new CommandTable(Stream.of(Command.named("eval"),
+    private static final CommandTable DATA_COMMANDS = new CommandTable(Stream.concat(Stream.of(Command.named("eval"),
             Command.named("set").syntax("key value [IFEQ old]@8.4.0"),
-            Command.named("restore"), Command.named("hpexpireat").since("7.4.0"),
-            Command.named("tag").flags(CommandFlag.METADATA)).map(row -> row.runs((_, _) -> Reply.OK)).toList());
+            Command.named("restore"), Command.named("restore-asking"), Command.named("hpexpireat").since("7.4.0"),
+            Command.named("tag").flags(CommandFlag.METADATA)).map(row -> row.runs((_, _) -> Reply.OK)),
+            Stream.of(Command.named("function").holds(Command.named("restore").runs((_, _) -> Reply.OK)))).toList());
 
     final HandClock clock = new HandClock();
     final List<String> log = new ArrayList<>();

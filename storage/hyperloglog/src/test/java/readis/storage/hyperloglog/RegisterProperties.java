@@ -12,6 +12,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
@@ -62,6 +63,20 @@ class RegisterProperties {
             encoding.check(Reply.simple("sparse")).percentage(share -> share >= 10);
             encoding.check(Reply.simple("dense")).percentage(share -> share >= 10);
         });
+    }
+
+    /// A sparse opcode holds at most four equal registers. Five neighbours are raised to one rank, in every order.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("STO-63")
+    void equalNeighboursKeepTheirRank(@ForAll("fiveNeighbours") List<Integer> order) {
+        Conversation talk = new Conversation(rows(3000));
+        talk.ask(request("PFADD", "a", order.stream().map(register -> ChosenElements.raising(register, 2)).toList()));
+        assertThat(registers(talk, "a")).startsWith(0, 2, 2, 2, 2, 2, 0);
+    }
+
+    @Provide
+    Arbitrary<List<Integer>> fiveNeighbours() {
+        return Arbitraries.shuffle(1, 2, 3, 4, 5);
     }
 
     @Property(tries = 100)
