@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -19,6 +18,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.lifecycle.BeforeTry;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
+import readis.cluster.ScriptedTarget.Step;
 import readis.laws.Law;
 import readis.protocol.Bytes;
 import readis.protocol.ReplyText;
@@ -42,12 +42,6 @@ class MigrateCommandProperties {
                     key.isEmpty() ? " KEYS " + String.join(" ", keys) : "");
         }
 
-        /// The requests before the keys, given the database that the target is known to have selected.
-        List<String> preamble(int selected) {
-            return Stream.of(login.strip().replace("AUTH2", "AUTH"), selected == database ? "" : "SELECT " + database)
-                    .filter(request -> !request.isEmpty()).toList();
-        }
-
         String restore(String key) {
             return "RESTORE-ASKING %s %s dump%s".formatted(key, key.equals("x") ? TTL : "0",
                     options.contains("REPLACE") ? " REPLACE" : "");
@@ -55,6 +49,26 @@ class MigrateCommandProperties {
 
         boolean isRefused(String request) {
             return request.startsWith(refused);
+        }
+    }
+
+    /// The model: MIGRATE sends AUTH, SELECT and one RESTORE-ASKING per key, and deletes the keys that the target accepts.
+    /// Unlike Redis, it sends a repeated key only once. `selected` is the target's database, or -1 if that is unknown.
+    record Prediction(List<String> sent, String reply, List<String> moved, int selected) {
+
+        static Prediction of(Call call, int selected) {
+            List<String> present = call.keys().stream().distinct().filter(key -> !key.equals("gone")).toList();
+            if (present.isEmpty()) {
+                return new Prediction(List.of(), "NOKEY", List.of(), selected);
+            }
+            List<String> preamble = Stream.of(call.login().strip().replace("AUTH2", "AUTH"),
+                    selected == call.database() ? "" : "SELECT " + call.database()).filter(line -> !line.isEmpty()).toList();
+            List<String> sent = Stream.concat(preamble.stream(), present.stream().map(call::restore)).toList();
+            boolean keepsAll = call.options().contains("COPY") || preamble.stream().anyMatch(call::isRefused);
+            List<String> moved = present.stream().filter(key -> !keepsAll && !call.isRefused(call.restore(key))).toList();
+            return sent.stream().filter(call::isRefused).findFirst()
+                    .map(refused -> new Prediction(sent, REFUSAL + refused.split(" ", 2)[0], moved, -1))
+                    .orElse(new Prediction(sent, "OK", moved, call.database()));
         }
     }
 
@@ -73,37 +87,23 @@ class MigrateCommandProperties {
     }
 
     /// The calls share a connection, so each meets what the earlier ones have left, also after a refusal.
-    /// Unlike Redis, the source sends a repeated key only once.
     @Property(tries = 300)
     @Law("CLU-3")
     void aKeyLeavesExactlyIfTheTargetHasAcceptedIt(@ForAll("calls") List<Call> calls) {
         int selected = -1;
         for (Call call : calls) {
             target.refused = call.refused();
-            String reply = migrate(call.line());
-
-            List<String> present = call.keys().stream().distinct().filter(key -> !key.equals("gone")).toList();
-            if (present.isEmpty()) {
-                assertThat(reply).as(call.line()).isEqualTo("NOKEY");
-                assertThat(target.received).as("what %s sends", call.line()).isEmpty();
-                continue;
-            }
-            List<String> preamble = call.preamble(selected);
-            List<String> pipeline = Stream.concat(preamble.stream(), present.stream().map(call::restore)).toList();
-            Optional<String> refusal = pipeline.stream().filter(call::isRefused).findFirst()
-                    .map(request -> REFUSAL + request.split(" ", 2)[0]);
-            boolean keepsAll = call.options().contains("COPY") || preamble.stream().anyMatch(call::isRefused);
-            List<String> moved = present.stream().filter(key -> !keepsAll && !call.isRefused(call.restore(key))).toList();
-            selected = refusal.isEmpty() ? call.database() : -1;
-
-            assertThat(target.received).as("what %s sends", call.line()).isEqualTo(pipeline);
-            assertThat(reply).as(call.line()).isEqualTo(refusal.orElse("OK"));
+            target.timeout = 0;
+            Prediction expected = Prediction.of(call, selected);
+            assertThat(migrate(call.line())).as(call.line()).isEqualTo(expected.reply());
+            assertThat(target.received).as("what %s sends", call.line()).isEqualTo(expected.sent());
             assertThat(target.timeout).as("the timeout of %s", call.line())
-                    .isEqualTo(call.timeout() > 0 ? call.timeout() : 1000);
-            assertKeysHaveLeft(moved);
-            Statistics.collect(refusal.isPresent() && !moved.isEmpty() ? "some keys moved" : "all or none moved");
+                    .isEqualTo(expected.sent().isEmpty() ? 0 : call.timeout() > 0 ? call.timeout() : 1000);
+            assertKeysHaveLeft(expected.moved());
+            selected = expected.selected();
+            Statistics.collect(expected.reply().equals("OK") || expected.moved().isEmpty() ? "all or none" : "some moved");
         }
-        Statistics.coverage(coverage -> coverage.check("some keys moved").count(count -> count > 10));
+        Statistics.coverage(coverage -> coverage.check("some moved").count(count -> count > 10));
     }
 
     /// A password may look like an option.
@@ -142,32 +142,31 @@ class MigrateCommandProperties {
         return Arbitraries.of("nothing", "RESTORE-ASKING x", "TAG");
     }
 
-    /// The steps are connecting, sending, and the replies to SELECT and two keys. A cached connection may be stale, so one
-    /// that closes before the first key's reply gets a second try.
+    /// A cached connection may be stale, so one that closes before the first key's reply gets a second try.
     @Property
     @Law("CLU-5")
-    void aBrokenConnectionDeletesOnlyTheAcknowledgedKeys(@ForAll @IntRange(max = 4) int step, @ForAll boolean timesOut,
+    void aBrokenConnectionDeletesOnlyTheAcknowledgedKeys(@ForAll Step step, @ForAll boolean timesOut,
             @ForAll @IntRange(min = 1, max = 2) int failures) {
         target.failingStep = step;
         target.failures = failures;
         target.failure = timesOut ? new MigrationPool.TimedOutException() : new IOException();
-        boolean recovers = step >= 1 && step <= 3 && !timesOut && failures == 1;
+        boolean recovers = step != Step.CONNECTING && step != Step.REPLY_TO_SECOND_KEY && !timesOut && failures == 1;
         String action = switch (step) {
-            case 0 -> "connecting to the client";
-            case 1 -> "writing to target instance";
+            case CONNECTING -> "connecting to the client";
+            case SENDING -> "writing to target instance";
             default -> "reading to target instance";
         };
         assertThat(migrate("MIGRATE b 1  0 0 KEYS x " + BINARY))
                 .isEqualTo(recovers ? "OK" : "IOERR error or timeout " + action);
-        assertKeysHaveLeft(recovers ? List.of("x", BINARY) : step == 4 ? List.of("x") : List.of());
-        assertThat(target.hasBeenClosed).as("whether the broken connection is closed").isEqualTo(step > 0);
+        assertKeysHaveLeft(recovers ? List.of("x", BINARY) : step == Step.REPLY_TO_SECOND_KEY ? List.of("x") : List.of());
+        assertThat(target.hasBeenClosed).as("whether the broken connection is closed").isEqualTo(step != Step.CONNECTING);
     }
 
     /// Redis reports the refusal, which hides that the second key may now be on both servers.
     @Example
     void aBrokenConnectionIsReportedEvenAfterARefusal() {
         target.refused = "RESTORE-ASKING x";
-        target.failingStep = 4;
+        target.failingStep = Step.REPLY_TO_SECOND_KEY;
         target.failures = 1;
         assertThat(migrate("MIGRATE b 1  0 0 KEYS x " + BINARY)).startsWith("IOERR");
         assertKeysHaveLeft(List.of());

@@ -11,13 +11,16 @@ import readis.protocol.Request;
 /// The target of MIGRATE, behind one cached connection. It accepts every request that the test does not have it refuse.
 final class ScriptedTarget implements MigrationPool, MigrationPool.Connection {
 
+    /// Where a MIGRATE of two keys can lose its connection, in the order in which it gets there.
+    enum Step { CONNECTING, SENDING, REPLY_TO_SELECT, REPLY_TO_FIRST_KEY, REPLY_TO_SECOND_KEY }
+
     final List<String> received = new ArrayList<>();
     /// How the requests begin that it refuses.
     String refused = "nothing";
     /// The error is this text and the name of the command.
     String refusal = "ERR refused ";
-    /// The first `failures` attempts fail at this step: 0 is connecting, 1 sending, and each later one a reply.
-    int failingStep;
+    /// The first `failures` attempts fail at this step.
+    Step failingStep = Step.CONNECTING;
     int failures;
     IOException failure = new IOException();
     boolean hasBeenClosed;
@@ -25,12 +28,12 @@ final class ScriptedTarget implements MigrationPool, MigrationPool.Connection {
 
     private final List<String> unanswered = new ArrayList<>();
     private long database = -1;
-    private int step;
+    private List<Step> stepsAhead = List.of();
 
     @Override
     public Connection connection(String host, int port, int milliseconds) throws IOException {
         timeout = milliseconds;
-        step = 0;
+        stepsAhead = new ArrayList<>(List.of(Step.values()));
         takeStep();
         return this;
     }
@@ -51,11 +54,10 @@ final class ScriptedTarget implements MigrationPool, MigrationPool.Connection {
     }
 
     private void takeStep() throws IOException {
-        if (step == failingStep && failures > 0) {
+        if (failures > 0 && stepsAhead.removeFirst() == failingStep) {
             failures--;
             throw failure;
         }
-        step++;
     }
 
     @Override
