@@ -43,7 +43,9 @@ final class SlotChanges {
         for (Bytes word : request.words().subList(FIRST, request.size())) {
             ranges.add(new ClusterMap.Range(slot(word), slot(word)));
         }
-        return change(ranges, isAdd);
+        BitSet slots = new BitSet();
+        ranges.forEach(range -> collect(range, isAdd, slots));
+        return change(slots, isAdd);
     }
 
     /// ADDSLOTSRANGE and DELSLOTSRANGE.
@@ -51,32 +53,32 @@ final class SlotChanges {
         if (request.size() % 2 != 0) {
             throw new CommandException(Errors.wrongArity(isAdd ? "cluster|addslotsrange" : "cluster|delslotsrange"));
         }
-        List<ClusterMap.Range> ranges = new ArrayList<>();
+        BitSet slots = new BitSet();
         for (int i = FIRST; i < request.size(); i += 2) {
             ClusterMap.Range range = new ClusterMap.Range(slot(request.word(i)), slot(request.word(i + 1)));
             if (range.first() > range.last()) {
                 throw error("start slot number %s is greater than end slot number %s"
                         .formatted(range.first(), range.last()));
             }
-            ranges.add(range);
+            collect(range, isAdd, slots);
         }
-        return change(ranges, isAdd);
+        return change(slots, isAdd);
     }
 
-    private Reply change(List<ClusterMap.Range> ranges, boolean isAdd) {
-        ClusterMap map = cluster.map();
-        BitSet slots = new BitSet();
-        for (ClusterMap.Range range : ranges) {
-            for (int slot = range.first(); slot <= range.last(); slot++) {
-                if (map.owner(slot).isPresent() == isAdd) {
-                    throw error("Slot %s is already %s".formatted(slot, isAdd ? "busy" : "unassigned"));
-                }
-                if (slots.get(slot)) {
-                    throw error("Slot %s specified multiple times".formatted(slot));
-                }
-                slots.set(slot);
+    private void collect(ClusterMap.Range range, boolean isAdd, BitSet slots) {
+        for (int slot = range.first(); slot <= range.last(); slot++) {
+            if (cluster.map().owner(slot).isPresent() == isAdd) {
+                throw error("Slot %s is already %s".formatted(slot, isAdd ? "busy" : "unassigned"));
             }
+            if (slots.get(slot)) {
+                throw error("Slot %s specified multiple times".formatted(slot));
+            }
+            slots.set(slot);
         }
+    }
+
+    private Reply change(BitSet slots, boolean isAdd) {
+        ClusterMap map = cluster.map();
         slots.stream().forEach(map::stopImporting);
         if (isAdd) {
             slots.stream().forEach(slot -> map.assign(slot, map.myself()));

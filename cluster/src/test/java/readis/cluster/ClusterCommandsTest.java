@@ -22,6 +22,7 @@ class ClusterCommandsTest {
             a | ADDSLOTS -1               | Invalid or out of range slot
             a | DELSLOTS 0 9              | Slot 9 is already unassigned
             a | ADDSLOTSRANGE 9 8         | start slot number 9 is greater
+            a | DELSLOTSRANGE 9 9 9 8     | Slot 9 is already unassigned
             a | DELSLOTSRANGE 0 1 2       | wrong number of arguments for 'cluster
             a | FLUSHSLOTS                | DB must be empty
             a | SETSLOT 2 MIGRATING @b    | I'm not the owner

@@ -74,15 +74,16 @@ class NodeMachineProperties {
                 assertReplies(reports.all(), command);
                 assertReplies(reports.about(step.id(), step.slot(), step.count()), command);
                 assertThat(call("CLUSTER INFO").lines().limit(9).toList()).as("CLUSTER INFO after %s", command)
-                        .isEqualTo(reports.info(node.isUp()));
+                        .isEqualTo(reports.info());
                 assertThat(Topology.durable(node.file)).as("nodes.conf after %s", command)
                         .isEqualTo(Topology.durable(node.map));
                 assertThat(node.file).contains("currentEpoch " + model.currentEpoch + " lastVoteEpoch " + model.lastVote);
-                Statistics.collect(reply.equals(NodeModel.REFUSED) ? "refused" : "accepted");
+                Statistics.collect(reply.startsWith("ERR") ? "refused" : "accepted");
+                Statistics.collect(reports.info().getFirst());
                 model.calls.forEach(call -> Statistics.collect(call.split(" ", 2)[0]));
             }
         }
-        Statistics.coverage(coverage -> List.of("refused", "accepted", "follow", "promote", "end")
+        Statistics.coverage(coverage -> List.of("refused", "accepted", "follow", "promote", "end", "cluster_state:ok")
                 .forEach(event -> coverage.check(event).count(count -> count > 10)));
     }
 
@@ -119,7 +120,7 @@ class NodeMachineProperties {
         }
         Reply reply = node.reply(ScriptedNode.request(line));
         String text = ReplyText.of(reply).replace("0".repeat(39), "@").replace("{06S}", "#0").replace("{5L5}", "#2");
-        return reply instanceof Reply.Error ? text.split(" ", 2)[0] : RANDOM_ID.matcher(text).replaceAll("@new");
+        return RANDOM_ID.matcher(text).replaceAll("@new");
     }
 
     @Provide

@@ -10,14 +10,13 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /// What an operator's commands change on one node, in plain maps. [NodeModelReports] says how the node reports that state.
 ///
-/// IDs and keys are written as in [ScriptedNode#request]. A refused command replies `ERR`, and changes nothing.
+/// IDs and keys are written as in [ScriptedNode#request]. A refused command changes nothing.
 final class NodeModel {
 
-    static final String REFUSED = "ERR";
+    private static final String INVALID_SLOT = "ERR Invalid or out of range slot";
     private static final String OK = "OK";
 
     /// What the node knows about a member of the cluster, which may be itself.
@@ -84,11 +83,11 @@ final class NodeModel {
 
     private String runSubcommand(String name, List<String> arguments) {
         return switch (name) {
-            case "ADDSLOTS" -> addSlots(numbers(arguments));
-            case "DELSLOTS" -> deleteSlots(numbers(arguments));
-            case "ADDSLOTSRANGE" -> addSlots(slotsInRanges(numbers(arguments)));
-            case "DELSLOTSRANGE" -> deleteSlots(slotsInRanges(numbers(arguments)));
-            case "FLUSHSLOTS" -> keys.isEmpty() ? release(slotsOf(myself)) : REFUSED;
+            case "ADDSLOTS", "DELSLOTS" -> numbers(arguments).stream().allMatch(NodeModel::isSlot)
+                    ? changeSlots(name.startsWith("ADD"), numbers(arguments), 1) : INVALID_SLOT;
+            case "ADDSLOTSRANGE", "DELSLOTSRANGE" -> changeSlots(name.startsWith("ADD"), numbers(arguments), 2);
+            case "FLUSHSLOTS" ->
+                keys.isEmpty() ? release(slotsOf(myself)) : "ERR DB must be empty to perform CLUSTER FLUSHSLOTS.";
             case "SETSLOT" -> setSlot(Integer.parseInt(arguments.getFirst()), arguments.get(1), arguments.getLast());
             case "BUMPEPOCH" -> bumpEpoch();
             case "SET-CONFIG-EPOCH" -> setEpoch(Long.parseLong(arguments.getFirst()));
@@ -104,41 +103,36 @@ final class NodeModel {
         return words.stream().map(Integer::valueOf).toList();
     }
 
-    /// Empty if a range ends before it begins.
-    private static List<Integer> slotsInRanges(List<Integer> ends) {
-        List<Integer> slots = new ArrayList<>();
-        for (int i = 0; i < ends.size(); i += 2) {
-            if (ends.get(i) > ends.get(i + 1)) {
-                return List.of();
-            }
-            IntStream.rangeClosed(ends.get(i), ends.get(i + 1)).forEach(slots::add);
-        }
-        return slots;
-    }
-
     static boolean isSlot(int number) {
         return number >= 0 && number < 16_384;
     }
 
-    private static boolean areDistinctSlots(List<Integer> slots) {
-        return !slots.isEmpty() && slots.stream().allMatch(NodeModel::isSlot) && Set.copyOf(slots).size() == slots.size();
-    }
-
-    private String addSlots(List<Integer> slots) {
-        if (!areDistinctSlots(slots) || slots.stream().anyMatch(owners::containsKey)) {
-            return REFUSED;
+    /// The first range with a fault decides the error.
+    private String changeSlots(boolean isAdd, List<Integer> ends, int numbersPerRange) {
+        List<Integer> slots = new ArrayList<>();
+        for (int i = 0; i < ends.size(); i += numbersPerRange) {
+            int first = ends.get(i);
+            int last = ends.get(i + numbersPerRange - 1);
+            if (!isSlot(first) || !isSlot(last)) {
+                return INVALID_SLOT;
+            } else if (first > last) {
+                return "ERR start slot number " + first + " is greater than end slot number " + last;
+            }
+            for (int slot = first; slot <= last; slot++) {
+                if (owners.containsKey(slot) == isAdd) {
+                    return "ERR Slot " + slot + " is already " + (isAdd ? "busy" : "unassigned");
+                } else if (slots.contains(slot)) {
+                    return "ERR Slot " + slot + " specified multiple times";
+                }
+                slots.add(slot);
+            }
         }
         slots.forEach(importing::remove);
+        if (!isAdd) {
+            return release(slots);
+        }
         slots.forEach(slot -> owners.put(slot, myself.id));
         return OK;
-    }
-
-    private String deleteSlots(List<Integer> slots) {
-        if (!areDistinctSlots(slots) || !owners.keySet().containsAll(slots)) {
-            return REFUSED;
-        }
-        slots.forEach(importing::remove);
-        return release(slots);
     }
 
     /// The subscriptions to a slot's shard channels end. [ScriptedNode] has such channels in the slots 0 and 1.
@@ -149,20 +143,25 @@ final class NodeModel {
     }
 
     private String setSlot(int slot, String action, String id) {
-        if (myself.isReplica || !isSlot(slot) || !action.equals("STABLE") && !isMaster(id)) {
-            return REFUSED;
-        }
         boolean isMine = myself.id.equals(owners.get(slot));
-        if (action.equals("MIGRATING") && isMine) {
-            migrating.put(slot, id);
-        } else if (action.equals("IMPORTING") && !isMine) {
-            importing.put(slot, id);
+        if (myself.isReplica) {
+            return "ERR Please use SETSLOT only with masters.";
+        } else if (!isSlot(slot)) {
+            return INVALID_SLOT;
+        } else if (action.equals(isMine ? "IMPORTING" : "MIGRATING")) {
+            return "ERR I'm " + (isMine ? "already" : "not") + " the owner of hash slot " + slot;
         } else if (action.equals("STABLE")) {
             migrating.remove(slot);
             importing.remove(slot);
-        } else {
-            return action.equals("NODE") ? setOwner(slot, isMine, id) : REFUSED;
+            return OK;
+        } else if (!members.containsKey(id)) {
+            return (action.equals("NODE") ? "ERR Unknown node " : "ERR I don't know about node ") + id;
+        } else if (!isMaster(id)) {
+            return "ERR Target node is not a master";
+        } else if (action.equals("NODE")) {
+            return setOwner(slot, isMine, id);
         }
+        (isMine ? migrating : importing).put(slot, id);
         return OK;
     }
 
@@ -171,7 +170,7 @@ final class NodeModel {
         if (keysIn(slot).isEmpty()) {
             migrating.remove(slot);
         } else if (isGivenAway) {
-            return REFUSED;
+            return "ERR Can't assign hashslot " + slot + " to a different node while I still hold keys for this hash slot.";
         }
         release(List.of(slot));
         owners.put(slot, id);
@@ -194,8 +193,12 @@ final class NodeModel {
     }
 
     private String setEpoch(long epoch) {
-        if (epoch < 0 || members.size() > 1 || myself.epoch != 0) {
-            return REFUSED;
+        if (epoch < 0) {
+            return "ERR Invalid config epoch specified: " + epoch;
+        } else if (members.size() > 1) {
+            return "ERR The user can assign a config epoch only when the node does not know any other node.";
+        } else if (myself.epoch != 0) {
+            return "ERR Node config epoch is already non-zero";
         }
         myself.epoch = epoch;
         currentEpoch = Math.max(currentEpoch, epoch);
@@ -203,9 +206,14 @@ final class NodeModel {
     }
 
     private String replicate(String id) {
-        boolean isEmpty = keys.isEmpty() && slotsOf(myself).isEmpty();
-        if (!isMaster(id) || id.equals(myself.id) || !myself.isReplica && !isEmpty) {
-            return REFUSED;
+        if (!members.containsKey(id)) {
+            return "ERR Unknown node " + id;
+        } else if (id.equals(myself.id)) {
+            return "ERR Can't replicate myself";
+        } else if (!isMaster(id)) {
+            return "ERR I can only replicate a master, not a replica.";
+        } else if (!myself.isReplica && !(keys.isEmpty() && slotsOf(myself).isEmpty())) {
+            return "ERR To set a master the node must be empty and without assigned slots.";
         }
         follow(members.get(id));
         return OK;
@@ -222,10 +230,11 @@ final class NodeModel {
 
     private String forget(String id) {
         if (!members.containsKey(id)) {
-            return forgotten.contains(id) ? OK : REFUSED;
-        }
-        if (id.equals(myself.id) || id.equals(myself.master)) {
-            return REFUSED;
+            return forgotten.contains(id) ? OK : "ERR Unknown node " + id;
+        } else if (id.equals(myself.id)) {
+            return "ERR I tried hard but I can't forget myself...";
+        } else if (id.equals(myself.master)) {
+            return "ERR Can't forget my master!";
         }
         forgotten.add(id);
         migrating.values().removeIf(id::equals);
@@ -239,7 +248,7 @@ final class NodeModel {
 
     private String reset(boolean isHard) {
         if (!myself.isReplica && !keys.isEmpty()) {
-            return REFUSED;
+            return "ERR CLUSTER RESET can't be called with master nodes containing keys";
         }
         if (myself.isReplica) {
             calls.add("promote");

@@ -30,24 +30,32 @@ record NodeModelReports(NodeModel node, long pingSent) {
     Map<String, String> about(String id, int slot, int count) {
         Member member = node.members.get(id);
         Map<String, String> replies = new LinkedHashMap<>();
-        replies.put("CLUSTER REPLICAS " + id, node.isMaster(id) ? array(replicasOf(id).map(this::line)) : NodeModel.REFUSED);
+        String unknown = "ERR Unknown node " + id;
+        replies.put("CLUSTER REPLICAS " + id, member == null ? unknown
+                : member.isReplica ? "ERR The specified node is not a master" : array(replicasOf(id).map(this::line)));
         replies.put("CLUSTER SLAVES " + id, replies.get("CLUSTER REPLICAS " + id));
         replies.put("CLUSTER COUNT-FAILURE-REPORTS " + id,
-                member == null ? NodeModel.REFUSED : String.valueOf(member.reporters.size()));
+                member == null ? unknown : String.valueOf(member.reporters.size()));
         replies.put("CLUSTER COUNTKEYSINSLOT " + slot,
-                NodeModel.isSlot(slot) ? String.valueOf(node.keysIn(slot).size()) : NodeModel.REFUSED);
-        replies.put("CLUSTER GETKEYSINSLOT " + slot + " " + count,
-                NodeModel.isSlot(slot) && count >= 0 ? array(node.keysIn(slot).stream().limit(count)) : NodeModel.REFUSED);
+                NodeModel.isSlot(slot) ? String.valueOf(node.keysIn(slot).size()) : "ERR Invalid slot");
+        replies.put("CLUSTER GETKEYSINSLOT " + slot + " " + count, NodeModel.isSlot(slot) && count >= 0
+                ? array(node.keysIn(slot).stream().limit(count)) : "ERR Invalid slot or number of keys");
         return replies;
     }
 
     /// The lines of CLUSTER INFO before the counts of messages. Unlike Redis's, the size is current from the start.
-    List<String> info(boolean isUp) {
-        return List.of("cluster_state:" + (isUp ? "ok" : "fail"), "cluster_slots_assigned:" + node.owners.size(),
+    List<String> info() {
+        return List.of("cluster_state:" + (isUp() ? "ok" : "fail"), "cluster_slots_assigned:" + node.owners.size(),
                 "cluster_slots_ok:" + countSlots(""), "cluster_slots_pfail:" + countSlots("fail?"),
                 "cluster_slots_fail:" + countSlots("fail"), "cluster_known_nodes:" + node.members.size(),
                 "cluster_size:" + node.owners.values().stream().distinct().filter(node::isMaster).count(),
                 "cluster_current_epoch:" + node.currentEpoch, "cluster_my_epoch:" + masterOrSelf(node.myself).epoch);
+    }
+
+    /// Full coverage is not required here. A master stays down for two seconds after its start, and no time passes.
+    private boolean isUp() {
+        List<Member> voters = members().filter(member -> !member.isReplica && !node.slotsOf(member).isEmpty()).toList();
+        return node.myself.isReplica && 2 * voters.stream().filter(voter -> voter.failure.isEmpty()).count() > voters.size();
     }
 
     private long countSlots(String failure) {
