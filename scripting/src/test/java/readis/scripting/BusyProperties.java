@@ -12,6 +12,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import readis.laws.Law;
 import readis.protocol.Reply;
+import readis.protocol.ReplyText;
 
 /// Law SCR-6: a script that takes too long can be ended unless it has written, whatever it does against it.
 class BusyProperties {
@@ -72,5 +73,29 @@ class BusyProperties {
     static Arbitrary<Attempt> attempts() {
         return Combinators.combine(Arbitraries.of(LOOPS), Arbitraries.of(true, false), Arbitraries.integers().between(1, 4))
                 .as(Attempt::new);
+    }
+
+    /// jqwik enumerates the four cases.
+    @Property
+    @Law("SCR-6")
+    void onlyFunctionKillEndsAFunctionThatHasNotWritten(@ForAll boolean writes, @ForAll boolean isFunctionKill) {
+        Workshop workshop = new Workshop();
+        workshop.scripting().directives().getFirst().set("1");
+        workshop.ask("FUNCTION", "LOAD", "#!lua name=loops\nredis.register_function('f', function() %s end)"
+                .formatted(new Attempt(LOOPS.getFirst(), writes, 1).script()));
+        List<String> replies = new ArrayList<>();
+        workshop.whileBusy(() -> {
+            replies.add(ReplyText.of(workshop.ask("function", "stats")));
+            replies.add(ReplyText.of(workshop.ask(isFunctionKill ? "function" : "SCRIPT", "KILL")));
+            return replies.size() > 2;
+        });
+        workshop.ask("FCALL", "f", "0", "x");
+
+        assertThat(replies).as("two per turn; only a killed function has no second")
+                .hasSize(isFunctionKill && !writes ? 2 : 4);
+        assertThat(replies.get(0)).startsWith("{running_script={name=f command=[FCALL f 0 x] duration_ms=");
+        assertThat(replies.get(1))
+                .startsWith(writes ? "UNKILLABLE" : isFunctionKill ? "OK" : BUSY.replace("SCRIPT", "FUNCTION"));
+        assertThat(workshop.ask("FUNCTION", "KILL")).isEqualTo(Reply.error("NOTBUSY No scripts in execution right now."));
     }
 }

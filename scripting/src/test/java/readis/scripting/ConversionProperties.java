@@ -10,11 +10,15 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.statistics.Statistics;
+import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
 import readis.protocol.Bytes;
 import readis.protocol.Doubles;
 import readis.protocol.Reply;
+import readis.protocol.Request;
 import readis.protocol.RespVersion;
+import readis.protocol.command.CommandFlag;
 
 /// Law SCR-2: a reply that goes into a script and comes out again is the same, but for what RESP2 and Lua cannot hold.
 class ConversionProperties {
@@ -95,5 +99,55 @@ class ConversionProperties {
                 .filter(value -> !value.equals(Reply.NULL))
                 .map(value -> new Reply.Map(List.of(new Reply.Entry(Reply.bulk(key), value))))),
                 bytes.map(member -> new Reply.Set(List.of(Reply.bulk(member)))));
+    }
+
+    /// The model is a second server, which is sent each request directly. `redis.pcall` returns an error as it is, and
+    /// `redis.call` raises it, which appends the script's name and line.
+    @Property(tries = 80)
+    @Law("SCR-2")
+    @StatisticsReport(onFailureOnly = true)
+    void aCallRepliesAsTheSameRequestSentDirectly(@ForAll("requests") List<String> lines, @ForAll("runners") String runner,
+            @ForAll boolean raises, @ForAll RespVersion version) {
+        Workshop scripted = new Workshop();
+        Workshop direct = new Workshop();
+        direct.session().speak(version);
+        List.of(scripted, direct).forEach(server -> server.ask("ZADD", "a", "1.5", "m"));
+        String body = "redis.setresp(%s) return redis.%s(ARGV[1], KEYS[1], unpack(ARGV, 2))"
+                .formatted(version == RespVersion.RESP2 ? 2 : 3, raises ? "call" : "pcall");
+        boolean isReadOnly = runner.matches("(?i).*_RO");
+        scripted.ask("FUNCTION", "LOAD", ("#!lua name=calls\nredis.register_function{function_name='f', flags={%s}, "
+                + "callback=function(KEYS, ARGV) %s end}").formatted(isReadOnly ? "'no-writes'" : "", body));
+        boolean isFunction = runner.matches("(?i)FCALL.*");
+        String place = isFunction ? "f, on @user_function:2." : ScriptCacheModel.digest(body) + ", on @user_script:1.";
+        for (String line : lines) {
+            Request request = Request.of(line.split(" "));
+            Reply reply = isReadOnly && direct.find(request).has(CommandFlag.WRITE)
+                    ? Reply.error("ERR Write commands are not allowed from read-only scripts.")
+                    : direct.ask(direct.session(), request);
+            Reply expected = raises && reply instanceof Reply.Error(Bytes text) ? Reply.error(text + " script: " + place)
+                    : expected(reply.equals(Reply.NULL_ARRAY) ? Reply.NULL : reply, version);
+
+            List<String> words = new ArrayList<>(List.of(line.split(" ")));
+            String key = words.remove(1);
+            words.addAll(0, List.of(runner, isFunction ? "f" : body, "1", key));
+            assertThat(scripted.ask(words.toArray(String[]::new))).as(line).isEqualTo(expected);
+            Statistics.label("reply").collect(expected.getClass().getSimpleName());
+        }
+        Statistics.label("reply").coverage(seen -> List.of("Error", "Null", "Array", "Map", "Double")
+                .forEach(type -> seen.check(type).count(count -> count > 0)));
+    }
+
+    @Provide
+    static Arbitrary<String> runners() {
+        return Arbitraries.of("EVAL", "eval", "FCALL", "fcall", "EVAL_RO", "fcall_ro");
+    }
+
+    /// Hashes and sets get one element, because a Lua table does not keep their order.
+    @Provide
+    static Arbitrary<List<String>> requests() {
+        return Arbitraries.of("SET @ 1", "set @ x get", "GET @", "incr @", "DEL @", "RPUSH @ x y", "lpop @ 2", "TYPE @",
+                        "HSET @ f v", "hgetall @", "SADD @ m", "SMEMBERS @", "ZSCORE @ m", "zrange @ 0 -1 withscores")
+                .flatMap(line -> Arbitraries.of(line.replace("@", "a"), line.replace("@", "b")))
+                .list().ofMinSize(10).ofMaxSize(25);
     }
 }

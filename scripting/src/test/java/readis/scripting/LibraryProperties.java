@@ -3,12 +3,15 @@ package readis.scripting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
 import readis.protocol.Reply;
 
@@ -58,5 +61,42 @@ class LibraryProperties {
         Arbitrary<String> map = Combinators.combine(Arbitraries.of("a", "b", "c"), inner, Arbitraries.of("x", "y"), inner)
                 .as((one, first, two, second) -> "{" + one + "=" + first + "," + two + "=" + second + "}");
         return Arbitraries.oneOf(leaf, list, map);
+    }
+
+    /// An option of a `struct` format, its size in bytes, and a value that it can hold, as Lua source.
+    record Field(String option, int size, String value) {
+    }
+
+    /// As in C, a number begins at a multiple of its size, or of the format's alignment if that is smaller.
+    @Property(tries = 200)
+    void structUnpacksWhatItPacksInTheSizeThatItReports(@ForAll("fields") List<Field> fields, @ForAll boolean isBigEndian,
+            @ForAll @IntRange(max = 3) int alignmentBits) {
+        int alignment = 1 << alignmentBits;
+        int size = 0;
+        for (Field field : fields) {
+            int step = field.option().startsWith("c") ? 1 : Math.min(field.size(), alignment);
+            size = Math.ceilDiv(size, step) * step + field.size();
+        }
+        String format = (isBigEndian ? ">!" : "<!") + alignment
+                + fields.stream().map(Field::option).collect(Collectors.joining());
+        String values = fields.stream().map(Field::value).collect(Collectors.joining(", "));
+
+        assertThat(workshop.eval(ALIKE + """
+                local format, values = '%s', {%s}
+                local packed = struct.pack(format, unpack(values))
+                local unpacked = {struct.unpack(format, packed)}
+                local position = table.remove(unpacked)
+                return {alike(values, unpacked), #packed, struct.size(format), position - 1}""".formatted(format, values)))
+                .isEqualTo(Reply.array(Reply.integer(1), Reply.integer(size), Reply.integer(size), Reply.integer(size)));
+        Statistics.label("padded").collect(size > fields.stream().mapToInt(Field::size).sum())
+                .coverage(seen -> seen.check(true).percentage(share -> share > 10));
+    }
+
+    @Provide
+    static Arbitrary<List<Field>> fields() {
+        return Arbitraries.of(new Field("b", 1, "-128"), new Field("B", 1, "255"), new Field("h", 2, "-2"),
+                new Field("H", 2, "65534"), new Field("i", 4, "2^31 - 1"), new Field("I", 4, "2^31"),
+                new Field("i2", 2, "258"), new Field("l", 8, "-2^53"), new Field("L", 8, "2^63 + 2^11"),
+                new Field("f", 4, "-1.5"), new Field("d", 8, "0.1"), new Field("c3", 3, "'a\\0c'")).list().ofMaxSize(6);
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -51,5 +52,31 @@ class LibrarySetProperties {
     @Provide
     static Arbitrary<List<LibraryStep>> steps() {
         return LibraryStep.several();
+    }
+
+    @Property(tries = 100)
+    void everyReportShowsTheLoadedLibraries(@ForAll("steps") List<LibraryStep> steps, @ForAll("listings") String listing) {
+        Workshop workshop = new Workshop();
+        LibraryModel model = new LibraryModel(new HashMap<>());
+        for (LibraryStep step : steps) {
+            if (step.change(model.libraries()) && step instanceof LibraryStep.Load(LibraryStep.Text text, _)) {
+                assertThat(workshop.ask("function", "load", "replace", text.toString())).isEqualTo(Reply.bulk(text.name()));
+            } else {
+                step.isRefusedBy(workshop);
+            }
+            assertThat(((Reply.Array) workshop.ask(listing.split(" "))).items())
+                    .containsExactlyInAnyOrderElementsOf(model.list(listing));
+            assertThat(workshop.ask("FUNCTION", "STATS")).isEqualTo(model.stats());
+            assertThat(((Reply.Bulk) workshop.ask("FUNCTION", "DUMP")).value().toString().split("\n====\n"))
+                    .filteredOn(code -> !code.isEmpty()).containsExactlyInAnyOrderElementsOf(model.codes());
+            Statistics.label("a library is filtered out").collect(model.list(listing).size() < model.libraries().size());
+        }
+        Statistics.label("a library is filtered out").coverage(seen -> seen.check(true).count(count -> count > 3));
+    }
+
+    @Provide
+    static Arbitrary<String> listings() {
+        return Arbitraries.of("FUNCTION LIST", "function list withcode", "FUNCTION LIST LIBRARYNAME O*",
+                "function list libraryname t?o WITHCODE", "FUNCTION LIST WITHCODE LIBRARYNAME on");
     }
 }
