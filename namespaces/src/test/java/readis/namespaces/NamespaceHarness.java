@@ -9,6 +9,7 @@ import java.util.Optional;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
+import readis.protocol.command.AllowedKeys;
 import readis.protocol.command.Command;
 import readis.protocol.command.CommandException;
 import readis.protocol.command.CommandTable;
@@ -31,6 +32,24 @@ final class NamespaceHarness implements ModuleHarness {
 
     /// The reply to a command that the user's rule denies.
     static final Reply DENIED = Reply.error("NOPERM");
+
+    /// May run all commands but one, on the keys that match a regular expression.
+    record User(String deniedCommand, String keys) implements Permissions {
+        @Override
+        public boolean mayRun(Command command, Request request) {
+            return !command.name().equals(deniedCommand);
+        }
+
+        @Override
+        public boolean mayReadEveryKey(Request request) {
+            return false;
+        }
+
+        @Override
+        public AllowedKeys readableKeys(Request request) {
+            return key -> key.toLatin1().matches(keys);
+        }
+    }
 
     private final HandClock clock = new HandClock();
     private final Keyspace keyspace = new Keyspace(new SipHash(1, 2), deadline -> clock.millis() > deadline);

@@ -2,7 +2,9 @@ package readis.namespaces;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -12,12 +14,69 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.statistics.Statistics;
+import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
+import readis.namespaces.NamespaceHarness.User;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
+import readis.protocol.ReplyText;
+import readis.protocol.Request;
+import readis.protocol.command.Session;
 import readis.storage.Database;
 
-/// Compares a namespace with simpler servers: one without limits, one without transactions, and one that never restarts.
+/// Compares the commands with [NamespaceModel], and a namespace with simpler servers: one without limits, one without
+/// transactions, and one that never restarts.
 class NamespaceModelProperties {
+
+    record Step(User user, String line, boolean inLowerCase) {
+    }
+
+    @Property(tries = 200)
+    @StatisticsReport(onFailureOnly = true)
+    void everyCommandRepliesAsTheModelPredicts(@ForAll("steps") List<Step> steps) {
+        NamespaceHarness server = new NamespaceHarness(new Namespaces());
+        NamespaceModel model = new NamespaceModel();
+        Session client = new Session(2, true);
+        for (Step step : steps) {
+            client.grant(step.user());
+            String line = step.inLowerCase() ? step.line().toLowerCase(Locale.ROOT) : step.line();
+            Reply expected = model.execute(step.user(), step.line());
+            assertThat(modelled(server.ask(client, Request.of(line.split(" "))))).as("%s", step).isEqualTo(expected);
+            Statistics.label("reply").collect(ReplyText.of(expected));
+        }
+        Statistics.label("reply").coverage(seen -> List.of("NOPERM", "NOPERM No.*", ".*has keys.*", ".*exists already.*")
+                .forEach(error -> seen.checkPattern(error).count(count -> count > 0)));
+    }
+
+    /// Drops what the model omits, and sorts the keys of NSKEYS.
+    private static Reply modelled(Reply reply) {
+        return switch (reply) {
+            case Reply.Error(Bytes text) -> Reply.error(text.toString().split(": use | followed by ", 2)[0]);
+            case Reply.Map(List<Reply.Entry> fields) -> new Reply.Map(fields.stream()
+                    .filter(field -> !ReplyText.of(field.key()).matches("expires|memory")).toList());
+            case Reply.Array(List<Reply> page) when page.size() == 2 && page.getLast() instanceof Reply.Array keys ->
+                    Reply.array(page.getFirst(),
+                            new Reply.Array(keys.items().stream().sorted(Comparator.comparing(ReplyText::of)).toList()));
+            default -> reply;
+        };
+    }
+
+    @Provide
+    static Arbitrary<List<Step>> steps() {
+        Arbitrary<User> users = Combinators.combine(Arbitraries.of("none", "none", "select", "scan", "flushdb"),
+                Arbitraries.of("a|b", "a")).as(User::new);
+        Arbitrary<String> limits = Arbitraries.of("MAXKEYS 5", "TTL 60 MAXMEMORY 1m", "MAXKEYS 0 TTL 9", "MAXKEYS 7 TTL -1",
+                "TTL 1 MAXKEYS", "SIZE 1");
+        Arbitrary<String> templates = Arbitraries.oneOf(Arbitraries.of("SET @ 1", "NSUSE @"),
+                Arbitraries.of("NSCREATE @", "NSCREATE @ DB 0", "NSCREATE @ DB 2 TTL 5", "NSCREATE @ DB 16", "NSCREATE 1@"),
+                Combinators.combine(Arbitraries.of("NSCREATE @ ", "NSLIMIT @ "), limits).as(String::concat),
+                Arbitraries.of("NAMESPACES", "NSINFO @", "NSKEYS @", "NSKEYS @ 0 MATCH b"),
+                Arbitraries.of("NSINFO @", "NSDEL @", "NSDEL @ FLUSH", "NSDEL @ KEEP", "NSDEL @ NOW"));
+        return Combinators.combine(users, templates, Arbitraries.of("a", "b"), Arbitraries.of(true, false))
+                .as((user, template, name, inLowerCase) -> new Step(user, template.replace("@", name), inLowerCase))
+                .list().ofMinSize(20).ofMaxSize(80);
+    }
 
     @Property(tries = 100)
     @Law("NSP-2")

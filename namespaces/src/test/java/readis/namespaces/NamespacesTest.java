@@ -8,6 +8,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Errors;
+import readis.protocol.command.Permissions;
 import readis.protocol.command.Session;
 
 class NamespacesTest {
@@ -69,20 +70,6 @@ class NamespacesTest {
     }
 
     @Test
-    void keysGoOnlyWhenItIsSaid() {
-        server.ask("NSCREATE shop");
-        server.ask("NSUSE shop");
-        server.ask("SET a 1");
-        assertThat(text(server.ask("NSDEL shop"))).contains("has keys, 1 in total");
-        assertThat(server.ask("NSDEL shop KEEP")).isEqualTo(Reply.OK);
-        assertThat(server.ask("DBSIZE")).isEqualTo(Reply.integer(1));
-        server.ask("NSCREATE shop DB 1");
-        assertThat(server.ask("NSDEL shop FLUSH")).isEqualTo(Reply.OK);
-        assertThat(server.ask("DBSIZE")).isEqualTo(Reply.integer(0));
-        assertThat(server.ask("NAMESPACES")).isEqualTo(Reply.EMPTY_ARRAY);
-    }
-
-    @Test
     void aNamespaceWithUsersStays() {
         server.ask("NSCREATE shop");
         server.userOf("shop");
@@ -101,6 +88,19 @@ class NamespacesTest {
         assertThat(server.ask(user, Request.of("NAMESPACES"))).isEqualTo(Reply.array(Reply.bulk("shop")));
         assertThat(text(server.ask(user, Request.of("NSINFO", "blog")))).isEqualTo("ERR no such namespace: 'blog'");
         assertThat(text(server.ask(user, Request.of("FLUSHALL")))).isEqualTo("NOPERM");
+    }
+
+    @Test
+    void aClientLeavesItsNamespaceWithItsUser() {
+        server.ask("NSCREATE shop");
+        Session tenant = server.userOf("shop");
+        server.ask(tenant, Request.of("DBSIZE"));
+        assertThat(tenant.isConfined()).isTrue();
+
+        tenant.grant(Permissions.ALL);
+        server.ask(tenant, Request.of("DBSIZE"));
+
+        assertThat(tenant.isConfined()).isFalse();
     }
 
     @Test
