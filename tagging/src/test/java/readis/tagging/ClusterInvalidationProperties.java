@@ -2,7 +2,11 @@ package readis.tagging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -14,6 +18,7 @@ import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import readis.laws.Law;
 import readis.protocol.Reply;
+import readis.protocol.ReplyText;
 
 /// One INVALIDATE among three masters, while messages are delayed or lost, masters pause and keys migrate. The model is in
 /// the key names: `old` keys were tagged before the request, and `new` keys after its reply.
@@ -100,5 +105,49 @@ class ClusterInvalidationProperties {
         Arbitrary<Action> actions = Arbitraries.frequency(Tuple.of(5, Action.DELIVER), Tuple.of(1, Action.LOSE),
                 Tuple.of(2, Action.PAUSE), Tuple.of(2, Action.RESUME), Tuple.of(2, Action.MIGRATE));
         return Combinators.combine(actions, Arbitraries.of(0, 1, 2)).as(Event::new).list().ofMaxSize(12);
+    }
+
+    /// The state of another master, and the reason that an UNCONFIRMED error gives for it.
+    enum Condition {
+        HEALTHY(""), UNREACHABLE("unreachable"), DEMOTED("loading, or no longer a master"),
+        REFUSING("refuses writes: MISCONF"), PAUSED("no answer");
+
+        final String reason;
+
+        Condition(String reason) {
+            this.reason = reason;
+        }
+    }
+
+    /// jqwik enumerates the 100 cases. An unreachable or demoted master without slots is taken for the former master of a
+    /// failover, and need not confirm.
+    @Property
+    @Law("TAG-5")
+    void theErrorNamesExactlyTheMastersThatDidNotConfirm(@ForAll Condition first, @ForAll Condition second,
+            @ForAll boolean firstHasSlots, @ForAll boolean deletesKeys) {
+        List<TagNode> nodes = TagNode.clusterOf(3);
+        nodes.forEach(node -> node.ask("SETTAG k v t"));
+        nodes.get(1).hasSlots = firstHasSlots;
+        Map<TagNode, Condition> conditions = Map.of(nodes.get(1), first, nodes.get(2), second);
+        List<String> unconfirmed = new ArrayList<>();
+        conditions.forEach((node, condition) -> {
+            node.isReachable = condition != Condition.UNREACHABLE;
+            node.isReplica = condition == Condition.DEMOTED;
+            node.isPaused = condition == Condition.PAUSED;
+            node.refusal = Optional.of(Reply.error("MISCONF disk full")).filter(_ -> condition == Condition.REFUSING);
+            if (condition != Condition.HEALTHY && (node.hasSlots || node.isReachable && !node.isReplica)) {
+                unconfirmed.add("%s host:1 (%s)".formatted(node.id, condition.reason));
+            }
+        });
+        TagNode asked = nodes.getFirst();
+        Reply immediate = asked.ask(deletesKeys ? "invalidate t" : "tagdel t");
+        asked.settleCluster();
+        asked.timeOut();
+
+        String reply = ReplyText.of(immediate.equals(Reply.NONE) ? asked.replies.getFirst() : immediate);
+        assertThat(reply).startsWith(unconfirmed.isEmpty() ? "1" : "UNCONFIRMED");
+        assertThat(Arrays.stream(reply.split("[:,] (?=node)")).skip(1)).containsExactlyInAnyOrderElementsOf(unconfirmed);
+        conditions.forEach((node, condition) -> assertThat(node.ask("TAGCOUNT t")).as(node.id)
+                .isEqualTo(Reply.integer(condition == Condition.HEALTHY ? 0 : 1)));
     }
 }

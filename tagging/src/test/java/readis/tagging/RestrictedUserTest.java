@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import readis.protocol.Bytes;
-import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.AllowedKeys;
 import readis.protocol.command.Command;
@@ -19,8 +17,8 @@ import readis.storage.Conversation;
 /// A user's key rules also limit what other masters, replicas and the AOF do for its request.
 class RestrictedUserTest {
 
-    /// A user that may use one key.
-    record User(Bytes name, String key) implements Permissions {
+    /// A user that may use the keys that match a regular expression.
+    record User(Bytes name, String keys) implements Permissions {
         @Override
         public boolean mayRun(Command command, Request request) {
             return true;
@@ -33,7 +31,7 @@ class RestrictedUserTest {
 
         @Override
         public AllowedKeys readableKeys(Request request) {
-            return Bytes.of(key)::equals;
+            return key -> key.toLatin1().matches(keys);
         }
     }
 
@@ -51,23 +49,6 @@ class RestrictedUserTest {
         assertThat(asked.heardReplay()).containsExactly(effect.formatted("a"));
         assertThat(effectsAtMasterWith(new User(Bytes.of("app"), "b"))).containsExactly(effect.formatted("b"));
         assertThat(effectsAtMasterWith(new User(Bytes.of("other"), "b"))).isEmpty();
-    }
-
-    @Test
-    void listingsOmitForbiddenKeysAndTheirTags() {
-        TagNode node = TagNode.clusterOf(1).getFirst();
-        List.of("SETTAG a 1 t u", "SETTAG b 1 t secret").forEach(node::ask);
-        node.client.grant(new User(Bytes.of("app"), "a"));
-
-        assertThat(page(node.ask("TAGSCAN 0"))).containsExactlyInAnyOrder("t", "u");
-        assertThat(page(node.ask("TAGSCAN 0 MATCH u*"))).containsExactly("u");
-        assertThat(page(node.ask("TAGKEYS t 0"))).containsExactly("a");
-        assertThat(page(node.ask("TAGKEYS t 0 MATCH b"))).isEmpty();
-        assertThat(node.ask("TAGCOUNT t")).isEqualTo(Reply.integer(1));
-    }
-
-    private static List<String> page(Reply step) {
-        return TaggedScenario.bulks(((Reply.Array) step).items().getLast());
     }
 
     private List<String> effectsAtMasterWith(User user) {

@@ -31,7 +31,7 @@ final class TagNode implements ModuleHarness {
     boolean hasSlots = true;
     Optional<Reply.Error> refusal = Optional.empty();
     private final List<TagNode> nodes;
-    private final Conversation storage = new Conversation(Rooms.STORAGE);
+    final Conversation storage = new Conversation(Rooms.STORAGE);
 
     private TagNode(List<TagNode> nodes) {
         this.nodes = nodes;

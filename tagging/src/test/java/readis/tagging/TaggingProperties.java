@@ -2,18 +2,23 @@ package readis.tagging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 import readis.laws.Law;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
+import readis.protocol.ReplyText;
 import readis.storage.Conversation;
+import readis.tagging.TagModel.Key;
 
 /// After any sequence of commands, a key's tags match those recorded in its value.
 class TaggingProperties {
@@ -116,5 +121,51 @@ class TaggingProperties {
     @Provide
     static Arbitrary<List<String>> scenarios() {
         return TaggedScenario.scenarios();
+    }
+
+    @Property(tries = 100)
+    @Law("TAG-1")
+    void everyListingIsAFilterOnTheUsersKeys(@ForAll("keys") List<Key> keys, @ForAll boolean isRestricted) {
+        TagNode node = TagNode.clusterOf(1).getFirst();
+        keys.forEach(key -> node.ask("SETTAG %s v %s %s".formatted(key.name(), key.ttl(), String.join(" ", key.tags()))));
+        node.ask("SET untagged v");
+        long weight = node.keyspace().of(node.client).peek(Bytes.of("untagged")).orElseThrow().weight();
+        node.storage.pass(6);
+        if (isRestricted) {
+            node.client.grant(new RestrictedUserTest.User(Bytes.of("app"), "a.*"));
+        }
+        TagModel model = new TagModel(keys.stream().filter(key -> !isRestricted || key.name().startsWith("a")).toList());
+
+        assertThat(TaggedScenario.bulks(node.ask("TAGKEYS x"))).containsExactlyInAnyOrderElementsOf(model.tagKeys("x", ""));
+        assertThat(scan(node, "TAGKEYS x %s COUNT 2")).containsExactlyInAnyOrderElementsOf(model.tagKeys("x", ""));
+        assertThat(scan(node, "tagkeys x %s match *1")).containsExactlyInAnyOrderElementsOf(model.tagKeys("x", "1"));
+        assertThat(scan(node, "tagscan %s count 1")).containsExactlyInAnyOrderElementsOf(model.tagScan(""));
+        assertThat(scan(node, "TAGSCAN %s MATCH *y")).containsExactlyInAnyOrderElementsOf(model.tagScan("y"));
+        assertThat(ReplyText.of(node.ask("taginfo x"))).isEqualTo(model.tagInfo("x", weight));
+        assertThat(node.ask("tagcount x")).isEqualTo(Reply.integer(model.count("x")));
+        assertThat(node.ask("tagdel x")).isEqualTo(Reply.integer(model.count("x")));
+        Statistics.label("several pages").collect(!ReplyText.of(node.ask("TAGKEYS y 0 COUNT 2")).startsWith("[0 "))
+                .coverage(seen -> seen.check(true).count(count -> count > 5));
+    }
+
+    /// Follows the cursor, which is `%s` in `line`, until it is 0 again.
+    private static List<String> scan(TagNode node, String line) {
+        List<String> found = new ArrayList<>();
+        String cursor = "0";
+        do {
+            List<Reply> page = ((Reply.Array) node.ask(line.formatted(cursor))).items();
+            cursor = ReplyText.of(page.getFirst());
+            found.addAll(TaggedScenario.bulks(page.getLast()));
+        } while (!cursor.equals("0"));
+        return found;
+    }
+
+    @Provide
+    static Arbitrary<List<Key>> keys() {
+        Arbitrary<String> names = Combinators.combine(Arbitraries.of("a", "b"), Arbitraries.integers().between(0, 99))
+                .as("%s%s"::formatted);
+        return Combinators.combine(names, Arbitraries.of(TaggedScenario.TAGS).set().ofMinSize(1),
+                Arbitraries.of("KEEPTTL", "keepttl", "ex 60", "PX 5")).as(Key::new).list().uniqueElements(Key::name)
+                .ofMaxSize(60);
     }
 }

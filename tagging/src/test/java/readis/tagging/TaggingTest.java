@@ -89,16 +89,6 @@ class TaggingTest {
     }
 
     @Test
-    void taginfoTellsWhatInvalidateWouldDelete() {
-        client.ask("SETTAG a v t");
-        client.ask("SETTAG b v t EX 5");
-        Reply.Map info = (Reply.Map) client.ask("TAGINFO t");
-        assertThat(info.entries().subList(0, 2)).containsExactly(
-                Reply.entry("keys", Reply.integer(2)), Reply.entry("expires", Reply.integer(1)));
-        assertThat(((Reply.Int) info.entries().getLast().value()).value()).isPositive();
-    }
-
-    @Test
     void replicasHearWhichKeysHaveGone() {
         client.ask("SETTAG a v t");
         client.heardEffects();
@@ -127,12 +117,6 @@ class TaggingTest {
         assertThat(client.ask("SETTAG a 1 t EX")).isEqualTo(Reply.OK);
 
         assertThat(TaggedScenario.bulks(client.ask("TAGS a"))).containsExactly("EX", "t");
-    }
-
-    @Test
-    void taginfoCountsOnlyKeysWithATtlAsExpiring() {
-        client.ask("SETTAG a 1 t");
-        assertThat(((Reply.Map) client.ask("TAGINFO t")).entries()).contains(Reply.entry("expires", Reply.integer(0)));
     }
 
     @Test
