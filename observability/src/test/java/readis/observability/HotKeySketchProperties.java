@@ -2,6 +2,7 @@ package readis.observability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,5 +66,34 @@ class HotKeySketchProperties {
                 Tuple.of(20, Arbitraries.integers().between(0, KEYS - 1)),
                 Tuple.of(20, Arbitraries.integers().between(0, 3)),
                 Tuple.of(1, Arbitraries.just(DECAY))).list().ofMaxSize(300);
+    }
+
+    /// With a stopped clock and so few keys, nothing decays and no bucket overflows, so the model is an exact count.
+    /// Here the step that decays the sketch is a RESET.
+    @Property(tries = 100)
+    void hotkeysListsTheMostRequestedKeysSinceItsReset(@ForAll("steps") List<Integer> steps, @ForAll boolean isCounted) {
+        ObservedCommands commands = new ObservedCommands();
+        commands.set("hotkeys-tracking", "yes");
+        Map<Integer, Integer> requests = new HashMap<>();
+        for (int key : steps) {
+            if (key == DECAY) {
+                commands.ask("HOTKEYS RESET");
+                requests.clear();
+            } else {
+                commands.session.select(key % 2);
+                commands.observe("get k" + key / 2, 1);
+                requests.merge(key, 1, Integer::sum);
+            }
+        }
+        int all = requests.values().stream().mapToInt(Integer::intValue).sum();
+        Map<String, Integer> rows = new HashMap<>();
+        requests.forEach((key, times) -> rows.put("{key=k%s database=%s requests-per-second=%s.0 percent=%s}"
+                .formatted(key / 2, key % 2, times, Math.round(1000.0 * times / all) / 10.0), times));
+        int limit = isCounted ? 3 : 10;
+
+        // Keys with equal counts may come in any order.
+        assertThat(commands.items(isCounted ? "hotkeys count 3" : "HOTKEYS")).doesNotHaveDuplicates().map(rows::get)
+                .isEqualTo(rows.values().stream().sorted(Comparator.reverseOrder()).limit(limit).toList());
+        Statistics.label("cut off").collect(rows.size() > limit).coverage(seen -> seen.check(true).count(n -> n > 3));
     }
 }

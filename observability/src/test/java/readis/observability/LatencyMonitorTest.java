@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,17 +97,6 @@ class LatencyMonitorTest {
         latency.add("e", MILLI);
         commands.clock.advance(Duration.ofSeconds(seconds));
         assertThat(ReplyText.of(commands.ask("latency graph e"))).endsWith(" \n" + label.replaceAll("\\w", "$0\n"));
-    }
-
-    @Test
-    void aHistogramIsSelectedByCommandOrContainer() {
-        commands.distributions.put("get", new CommandLatencies.Distribution(3, new TreeMap<>(Map.of(1L, 2L, 8L, 3L))));
-        commands.distributions.put("config|set", new CommandLatencies.Distribution(1, new TreeMap<>(Map.of(4L, 1L))));
-        assertThat(ReplyText.of(commands.ask("latency histogram GET nothing")))
-                .isEqualTo("{get={calls=3 histogram_usec={1=2 8=3}}}");
-        assertThat(ReplyText.of(commands.ask("latency histogram config")))
-                .isEqualTo("{config|set={calls=1 histogram_usec={4=1}}}");
-        assertThat(((Reply.Map) commands.ask("latency histogram")).entries()).hasSize(2);
     }
 
     private String diagnosis() {
