@@ -6,10 +6,10 @@ import java.util.Set;
 /// The tag index is a list of keys with their tags, and every listing is a filter on that list.
 ///
 /// @param keys the keys that the user may use, including expired ones that are not deleted yet
-record TagModel(List<Key> keys) {
+record TagModel(List<Bearer> keys) {
 
     /// @param ttl SETTAG's option; a key with `PX 5` has expired by the time of the listing
-    record Key(String name, Set<String> tags, String ttl) {
+    record Bearer(String name, Set<String> tags, String ttl) {
     }
 
     /// TAGCOUNT and TAGDEL count expired keys too, as DBSIZE does.
@@ -17,12 +17,12 @@ record TagModel(List<Key> keys) {
         return keys.stream().filter(key -> key.tags().contains(tag)).count();
     }
 
-    List<Key> live(String tag) {
+    List<Bearer> live(String tag) {
         return keys.stream().filter(key -> key.tags().contains(tag) && !key.ttl().equals("PX 5")).toList();
     }
 
     List<String> tagKeys(String tag, String suffix) {
-        return live(tag).stream().map(Key::name).filter(name -> name.endsWith(suffix)).toList();
+        return live(tag).stream().map(Bearer::name).filter(name -> name.endsWith(suffix)).toList();
     }
 
     List<String> tagScan(String suffix) {

@@ -18,7 +18,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.ReplyText;
 import readis.storage.Conversation;
-import readis.tagging.TagModel.Key;
+import readis.tagging.TagModel.Bearer;
 
 /// After any sequence of commands, a key's tags match those recorded in its value.
 class TaggingProperties {
@@ -125,7 +125,7 @@ class TaggingProperties {
 
     @Property(tries = 100)
     @Law("TAG-1")
-    void everyListingIsAFilterOnTheUsersKeys(@ForAll("keys") List<Key> keys, @ForAll boolean isRestricted) {
+    void everyListingIsAFilterOnTheUsersKeys(@ForAll("keys") List<Bearer> keys, @ForAll boolean isRestricted) {
         TagNode node = TagNode.clusterOf(1).getFirst();
         keys.forEach(key -> node.ask("SETTAG %s v %s %s".formatted(key.name(), key.ttl(), String.join(" ", key.tags()))));
         node.ask("SET untagged v");
@@ -161,11 +161,11 @@ class TaggingProperties {
     }
 
     @Provide
-    static Arbitrary<List<Key>> keys() {
+    static Arbitrary<List<Bearer>> keys() {
         Arbitrary<String> names = Combinators.combine(Arbitraries.of("a", "b"), Arbitraries.integers().between(0, 99))
                 .as("%s%s"::formatted);
         return Combinators.combine(names, Arbitraries.of(TaggedScenario.TAGS).set().ofMinSize(1),
-                Arbitraries.of("KEEPTTL", "keepttl", "ex 60", "PX 5")).as(Key::new).list().uniqueElements(Key::name)
+                Arbitraries.of("KEEPTTL", "keepttl", "ex 60", "PX 5")).as(Bearer::new).list().uniqueElements(Bearer::name)
                 .ofMaxSize(60);
     }
 }
