@@ -61,7 +61,7 @@ class GraderTest {
                 """);
         String origin = "NumberFormatException at Counter.two(Counter.java:11), from its call of Integer.parseInt\n";
         assertThat(toy.card()).contains("Task 1: CounterTest.row (CounterTest.java:8):\n   Row [2] count = 7\n   differs\n",
-                "Task 2: " + origin + "   Test CounterTest.property fails:\n    true\n",
+                "Task 2: " + origin + "   Test CounterTest.property fails:\n    calls: true\n",
                 "Task 3: " + origin + "     For input string: \"two\"\n   Test CounterTest.server (CounterTest.java:14):");
     }
 
@@ -86,7 +86,7 @@ class GraderTest {
                 }
                 """);
         assertThat(toy.card()).contains("expected: Bulk[value=\"\\r\\n\"]", "but was: Bulk[value=\"\\xff\"]",
-                "(some Object)", "\n    GET \"\\x00\"\n").doesNotContain("@");
+                "(some Object)", "\n    request: GET \"\\x00\"\n").doesNotContain("@");
     }
 
     @Test
