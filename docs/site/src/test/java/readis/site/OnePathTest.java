@@ -88,12 +88,11 @@ class OnePathTest {
 
     @Test
     @Tag("slow")
-    void aFigureInThePathsSectionReplacesTheModulesPicture() throws IOException {
-        book.edit("shop/README.md", "| file |", "![Growth](../docs/figures/rehashing.svg)\n\nOther keys.\n\n| file |");
+    void aStepShowsItsFigure() throws IOException {
+        book.edit("shop/README.md", "Cents need", "![Growth](../docs/figures/rehashing.svg)\n\nCents need");
         Document page = writePath();
-        assertThat(page.text()).doesNotContain("customer -> till");
         assertThat(book.site().resolve("shop").resolve(page.select("figure img").attr("src"))).isRegularFile();
-        assertThat(page.select("figure + p").text()).isEqualTo("Other keys.");
+        assertThat(page.select("#step-1 figure + p").text()).isEqualTo("Cents need no rounding.");
     }
 
     @Test
