@@ -3,6 +3,7 @@ package readis.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.WireClient;
@@ -39,6 +40,7 @@ class ScriptDifferencesOracleTest extends OnBothServers {
     }
 
     @Test
+    @EnabledOnOs(architectures = {"amd64", "x86_64"}, disabledReason = "asserts what Redis does on x86-64")
     void undefinedConversionsToIntegersDiffer() {
         differences.named("script-casts");
         assertThat(eval(toRedis, "return redis.log(0/0, 'text')").toString()).contains("Invalid debug level");
@@ -50,6 +52,7 @@ class ScriptDifferencesOracleTest extends OnBothServers {
 
     /// Redis's result depends on which key `next` returns last, so the small key is tried in several positions.
     @Test
+    @EnabledOnOs(architectures = {"amd64", "x86_64"}, disabledReason = "asserts what Redis does on x86-64")
     void aTableWithAHugeIntegerKeyIsAlwaysAJsonObject() {
         differences.named("script-json-keys");
         String firstCharacters = "local all = '' for key = 1, 10 do "
