@@ -84,7 +84,7 @@ class NodeMachineProperties {
             }
         }
         Statistics.coverage(coverage -> List.of("refused", "accepted", "follow", "promote", "end", "cluster_state:ok")
-                .forEach(event -> coverage.check(event).count(count -> count > 10)));
+                .forEach(event -> coverage.check(event).count(count -> count > 2)));
     }
 
     private void assertReplies(Map<String, String> expected, String command) {

@@ -72,7 +72,8 @@ class NamespaceModelProperties {
                 Arbitraries.of("NSCREATE @", "NSCREATE @ DB 0", "NSCREATE @ DB 2 TTL 5", "NSCREATE @ DB 16", "NSCREATE 1@"),
                 Combinators.combine(Arbitraries.of("NSCREATE @ ", "NSLIMIT @ "), limits).as(String::concat),
                 Arbitraries.of("NAMESPACES", "NSINFO @", "NSKEYS @", "NSKEYS @ 0 MATCH b"),
-                Arbitraries.of("NSINFO @", "NSDEL @", "NSDEL @ FLUSH", "NSDEL @ KEEP", "NSDEL @ NOW"));
+                Arbitraries.of("NSINFO @", "NSDEL @", "NSDEL @ FLUSH", "NSDEL @ KEEP", "NSDEL @ NOW"),
+                Arbitraries.of("SET @ 1", "NSUSE @", "NSDEL @ FLUSH"));
         return Combinators.combine(users, templates, Arbitraries.of("a", "b"), Arbitraries.of(true, false))
                 .as((user, template, name, inLowerCase) -> new Step(user, template.replace("@", name), inLowerCase))
                 .list().ofMinSize(20).ofMaxSize(80);

@@ -85,14 +85,19 @@ class NamespaceProperties {
         scenario.forEach(server::take);
         for (int index = 0; index < 2; index++) {
             Database database = server.keyspace().databases().get(index);
-            long[] found = {0, database.tableWeight()};
+            long[] found = {0, database.tableWeight(), 0};
             database.forEach((_, value) -> {
                 found[0]++;
                 found[1] += value.weight();
             });
+            long cursor = 0;
+            do {
+                cursor = database.scanDeadlines(cursor, (_, _) -> found[2]++);
+            } while (cursor != 0);
             Reply.Map info = (Reply.Map) server.ask("NSINFO " + (index == 0 ? "zero" : "one"));
             assertThat(info.entries()).as("after %s", scenario).contains(
-                    Reply.entry("keys", Reply.integer(found[0])), Reply.entry("memory", Reply.integer(found[1])));
+                    Reply.entry("keys", Reply.integer(found[0])), Reply.entry("memory", Reply.integer(found[1])),
+                    Reply.entry("expires", Reply.integer(found[2])));
         }
     }
 

@@ -8,6 +8,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Errors;
+import readis.protocol.command.InfoPage;
 import readis.protocol.command.Permissions;
 import readis.protocol.command.Session;
 
@@ -67,6 +68,15 @@ class NamespacesTest {
         assertThat(server.ask("NSDEL shop NOW")).isEqualTo(Errors.SYNTAX);
         assertThat(server.heardEffects()).isEmpty();
         assertThat(server.ask("NAMESPACES")).isEqualTo(Reply.array(Reply.bulk("shop")));
+    }
+
+    @Test
+    void infoHasOneLinePerNamespace() {
+        List.of("NSCREATE shop DB 3 MAXKEYS 5 MAXMEMORY 9000 TTL 60", "NSUSE shop", "MSET a 1 b 2").forEach(server::ask);
+        InfoPage page = new InfoPage();
+        module.report(page);
+        assertThat(page.text("").lines().skip(1)).containsExactly(
+                "shop:db=3,keys=2,memory=" + server.memoryUsage(server.selected()) + ",maxkeys=5,maxmemory=9000,ttl=60");
     }
 
     @Test

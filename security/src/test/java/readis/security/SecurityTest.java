@@ -64,6 +64,15 @@ class SecurityTest {
     }
 
     @Test
+    void aNewRequirepassReplacesTheOldOne() {
+        harness.set("requirepass", "old");
+        harness.set("requirepass", "new");
+        Session client = harness.connect();
+        assertThat(ReplyText.of(harness.ask(client, "AUTH old"))).startsWith("WRONGPASS");
+        assertThat(harness.ask(client, "AUTH new")).isEqualTo(Reply.OK);
+    }
+
+    @Test
     void aFileIsLoadedAsAWholeOrNotAtAll() {
         harness.set("aclfile", "users.acl");
         harness.ask(admin, "ACL SETUSER alice on nopass ~a");

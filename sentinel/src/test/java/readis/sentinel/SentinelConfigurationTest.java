@@ -44,6 +44,14 @@ class SentinelConfigurationTest {
     }
 
     @Test
+    void aFailedSaveIsLogged() {
+        ScriptedSentinel sentinel = new ScriptedSentinel(2);
+        sentinel.process.isDiskFull = true;
+        sentinel.run("SENTINEL FLUSHCONFIG");
+        assertThat(sentinel.log.getLast()).contains("not able to save");
+    }
+
+    @Test
     void valkeysSpellingIsReadAndRewritten() {
         assertThat(new ScriptedSentinel(2, "primary-reboot-down-after-period m 5").process.statements())
                 .filteredOn(line -> line.contains("reboot")).containsExactly("master-reboot-down-after-period m 5");
