@@ -194,6 +194,7 @@ class OperatorProperties {
     }
 
     @SafeVarargs
+    @SuppressWarnings("varargs")
     private static Arbitrary<String> line(Arbitrary<String>... parts) {
         return Combinators.combine(List.of(parts)).as(words -> String.join(" ", words));
     }
