@@ -90,6 +90,17 @@ class StreamDifferencesOracleTest extends OnBothServers {
     }
 
     @Test
+    void aDeliveryCountStopsAtItsMaximum() {
+        differences.named("delivery-count");
+        both("XADD a 1-0 f v", "XGROUP CREATE a g 0");
+        for (String delivery : List.of("XCLAIM a g p 0 1-0", "XAUTOCLAIM a g p 0 0", "XREADGROUP GROUP g p STREAMS a 0")) {
+            both("XCLAIM a g p 0 1-0 FORCE RETRYCOUNT " + Long.MAX_VALUE, delivery);
+            assertThat(shown(toRedis.call("XPENDING a g - + 1"))).as(delivery).endsWith(" " + Long.MIN_VALUE + "]]");
+            assertThat(shown(toReadis.call("XPENDING a g - + 1"))).as(delivery).endsWith(" " + Long.MAX_VALUE + "]]");
+        }
+    }
+
+    @Test
     void aLargeCountNeedsNoMemory() {
         differences.named("xautoclaim-count");
         both("XGROUP CREATE a g 0 MKSTREAM");

@@ -36,6 +36,13 @@ class ClaimCommandTest {
     }
 
     @Test
+    void theDeliveryCountStopsAtItsMaximum() {
+        talk.ask("XCLAIM a g q 0 1-0 RETRYCOUNT " + Long.MAX_VALUE);
+        talk.ask("XCLAIM a g q 0 1-0");
+        assertThat(talk.ask("XPENDING a g - 1 9")).isEqualTo(Reply.array(pending("1-0", "q", 0, Long.MAX_VALUE)));
+    }
+
+    @Test
     void whatIsGoneFromTheStreamIsPendingNoMore() {
         talk.ask("XDEL a 1-0");
         talk.heardEffects();
