@@ -108,7 +108,7 @@ final class AutoclaimCommand {
             work.dropped(id, entry);
             gone.add(Reply.bulk(id.bytes()));
         } else if (options.leastIdle() == 0 || entry.idle(work.now()) >= options.leastIdle()) {
-            long deliveries = options.onlyIds() ? entry.deliveries() : PendingEntry.oneMore(entry.deliveries());
+            long deliveries = options.onlyIds() ? entry.deliveries() : Counters.next(entry.deliveries());
             work.claimed(id, work.group().assign(id, consumer, work.now(), deliveries));
             consumer.received(work.now());
             claimed.add(options.onlyIds() ? Reply.bulk(id.bytes()) : work.stream().entry(id).orElseThrow().reply());

@@ -38,7 +38,7 @@ record ClaimOptions(long leastIdle, List<StreamId> ids, long deliveredAt, long r
     /// How often an entry counts as delivered that has been pending so far, or not.
     long deliveries(Optional<PendingEntry> pending) {
         long before = pending.map(PendingEntry::deliveries).orElse(1L);
-        return retryCount >= 0 ? retryCount : onlyIds ? before : PendingEntry.oneMore(before);
+        return retryCount >= 0 ? retryCount : onlyIds ? before : Counters.next(before);
     }
 
     private static final class Parser {

@@ -1,7 +1,8 @@
 package readis.storage.streams;
 
-/// The counters `entries-added` and `entries-read` stop at 2^63 - 1. XSETID and XGROUP refuse a counter that has wrapped
-/// around, so an AOF with one would lose the stream's last ID or a group.
+/// The counters `entries-added` and `entries-read`, and delivery counts, stop at 2^63 - 1. XSETID and XGROUP refuse a
+/// counter that has wrapped around, so an AOF with one would lose the stream's last ID or a group. XCLAIM ignores a
+/// negative RETRYCOUNT, so a replica would get another delivery count.
 final class Counters {
 
     private Counters() {

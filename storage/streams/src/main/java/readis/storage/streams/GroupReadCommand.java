@@ -112,7 +112,7 @@ final class GroupReadCommand {
             }
             Optional<StreamEntry> present = work.stream().entry(each.getKey());
             if (present.isPresent()) {
-                each.getValue().delivered(work.now(), PendingEntry.oneMore(each.getValue().deliveries()));
+                each.getValue().delivered(work.now(), Counters.next(each.getValue().deliveries()));
                 work.claimed(each.getKey(), each.getValue());
             }
             replies.add(present.map(StreamEntry::reply)

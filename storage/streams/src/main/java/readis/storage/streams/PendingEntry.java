@@ -51,11 +51,6 @@ public final class PendingEntry {
         return now - deliveredAt;
     }
 
-    /// The count stops at its maximum. XCLAIM ignores a negative RETRYCOUNT, so a wrapped count could not be replayed.
-    static long oneMore(long deliveries) {
-        return deliveries == Long.MAX_VALUE ? deliveries : deliveries + 1;
-    }
-
     void delivered(long moment, long times) {
         deliveredAt = moment;
         deliveries = times;

@@ -94,7 +94,7 @@ public final class StreamBuilder {
 
     /// An entry is pending in the group: whose it is comes later.
     public void pending(StreamId id, long deliveredAt, long deliveries) {
-        if (unclaimed.put(id, new Delivery(deliveredAt, deliveries)) != null) {
+        if (unclaimed.put(id, new Delivery(deliveredAt, Counters.loaded(deliveries))) != null) {
             throw new IllegalArgumentException("an entry that is pending twice");
         }
     }

@@ -192,4 +192,14 @@ class StreamBuilderTest {
         elements.forEach(element -> pack.append(Bytes.of(element)));
         return pack;
     }
+
+    @Test
+    void aWrappedDeliveryCountIsLoadedAsTheMaximum() {
+        StreamBuilder builder = new StreamBuilder(new NodeLimits());
+        builder.group(NAME, FIRST, 0);
+        builder.pending(FIRST, 0, Long.MIN_VALUE);
+        builder.consumer(NAME, 0, -1);
+        builder.owned(FIRST);
+        assertThat(builder.build().groups().get(NAME).pending().get(FIRST).deliveries()).isEqualTo(Long.MAX_VALUE);
+    }
 }
