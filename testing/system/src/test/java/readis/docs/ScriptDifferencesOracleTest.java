@@ -2,6 +2,7 @@ package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import readis.protocol.Reply;
@@ -37,6 +38,37 @@ class ScriptDifferencesOracleTest extends OnBothServers {
         differences.named("script-tail-call");
         assertThat(eval(toRedis, "return pairs(nil)").toString()).contains("on @user_script:1.");
         assertThat(eval(toReadis, "return pairs(nil)").toString()).contains("on =(tail call):-1.");
+    }
+
+    @Test
+    void anErrorBehindAWrapperNamesTheSandbox() {
+        differences.named("script-wrapper-line");
+        for (String script : List.of("cjson.new().decode('{')", "collectgarbage('step', 'x')")) {
+            assertThat(eval(toRedis, script).toString()).contains("ERR user_script:1: ");
+            assertThat(eval(toReadis, script).toString()).containsPattern("ERR readis:\\d+: ")
+                    .contains("on @user_script:1.");
+        }
+    }
+
+    @Test
+    void wrappersTreatMissingArgumentsDifferently() {
+        differences.named("script-wrapper-arguments");
+        for (String script : List.of("rawget({})", "rawset({}, 1)", "xpcall(type)")) {
+            assertThat(eval(toRedis, script).toString()).contains("value expected");
+            assertThat(eval(toReadis, script)).isEqualTo(Reply.NULL);
+        }
+        assertThat(eval(toRedis, "return pcall() == false")).isEqualTo(Reply.integer(1));
+        assertThat(eval(toReadis, "return pcall() == false").toString()).contains("value expected");
+    }
+
+    @Test
+    @EnabledOnOs(architectures = {"amd64", "x86_64"}, disabledReason = "asserts what Redis does on x86-64")
+    void aNanLosesItsSign() {
+        differences.named("script-nan");
+        for (String script : List.of("return redis.call('ECHO', 0/0)", "return tostring(cjson.decode('-nan'))")) {
+            assertThat(eval(toRedis, script)).isEqualTo(Reply.bulk("-nan"));
+            assertThat(eval(toReadis, script)).isEqualTo(Reply.bulk("nan"));
+        }
     }
 
     @Test
