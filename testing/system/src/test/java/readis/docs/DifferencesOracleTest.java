@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
@@ -149,13 +151,14 @@ class DifferencesOracleTest extends OnBothServers {
         }
     }
 
-    @Test
-    void helpTellsOfNothingThatIsMissing() {
+    @ParameterizedTest
+    @ValueSource(strings = {"DEBUG", "SCRIPT"})
+    void helpTellsOfNothingThatIsMissing(String command) {
         differences.named("help-lists");
-        Set<String> told = subcommands(toReadis.call("DEBUG HELP"));
-        Set<String> inRedis = subcommands(toRedis.call("DEBUG HELP"));
+        Set<String> told = subcommands(toReadis.call(command + " HELP"));
+        Set<String> inRedis = subcommands(toRedis.call(command + " HELP"));
         assertThat(inRedis).isNotEqualTo(told);
-        assertThat(told).filteredOn(name -> !inRedis.contains(name)).map(name -> "DEBUG " + name)
+        assertThat(told).filteredOn(name -> !inRedis.contains(name)).map(name -> command + " " + name)
                 .as("redis-server 7.2 lacks these: add them to the row help-lists of docs/differences.md")
                 .isSubsetOf(differences.named("help-lists").names());
     }
