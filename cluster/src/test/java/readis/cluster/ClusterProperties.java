@@ -112,7 +112,7 @@ class ClusterProperties {
         @Override
         public String toString() {
             return isMove ? "next step in migrating the slot of %s (to node %s, if it is not migrating)".formatted(key, node)
-                    : "SET %s, starting at node %s".formatted(key, node);
+                    : "SET %s (starting at node %s)".formatted(key, node);
         }
     }
 
