@@ -148,7 +148,7 @@ class SubscriptionProperties {
     /// A pause stops a command that may replicate, and a script cannot subscribe.
     @Example
     void theRowsHaveTheFlagsOfRedis() {
-        assertThat(new Studio().messages().commands()).filteredOn(row -> !row.isContainer()).allSatisfy(row ->
+        new Studio().messages().commands().stream().filter(row -> !row.isContainer()).forEach(row ->
                 assertThat(row.flags().stream().map(CommandFlag::wireName))
                         .as("the flags of %s: if it is a new command that needs other flags, filter it out in this test",
                                 row.name())
