@@ -43,7 +43,7 @@ class ScriptDifferencesOracleTest extends OnBothServers {
     @Test
     void anErrorBehindAWrapperNamesTheSandbox() {
         differences.named("script-wrapper-line");
-        for (String script : List.of("cjson.new().decode('{')", "collectgarbage('step', 'x')")) {
+        for (String script : List.of("cjson.new().decode('{')", "collectgarbage('step', 'x')", "load(function() end, {})")) {
             assertThat(eval(toRedis, script).toString()).contains("ERR user_script:1: ");
             assertThat(eval(toReadis, script).toString()).containsPattern("ERR readis:\\d+: ")
                     .contains("on @user_script:1.");
