@@ -238,7 +238,8 @@ class ServeCommandTest {
     /// Two servers that take themselves for the same node would lose data.
     @Test
     void aNodeHasItsFileForItself() throws Exception {
-        String[] node = {"--port", "0", "--cluster-enabled", "yes", "--dir", directory.toString()};
+        String[] node = {"--port", "0", "--cluster-enabled", "yes", "--cluster-port", String.valueOf(FreePorts.next()),
+            "--dir", directory.toString()};
         Process first = start(node);
         try (BufferedReader output = first.inputReader()) {
             portIn(output);

@@ -2,15 +2,19 @@ package readis.server.check;
 
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import readis.server.TestServer;
+import readis.server.nodes.FreePorts;
 
 /// Readis as the checked program, without the cost of starting a JVM for each stage.
 record InProcessReadis(TestServer server, int port) implements Program {
 
     static final Launcher LAUNCHER = (flags, _) -> start(flags);
 
+    /// Port 0 would not do: a cluster node also binds the port 10,000 higher, which another socket may hold.
     static InProcessReadis start(List<String> flags) {
-        TestServer server = TestServer.startOnSystemClock(flags.toArray(String[]::new));
+        Stream<String> port = Stream.of("--port", String.valueOf(FreePorts.next()));
+        TestServer server = TestServer.startOnSystemClock(Stream.concat(port, flags.stream()).toArray(String[]::new));
         return new InProcessReadis(server, server.port());
     }
 
