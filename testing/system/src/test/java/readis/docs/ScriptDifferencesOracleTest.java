@@ -48,6 +48,18 @@ class ScriptDifferencesOracleTest extends OnBothServers {
             assertThat(eval(toReadis, script).toString()).containsPattern("ERR readis:\\d+: ")
                     .contains("on @user_script:1.");
         }
+        assertThat(eval(toRedis, "load(function() end, {})").toString()).contains("to 'load'");
+        assertThat(eval(toReadis, "load(function() end, {})").toString()).contains("to 'loadstring'");
+    }
+
+    @Test
+    void wrappersIgnoreSomeBadArguments() {
+        differences.named("script-wrapper-unchecked");
+        for (String script : List.of("load(function() end, false)", "collectgarbage('stop', 'x')",
+                "collectgarbage('restart', 'x')", "collectgarbage('setpause', 'x')", "collectgarbage('setstepmul', 'x')")) {
+            assertThat(eval(toRedis, script).toString()).contains("bad argument #2");
+            assertThat(eval(toReadis, script)).isEqualTo(Reply.NULL);
+        }
     }
 
     @Test
