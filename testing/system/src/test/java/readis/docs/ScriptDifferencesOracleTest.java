@@ -48,15 +48,27 @@ class ScriptDifferencesOracleTest extends OnBothServers {
             assertThat(eval(toReadis, script).toString()).containsPattern("ERR readis:\\d+: ")
                     .contains("on @user_script:1.");
         }
-        assertThat(eval(toRedis, "load(function() end, {})").toString()).contains("to 'load'");
-        assertThat(eval(toReadis, "load(function() end, {})").toString()).contains("to 'loadstring'");
     }
 
     @Test
-    void wrappersIgnoreSomeBadArguments() {
-        differences.named("script-wrapper-unchecked");
-        for (String script : List.of("load(function() end, false)", "collectgarbage('stop', 'x')",
-                "collectgarbage('restart', 'x')", "collectgarbage('setpause', 'x')", "collectgarbage('setstepmul', 'x')")) {
+    void loadChecksItsSecondArgumentAfterReading() {
+        differences.named("script-load-name");
+        String withTable = "load(function() end, {})";
+        String withFalse = "load(function() end, false)";
+        String withFailingReader = "return select(2, load(function() error('unreadable', 0) end, {}))";
+        for (String script : List.of(withTable, withFalse, withFailingReader)) {
+            assertThat(eval(toRedis, script).toString()).contains("bad argument #2 to 'load'");
+        }
+        assertThat(eval(toReadis, withTable).toString()).contains("bad argument #2 to 'loadstring'");
+        assertThat(eval(toReadis, withFalse)).isEqualTo(Reply.NULL);
+        assertThat(eval(toReadis, withFailingReader)).isEqualTo(Reply.bulk("unreadable"));
+    }
+
+    @Test
+    void theCollectorsSettingsIgnoreABadSecondArgument() {
+        differences.named("script-collector");
+        for (String option : List.of("stop", "restart", "setpause", "setstepmul")) {
+            String script = "collectgarbage('%s', 'x')".formatted(option);
             assertThat(eval(toRedis, script).toString()).contains("bad argument #2");
             assertThat(eval(toReadis, script)).isEqualTo(Reply.NULL);
         }

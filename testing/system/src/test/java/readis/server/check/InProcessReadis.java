@@ -11,7 +11,7 @@ record InProcessReadis(TestServer server, int port) implements Program {
 
     static final Launcher LAUNCHER = (flags, _) -> start(flags);
 
-    /// Port 0 would not do: a cluster node also binds the port 10,000 higher, which another socket may hold.
+    /// Reserves the port together with its cluster bus port. With port 0, another socket could hold the bus port.
     static InProcessReadis start(List<String> flags) {
         Stream<String> port = Stream.of("--port", String.valueOf(FreePorts.next()));
         TestServer server = TestServer.startOnSystemClock(Stream.concat(port, flags.stream()).toArray(String[]::new));
