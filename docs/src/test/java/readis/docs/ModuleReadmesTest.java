@@ -76,7 +76,19 @@ class ModuleReadmesTest {
         assertThat(new ReadmeRules(small.repository()).guidedPath(folder.resolve("wire"))).containsExactly(
                 "the path has 1 files, not three to six", "Wire.send solves 01a: link it before step 1",
                 "there is no Wire.receive", "the path has 202 lines, more than " + ReadmeRules.MOST_LINES,
-                "neither a picture nor an example precedes the path", "a note of step 1 has over 69 words");
+                "neither a picture nor an example precedes the path", "a paragraph of step 1 has over 69 words");
+    }
+
+    @Test
+    void aNoteMayHaveCodeAndTwoParagraphsButNotThree(@TempDir Path folder) {
+        String paragraph = "word ".repeat(69).strip();
+        String code = "```java\n" + "send();\n\n".repeat(70) + "```";
+        SmallRepository small = SmallRepository.in(folder).write(README, TOP
+                + step(1, String.join("\n\n", paragraph, code, paragraph), "Wire", "`send`")
+                + step(2, String.join("\n\n", paragraph, paragraph, paragraph), "Wire", "`end`"));
+        assertThat(new ReadmeRules(small.repository()).guidedPath(folder.resolve("wire")))
+                .filteredOn(complaint -> complaint.contains("paragraph"))
+                .containsExactly("a note of step 2 has over two paragraphs");
     }
 
     private static String step(int number, String note, String type, String names) {

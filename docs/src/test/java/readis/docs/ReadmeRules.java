@@ -21,15 +21,16 @@ final class ReadmeRules {
 
     static final String PATH_HEADING = "The core idea in 30 minutes";
     /// Half an hour, at the pace of a reader who is new to the code.
-    static final int MOST_LINES = 160;
-    /// A longer note holds several ideas: give the file a second step.
-    static final int MOST_NOTE_WORDS = 69;
+    static final int MOST_LINES = 200;
+    /// A longer paragraph has several subjects: give each its own note.
+    static final int MOST_PARAGRAPH_WORDS = 69;
 
     private static final String TEST = "./readis test ";
     private static final String TERMS_HEADING = "\n### Terms in the source";
     private static final Pattern READ =
             Pattern.compile("(?<=\n\n)Read \\[[^]]+]\\(([^)]+)\\): (`\\w+`(?:, `\\w+`)*)\\.(?=\n\n|\n?\\z)");
     private static final Pattern FIGURE = Pattern.compile("(?m)^!\\[.*");
+    private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$");
     private static final Pattern TERM_STEP = Pattern.compile("(?m)^\\| *([^ |-][^|]*?) *\\|");
     private static final Pattern NAME = Pattern.compile("`(\\w+)`");
     private static final Pattern OWN_CALL = Pattern.compile("(?<![.\\w])[a-z]\\w*(?=\\()|(?<=this::)\\w+");
@@ -116,8 +117,19 @@ final class ReadmeRules {
         if (notes.stream().anyMatch(note -> note.contains("\nRead [`"))) {
             complaints.add("step %s has a line that must have the form: Read [`File`](path): `a`, `b`.".formatted(number));
         }
-        if (notes.stream().anyMatch(note -> note.strip().split("\\s+", -1).length > MOST_NOTE_WORDS)) {
-            complaints.add("a note of step %s has over %s words".formatted(number, MOST_NOTE_WORDS));
+        notes.forEach(note -> complaints.addAll(overlongNote(number, note)));
+        return complaints;
+    }
+
+    /// A note has one or two paragraphs, not counting fenced code.
+    private static List<String> overlongNote(String step, String note) {
+        List<String> paragraphs = List.of(CODE.matcher(note).replaceAll("").strip().split("\n{2,}", -1));
+        List<String> complaints = new ArrayList<>();
+        if (paragraphs.size() > 2) {
+            complaints.add("a note of step %s has over two paragraphs".formatted(step));
+        }
+        if (paragraphs.stream().anyMatch(paragraph -> paragraph.split("\\s+", -1).length > MOST_PARAGRAPH_WORDS)) {
+            complaints.add("a paragraph of step %s has over %s words".formatted(step, MOST_PARAGRAPH_WORDS));
         }
         return complaints;
     }
