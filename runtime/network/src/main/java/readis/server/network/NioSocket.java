@@ -39,9 +39,9 @@ final class NioSocket implements TransportSocket {
 
     @Override
     public void register(Interest interest, Handler handler) throws IOException {
-        key = transport.register(channel, operations(interest), () -> {
+        key = transport.register(channel, operations(interest), isReadable -> {
             if (key.isValid()) {
-                handler.ready(key.isReadable());
+                handler.ready(isReadable);
             }
         });
     }

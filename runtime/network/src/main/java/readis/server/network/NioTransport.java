@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import readis.server.network.TransportSocket.Handler;
 import readis.server.process.Log;
 
 /// The production [Transport]: the operating system's sockets, multiplexed by a [Selector] (Redis: `anet.c`, `ae_epoll.c`).
@@ -107,8 +108,8 @@ public final class NioTransport implements Transport {
         return address instanceof Inet4Address ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6;
     }
 
-    SelectionKey register(SelectableChannel channel, int operations, Runnable event) throws IOException {
-        return channel.register(selector(), operations, event);
+    SelectionKey register(SelectableChannel channel, int operations, Handler handler) throws IOException {
+        return channel.register(selector(), operations, handler);
     }
 
     void noteClosed() {
@@ -126,13 +127,19 @@ public final class NioTransport implements Transport {
     public List<Runnable> poll(long timeoutMillis) throws IOException {
         resumeAcceptors();
         List<Runnable> events = new ArrayList<>();
-        Consumer<SelectionKey> collect = key -> events.add((Runnable) key.attachment());
+        Consumer<SelectionKey> collect = key -> events.add(eventOf(key));
         if (timeoutMillis > 0) {
             selector().select(collect, timeoutMillis);
         } else if (selector.isPresent()) {
             selector().selectNow(collect);
         }
         return events;
+    }
+
+    /// Takes the readiness now, because the key's next report replaces it. With kqueue, one poll may report a key twice.
+    private static Runnable eventOf(SelectionKey key) {
+        boolean isReadable = key.isReadable();
+        return () -> ((Handler) key.attachment()).ready(isReadable);
     }
 
     private void resumeAcceptors() {
@@ -192,7 +199,7 @@ public final class NioTransport implements Transport {
 
         @Override
         public void accept(Consumer<TransportSocket> handler) throws IOException {
-            register(channel.configureBlocking(false), SelectionKey.OP_ACCEPT, () -> acceptPending(handler));
+            register(channel.configureBlocking(false), SelectionKey.OP_ACCEPT, _ -> acceptPending(handler));
         }
 
         /// Stops once the handler has closed an older connection to make room, because its descriptor is not free yet.

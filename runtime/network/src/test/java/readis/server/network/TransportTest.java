@@ -87,6 +87,21 @@ class TransportTest {
         }
     }
 
+    /// The second poll stands for kqueue, which reports reading and writing separately within one poll.
+    @Test
+    void aLaterReportOfTheSameSocketDoesNotHideARead() throws IOException {
+        try (Transport transport = new NioTransport(); Pair pair = connect(transport)) {
+            List<Boolean> calls = new ArrayList<>();
+            pair.server().register(Interest.READ, calls::add);
+            pair.client().write(ByteBuffer.allocate(1));
+            List<Runnable> events = new ArrayList<>(transport.poll(TIMEOUT_MS));
+            pair.server().watch(Interest.WRITE);
+            events.addAll(transport.poll(TIMEOUT_MS));
+            events.forEach(Runnable::run);
+            assertThat(calls).containsExactly(true, false);
+        }
+    }
+
     @ParameterizedTest
     @MethodSource("transports")
     void closingTheTransportClosesItsSockets(Transport transport) throws IOException {
