@@ -75,7 +75,16 @@ record TestSettings(List<ConfigurationLine> wanted, boolean usesTls) {
             all.addAll(tlsLines(TestCertificates.in(folder)));
         }
         all.addAll(wanted);
+        if (hasRandomBusPort()) {
+            all.add(line("port", List.of(String.valueOf(FreePorts.next()))));
+        }
         return all;
+    }
+
+    /// With port 0, a cluster node's bus would be on a random port plus 10,000, which may be in use or above 65535.
+    private boolean hasRandomBusPort() {
+        return value("cluster-enabled").filter("yes"::equalsIgnoreCase).isPresent() && !usesTls
+                && Stream.of("port", "tls-port", "cluster-port").allMatch(name -> value(name).orElse("0").equals("0"));
     }
 
     /// `tls-port 0` would disable TLS, so a free port has to be found first.

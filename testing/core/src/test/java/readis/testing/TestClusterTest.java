@@ -48,11 +48,34 @@ class TestClusterTest {
     @Test
     void aNodeThatEndsWithAnErrorReleasesItsFile(@TempDir Path folder) throws IOException {
         TestRedisBuilder node = TestRedis.builder().config("dir", folder.toString()).config("cluster-enabled yes");
-        node.config("cluster-port", String.valueOf(FreePorts.next())).start().close();
+        node.start().close();
         Files.writeString(folder.resolve("dump.rdb"), "not a snapshot");
         assertThatThrownBy(node::start).isInstanceOf(IllegalStateException.class);
         Files.delete(folder.resolve("dump.rdb"));
         node.start().close();
+    }
+
+    /// The system picks no port below 32768, and [FreePorts] none above.
+    @Test
+    void aSingleNodeHasReservedPorts() {
+        for (String settings : List.of("cluster-enabled yes", "cluster-enabled YES\nport 0\ncluster-port 0")) {
+            try (TestRedis node = TestRedis.builder().config(settings).start()) {
+                int busPort = node.port() + 10_000;
+                assertThat(busPort).isLessThan(32_768);
+                assertThat(node.call("CLUSTER", "NODES").toString()).contains(":" + node.port() + "@" + busPort);
+            }
+        }
+    }
+
+    @Test
+    void aSingleNodeKeepsThePortsThatTheTestSets() {
+        int port = FreePorts.next();
+        try (TestRedis node = TestRedis.builder().config("cluster-enabled yes").config("cluster-port " + port).start()) {
+            assertThat(node.call("CLUSTER", "NODES").toString()).contains("@" + port);
+        }
+        try (TestRedis node = TestRedis.builder().config("cluster-enabled yes").config("port " + port).start()) {
+            assertThat(node.port()).isEqualTo(port);
+        }
     }
 
     @Test
