@@ -97,7 +97,8 @@ final class Target implements Closeable {
     private static String explain(int status) {
         return "The program exited with status " + status + switch (status) {
             case 0 -> ". It must keep running, in the foreground.";
-            case 126 -> ": the command is not executable.";
+            // On macOS, `exec` of a missing file gives 126 too.
+            case 126 -> ": the command is missing or not executable.";
             case 127 -> ": the command was not found.";
             default -> status > SIGNAL_BASE && status < SIGNAL_BASE + 32 ? " (signal " + (status - SIGNAL_BASE) + ")." : ".";
         };

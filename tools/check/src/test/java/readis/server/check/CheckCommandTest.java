@@ -80,6 +80,13 @@ class CheckCommandTest {
     }
 
     @Test
+    void status126MayAlsoMeanAMissingCommand() throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("class/ada")).resolve("run.sh"), "exit 126");
+        runClass(0, "true", "--stage=jm1", "--", "sh", "run.sh");
+        assertThat(folder.resolve("cards/ada/card.txt")).content().contains("missing or not executable");
+    }
+
+    @Test
     void aCompileErrorScoresZeroAndShowsBothEndsOfTheMessage() throws IOException {
         Files.writeString(Files.createDirectories(folder.resolve("class/ada")).resolve("build.sh"),
                 "echo compiling; printf '\\033[31ma.c:3: error: \"x\"\\n'; yes note | head -n 5000; echo 1 error; exit 1");
