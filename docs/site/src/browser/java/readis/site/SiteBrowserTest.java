@@ -48,7 +48,7 @@ class SiteBrowserTest {
         book.addExercise();
         addLongPages();
         book.write();
-        chromium = Chromium.find(System.getenv("PATH"))
+        chromium = Chromium.find()
                 .orElseThrow(() -> new IllegalStateException("There is no Chromium on the PATH: apt-get install chromium"));
         playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));

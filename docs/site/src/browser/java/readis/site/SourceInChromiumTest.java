@@ -47,7 +47,7 @@ class SourceInChromiumTest {
         playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
         browser = playwright.chromium().launch(new BrowserType.LaunchOptions()
-                .setExecutablePath(Chromium.find(System.getenv("PATH")).orElseThrow().program()));
+                .setExecutablePath(Chromium.find().orElseThrow().program()));
     }
 
     @AfterAll

@@ -41,7 +41,7 @@ public final class BookCommand implements Callable<Integer> {
     private Path pdf;
 
     @CommandLine.Option(names = "--browser", paramLabel = "PROGRAM",
-            description = "The Chromium or Chrome that prints the PDF (default: the first on the PATH).")
+            description = "The Chromium or Chrome that prints the PDF (default: on the PATH or in /Applications).")
     private Path browser;
 
     @CommandLine.Option(names = "--project", hidden = true, description = "The project's folder.")
@@ -142,9 +142,9 @@ public final class BookCommand implements Callable<Integer> {
             throw new IOException("--pdf needs the name of a file that ends in .pdf, not " + pdf);
         }
         if (browser == null) {
-            return Chromium.find(System.getenv().getOrDefault("PATH", "")).orElseThrow(() -> new IOException(
-                    "a PDF needs Chromium or Chrome, and the PATH has none of " + String.join(", ", Chromium.NAMES)
-                            + ". Install one, or name it with --browser."));
+            return Chromium.find().orElseThrow(() -> new IOException(
+                    "a PDF needs Chromium or Chrome. Neither is in /Applications, and the PATH has none of "
+                            + String.join(", ", Chromium.NAMES) + ". Install one, or name it with --browser."));
         }
         if (!Files.isRegularFile(browser) || !Files.isExecutable(browser)) {
             throw new IOException("--browser needs the path of Chromium or Chrome, and " + browser + " is not a program.");

@@ -19,12 +19,19 @@ record Chromium(Path program) {
     /// Chrome comes first: Ubuntu denies the sandbox to a Chromium that did not come from one of its packages.
     static final List<String> NAMES =
             List.of("google-chrome", "google-chrome-stable", "chromium", "chromium-browser", "chrome");
+    private static final List<String> MAC_APPLICATIONS =
+            List.of("Google Chrome.app/Contents/MacOS/Google Chrome", "Chromium.app/Contents/MacOS/Chromium");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    /// The first one in the folders of `path`, which has the form of the variable PATH.
-    static Optional<Chromium> find(String path) {
-        return Stream.of(path.split(File.pathSeparator, -1)).filter(folder -> !folder.isEmpty())
-                .flatMap(folder -> NAMES.stream().map(name -> Path.of(folder, name)))
+    /// The first one on the PATH, or else among the applications of macOS.
+    static Optional<Chromium> find() {
+        return find(System.getenv().getOrDefault("PATH", ""), Path.of("/Applications"));
+    }
+
+    static Optional<Chromium> find(String path, Path applications) {
+        Stream<Path> onPath = Stream.of(path.split(File.pathSeparator, -1)).filter(folder -> !folder.isEmpty())
+                .flatMap(folder -> NAMES.stream().map(name -> Path.of(folder, name)));
+        return Stream.concat(onPath, MAC_APPLICATIONS.stream().map(applications::resolve))
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file)).findFirst().map(Chromium::new);
     }
 

@@ -22,9 +22,16 @@ class PdfTest {
     @Test
     void theBrowserIsAnExecutableOnThePath() throws IOException {
         Files.writeString(folder.resolve("chromium"), "not executable");
-        assertThat(Chromium.find(folder.toString())).isEmpty();
+        assertThat(Chromium.find(folder.toString(), folder)).isEmpty();
         Path chrome = script("google-chrome", "");
-        assertThat(Chromium.find(folder.toString())).contains(new Chromium(chrome));
+        assertThat(Chromium.find(folder.toString(), folder)).contains(new Chromium(chrome));
+    }
+
+    @Test
+    void onAMacChromeIsAnApplication() throws IOException {
+        Files.createDirectories(folder.resolve("Google Chrome.app/Contents/MacOS"));
+        Path chrome = script("Google Chrome.app/Contents/MacOS/Google Chrome", "");
+        assertThat(Chromium.find("", folder)).contains(new Chromium(chrome));
     }
 
     @Test
