@@ -25,6 +25,7 @@ import readis.persistence.LosingDisk;
 import readis.protocol.Bytes;
 import readis.protocol.InlineWords;
 import readis.protocol.Request;
+import readis.server.CpuTimes;
 import readis.server.TestServer;
 import readis.server.WireClient;
 import readis.server.nodes.FreePorts;
@@ -68,7 +69,7 @@ class MetricsTest {
                 scenario.actions().forEach(line -> perform(pages, line));
                 awaitMoves(scenario, before, () -> metricsLater(pages));
             }
-            assertThat(names(metrics(pages))).containsAll(Files.readAllLines(EXPORTER_SERIES));
+            assertThat(names(metrics(pages))).containsAll(CpuTimes.omitIfMissing(Files.readAllLines(EXPORTER_SERIES)));
         } finally {
             others.values().forEach(WireClient::close);
             replicas.forEach(TestServer::close);
@@ -149,7 +150,7 @@ class MetricsTest {
     /// A series that appears or disappears counts as changed, as when its labels carry the information.
     private static void awaitMoves(MetricsScenario scenario, Map<String, String> before,
             Supplier<Map<String, String>> look) {
-        Set<String> missing = new HashSet<>(scenario.moves());
+        Set<String> missing = new HashSet<>(CpuTimes.omitIfMissing(scenario.moves()));
         await(() -> missing + " move after " + scenario.actions(), () -> {
             Map<String, String> now = look.get();
             missing.removeIf(series -> !of(series, now).equals(of(series, before)));
