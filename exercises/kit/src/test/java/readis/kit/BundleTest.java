@@ -63,9 +63,11 @@ class BundleTest {
         toy.handIn("", "");
         toy.write("mutants/bug.md", MUTANT);
         Sources.write(root.resolve("course/docs/01-toys.md"), CHAPTER);
+        Sources.write(root.resolve("course/docs/figures/.DS_Store"), "");
         Bundle.handout(toy.course(), List.of(toy.exercise()), true, root.resolve("handout.zip"));
         Path there = unpacked("handout.zip");
         Path exercise = there.resolve("exercises/99z-counting");
+        assertThat(there.resolve("docs/figures/.DS_Store")).doesNotExist();
         assertThat(exercise.resolve("AFTER.md")).doesNotExist();
         assertThat(exercise.resolve("answer")).doesNotExist();
         assertThat(there.resolve("docs/01-toys.md")).content()

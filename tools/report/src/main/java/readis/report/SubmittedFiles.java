@@ -177,9 +177,14 @@ public final class SubmittedFiles implements Closeable {
         if (entries.size() == MAX_ENTRIES) {
             throw new IOException("it has more than " + MAX_ENTRIES + " files");
         }
-        if (!entry.name().matches(SYSTEM_FILES)) {
+        if (!isSystemFile(entry.name())) {
             entries.put(entry.name(), entry);
         }
+    }
+
+    /// Whether macOS or Windows has added the file with this path, as the Finder adds `.DS_Store`.
+    public static boolean isSystemFile(String path) {
+        return path.matches(SYSTEM_FILES);
     }
 
     /// Decodes a file as editors and spreadsheets save it: UTF-8, UTF-16 or Windows-1252, with any line ends.
