@@ -166,6 +166,25 @@ class SourceInChromiumTest {
     }
 
     @Test
+    void aMethodThatDoesNotRunKeepsItsColoursAndItsLinkSelectsAMoment() {
+        openExample();
+        String colour = (String) page.locator(".ran .hljs-keyword").first().evaluate("word => getComputedStyle(word).color");
+        assertThat(page.locator("[data-method=scan] .hljs-keyword").first()).hasCSS("color", colour);
+        page.locator("[data-method=scan] .absent a:visible").press("Enter");
+        assertThat(page.locator("[data-method=scan] .calls")).isFocused();
+        assertThat(page.locator(".ran:has-text('int fee')")).isInViewport();
+    }
+
+    @Test
+    void withoutScriptsTheLinkShowsTheMomentsText() {
+        try (Page plain = browser.newPage(new Browser.NewPageOptions().setJavaScriptEnabled(false))) {
+            plain.navigate(example.site().resolve(SmallExample.PAGE).toUri().toString());
+            plain.locator(".absent a:visible").press("Enter");
+            assertThat(plain.getByText("It reads one byte.")).isInViewport();
+        }
+    }
+
+    @Test
     void aReloadAfterAnEditShowsTheFailedAssertion(@TempDir Path folder) throws IOException {
         SmallBook edited = SmallExample.in(folder);
         edited.write();

@@ -52,8 +52,7 @@ final class Contents {
     private final Map<String, String> chapterTitles;
     private final List<BookPage> spoilers;
 
-    /// @param modules the folders of the rooms, in reading order
-    Contents(Map<Path, BookPage> pages, List<String> modules) {
+    Contents(Map<Path, BookPage> pages) {
         left = new TreeMap<>(pages);
         spoilers = left.values().stream().filter(page -> Spoilers.isSpoiler(page.file())).toList();
         spoilers.forEach(page -> left.remove(page.file()));
@@ -68,7 +67,7 @@ final class Contents {
         group("Practice", List.of("docs/codecrafters.md"), "docs/stages");
         group("Guides", files(front, "guide"));
         group("Reference", files(front, "reference"));
-        groupModules(modules);
+        groupModules(front);
         part("Operator's manual");
         group("Guides", files(front, "operator's guide"));
         group("Reference", files(front, "operator's reference"));
@@ -99,16 +98,14 @@ final class Contents {
         return titles;
     }
 
-    /// Lists the top-level modules by chapter number, each with its nested modules. Runtime and tools go under the server.
-    private void groupModules(List<String> modules) {
-        List<BookPage> numbered = modules.stream().map(module -> Path.of(module, README))
-                .filter(file -> file.getNameCount() == 2 && left.containsKey(file)).map(left::get)
-                .filter(page -> page.title().matches("\\d\\d .*"))
-                .sorted(Comparator.comparing(page -> page.title().substring(0, 2))).toList();
-        for (BookPage page : numbered) {
-            String folder = page.file().getParent().toString();
-            String[] nested = folder.equals("server") ? new String[] {"runtime", "tools"} : new String[] {folder};
-            group("Modules", List.of(page.file().toString()), nested);
+    /// Lists the top-level modules in the order of their guided paths, each with its nested modules. Tools go under server.
+    private void groupModules(BookPage front) {
+        for (List<TableCell> row : Tables.rows(front, "subject")) {
+            for (Link path : Tables.all(Link.class, row.get(1))) {
+                Path folder = FRONT_PAGE.resolveSibling(path.getDestination()).normalize().getParent();
+                group("Modules", List.of(folder.resolve(README).toString()),
+                        folder.endsWith("server") ? "tools" : folder.toString());
+            }
         }
     }
 

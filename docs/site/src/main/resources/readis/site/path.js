@@ -6,10 +6,11 @@
   const foldAll = document.getElementById("fold");
   const player = document.getElementById("player");
   const moments = all("option", player ?? document.head).map(option => option.value);
+  const momentOf = link => link.hash.match(/^#moment-(\d+)$/)?.[1];
 
   // Step 0 is the whole moment, and `calls` has the reader's choice for each moment and method.
   // The state is saved because Back loads a page from the disk again.
-  const state = { folded: [], moment: moments[0], step: 0, calls: {} };
+  const state = { folded: [], moment: momentOf(location) ?? moments[0], step: 0, calls: {} };
   const withStorage = action => { try { action(sessionStorage); } catch { /* the browser forbids storage */ } };
   const save = () => withStorage(storage => storage.setItem(location.pathname, JSON.stringify(state)));
   withStorage(storage => Object.assign(state, JSON.parse(storage.getItem(location.pathname))));
@@ -68,14 +69,28 @@
     return stepsIn(method).filter(step => callOf(step) === call && isSoFar(step));
   }
 
+  // The listings above a method change their height with what they show.
+  function showInPlace(method, moment, step) {
+    const top = method.getBoundingClientRect().top;
+    show(moment, step);
+    scrollBy(0, method.getBoundingClientRect().top - top);
+  }
+
+  // The link disappears with its moment, so the caption that replaces it takes the focus.
+  function followToMoment(event) {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    const method = methodOf(event.currentTarget);
+    showInPlace(method, momentOf(event.currentTarget), 0);
+    Object.assign(captionOf(method), { tabIndex: -1 }).focus({ preventScroll: true });
+  }
+
   // The first call follows the last.
   function moveCall(method, direction) {
     const count = all("span", captionOf(method)).length;
     const call = ((shownCall(method) ?? -direction) + direction + count) % count;
-    const top = method.getBoundingClientRect().top;
     state.calls[state.moment + method.id] = call;
-    show(state.moment, state.step && numberOf(stepsIn(method).find(step => callOf(step) === call)));
-    scrollBy(0, method.getBoundingClientRect().top - top);
+    showInPlace(method, state.moment, state.step && numberOf(stepsIn(method).find(step => callOf(step) === call)));
   }
 
   function callButton(method, direction, textContent, word) {
@@ -160,6 +175,7 @@
     player.querySelector("select").addEventListener("change", event => showAndScroll(event.target.value, 0));
     document.getElementById("whole-moment").addEventListener("click", () => show(state.moment, 0));
     document.getElementById("open-folds").addEventListener("click", openFolds);
+    all(".absent a").forEach(link => link.addEventListener("click", followToMoment));
     all(".calls:has(span + span)").forEach(caption => caption.prepend(
       callButton(caption.parentNode, -1, "‹", "Previous"), callButton(caption.parentNode, 1, "›", "Next")));
     addEventListener("keydown", event => {

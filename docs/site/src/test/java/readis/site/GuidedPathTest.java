@@ -71,6 +71,24 @@ class GuidedPathTest {
     }
 
     @Test
+    void aMethodThatDoesNotRunNamesTheMomentsInWhichItDoes() {
+        assertThat(page.select(".absent:not([hidden])").eachText())
+                .containsExactly("scan does not run in (a) A sale. It runs in (c) A scan.");
+        assertThat(page.select("#step-1-Till-tax .absent a").eachAttr("href")).containsExactly("#moment-0", "#moment-2");
+    }
+
+    @Test
+    void aMethodThatIsNamedAgainIsShownAgainWithoutItsRun(@TempDir Path folder) throws IOException {
+        SmallBook book = SmallExample.in(folder);
+        book.edit("shop/README.md", "`scan`.", "`scan`.\n\nRead [`Till`](src/main/java/shop/Till.java): `sell`, `tax`.");
+        book.write();
+        Document twice = book.page(PAGE);
+        assertThat(twice.select("[id]").eachAttr("id")).doesNotHaveDuplicates();
+        assertThat(twice.select(".values, .moment").outerHtml()).isEqualTo(page.select(".values, .moment").outerHtml());
+        assertThat(twice.select("details.again").text()).contains("tax is repeated from step 1", "price / 10");
+    }
+
+    @Test
     void aStatementOfSeveralLinesIsOneStepWithTheResultsOfItsCalls() {
         assertThat(beside(page, 0, "+ tax(price)"))
                 .containsExactly("tax(price) 1; gross 11", "tax(price) 2; gross 22");
@@ -195,6 +213,7 @@ class GuidedPathTest {
         Document broken = afterEdit(folder, "price / 10", "price / 5");
         assertThat(broken.select(".broken").text()).contains("The example fails", "<34>", "<37>");
         assertThat(broken.select(".moment h3").eachText()).containsExactly("(a) A sale");
+        assertThat(broken.select(".absent").text()).isEqualTo("scan runs in none of the recorded moments.");
         assertThat(beside(broken, 0, "return price")).containsExactly("returns 2", "returns 4");
     }
 

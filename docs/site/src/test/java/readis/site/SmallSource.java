@@ -128,7 +128,7 @@ final class SmallSource {
                 # 02 · Store
                 ## The core idea in 30 minutes
 
-                Follow one put.
+                Follow one put. The path gives away part of exercise [02a](../exercises/02a-size/README.md).
 
                 ### 1. A put counts
 
@@ -148,6 +148,10 @@ final class SmallSource {
                 |---|---|---|
                 | 1 | `size` | the sum |
                 | | `Server` | not on the path |
+
+                ## Break it
+
+                Count twice.
                 """);
         book.add("docs/puts.md", """
                 # Puts
@@ -161,6 +165,7 @@ final class SmallSource {
                 ```
                 """.formatted(STORE));
         book.add("exercises/02a-size/exercise.properties", "kind = rebuild\ntask.1.blank = a.B#c, \\\n  store.Store#size\n");
+        book.add("exercises/02a-size/README.md", "# Size\n");
         book.add("exercises/02b-gate/exercise.properties", "kind = repair\nstub = store.Gate\n");
     }
 

@@ -170,9 +170,9 @@ class SourceBrowserTest {
     }
 
     @Test
-    void aPathWithoutARecordedExampleShowsItsOpeningInstead() throws IOException {
+    void aPathWithoutARecordedExampleShowsItsOpeningAndItsEdit() throws IOException {
         assertThat(book.page("store/core-idea.html").select("main").text()).contains("Follow one put.")
-                .doesNotContain("Read this path as one page", "All files of this module");
+                .endsWith("Break it Count twice.").doesNotContain("Read this path as one page", "All files of this module");
     }
 
     @Test
@@ -198,7 +198,12 @@ class SourceBrowserTest {
     void whatAnExerciseAsksToWriteIsOpenAndCanBeFolded() throws IOException {
         assertThat(book.page("store/core-idea.html").select(".methods details[open]:has(pre) summary").eachText())
                 .containsExactly("size, which you write in exercise 02a");
-        assertThat(book.page("store/core-idea.html").select(".exercises a").eachText()).containsExactly("02a", "02b");
+    }
+
+    @Test
+    void aPageWarnsOnceOfEachExercise() throws IOException {
+        assertThat(book.page("store/core-idea.html").select("p:contains(gives away) a").eachText())
+                .containsExactly("02a", "02b");
     }
 
     @Test

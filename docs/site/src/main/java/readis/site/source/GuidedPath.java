@@ -143,7 +143,11 @@ final class GuidedPath {
     }
 
     List<Member> members() {
-        return readings().stream().flatMap(reading -> members(reading).stream()).toList();
+        return readings().stream().flatMap(reading -> members(reading).stream()).distinct().toList();
+    }
+
+    Reading firstReading(Member method) {
+        return readings().stream().filter(reading -> members(reading).contains(method)).findFirst().orElseThrow();
     }
 
     List<Member> members(Reading reading) {

@@ -40,11 +40,16 @@ record MomentSteps(int moment, List<Step> steps, boolean isVisible, boolean hasF
         return hasFailed ? calls.size() - 1 : 0;
     }
 
-    private String attributes() {
+    boolean runs(Member method) {
+        return steps.stream().anyMatch(step -> isIn(step, method));
+    }
+
+    /// Those of an element that is visible only in this moment.
+    String attributes() {
         return "data-moment=\"%s\"%s".formatted(moment, isVisible ? "" : " hidden");
     }
 
-    /// The line above a method that says which call it shows; empty if the method did not run.
+    /// The line above a method that says which call it shows. The method must have run.
     String caption(Member method) {
         List<List<Integer>> calls = calls(method);
         StringBuilder html = new StringBuilder();
@@ -55,8 +60,7 @@ record MomentSteps(int moment, List<Step> steps, boolean isVisible, boolean hasF
                     calls.size(), node.isEmpty() ? "" : " <em>on %s</em>".formatted(escaped(node)),
                     firstRounds(indexes).equals(indexes) ? "" : "<i>, the first %s rounds</i>".formatted(MOST_ROUNDS)));
         }
-        return calls.isEmpty() ? ""
-                : "<p class=\"calls\" data-opening=\"%s\" %s>%s</p>\n".formatted(opening(calls), attributes(), html);
+        return "<p class=\"calls\" data-opening=\"%s\" %s>%s</p>\n".formatted(opening(calls), attributes(), html);
     }
 
     private List<Integer> firstRounds(List<Integer> call) {

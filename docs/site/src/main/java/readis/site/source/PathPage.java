@@ -61,14 +61,15 @@ final class PathPage {
         return "<h2>Steps</h2>\n<ul>\n" + run.map(_ -> "<li>" + Hrefs.link("#example", "The example")).orElse("")
                 + path.steps().stream().map(step -> "<li>" + Hrefs.link("#" + step.anchor(), step.title()))
                         .collect(joining("\n"))
-                + run.map(_ -> "\n<li>" + Hrefs.link("#break-it", "Break it")).orElse("") + "\n</ul>\n";
+                + (path.breakIt().isEmpty() ? "" : "\n<li>" + Hrefs.link("#break-it", "Break it")) + "\n</ul>\n";
     }
 
     String html(Optional<GuidedPath> next) {
-        return html(path.introduction()) + warning()
-                + run.map(shown -> shown.section(code, hrefs)).orElseGet(() -> html(path.opening()))
+        String opening = run.isPresent() ? "" : html(path.opening());
+        return html(path.introduction()) + opening + warning(opening)
+                + run.map(shown -> shown.section(code, hrefs)).orElse("")
                 + path.steps().stream().map(this::section).collect(joining())
-                + laws() + run.map(shown -> breakIt() + shown.controls()).orElse("")
+                + laws() + breakIt() + run.map(RecordedRun::controls).orElse("")
                 + next.map(this::linkTo).orElse("");
     }
 
@@ -76,14 +77,20 @@ final class PathPage {
         return blocks.stream().map(Markdown::html).collect(joining());
     }
 
-    private String warning() {
+    /// Leaves out the exercises that the README's opening links, because that is its own warning.
+    private String warning(String opening) {
         List<Demand> demands = path.members().stream().flatMap(method -> exercises.askingFor(method).stream()).toList();
-        List<String> links = demands.stream().map(demand -> Hrefs.link(
-                hrefs.to(Address.ofPage(demand.exercise().resolve("README.md"))), demand.id())).distinct().sorted().toList();
+        List<String> links = demands.stream().filter(demand -> !opening.contains(href(demand)))
+                .map(demand -> Hrefs.link(href(demand), demand.id())).distinct().sorted().toList();
+        String sentence = links.isEmpty() ? "" : "This page gives away part of exercise%s %s."
+                .formatted(links.size() > 1 ? "s" : "", String.join(", ", links));
         String toggle = demands.stream().allMatch(Demand::isRepair) ? ""
                 : " <label hidden><input type=\"checkbox\" id=\"fold\"> Hide the methods that you will write</label>";
-        return links.isEmpty() ? "" : "<p class=\"exercises\">This page gives away part of exercise%s %s.%s</p>\n"
-                .formatted(links.size() > 1 ? "s" : "", String.join(", ", links), toggle);
+        return demands.isEmpty() ? "" : "<p class=\"exercises\">%s%s</p>\n".formatted(sentence, toggle);
+    }
+
+    private String href(Demand demand) {
+        return hrefs.to(Address.ofPage(demand.exercise().resolve("README.md")));
     }
 
     private String section(PathStep step) {
@@ -132,19 +139,34 @@ final class PathPage {
         String id = escaped(reading.anchor(name));
         return methods.isEmpty()
                 ? "<p id=\"%s\" class=\"broken\">The file has no %s.</p>\n".formatted(id, Markdown.html(name))
-                : "<div id=\"%s\">\n%s</div>\n".formatted(id, methods.stream().map(this::listing).collect(joining()));
+                : "<div id=\"%s\">\n%s</div>\n".formatted(id, methods.stream()
+                        .map(method -> reading.equals(path.firstReading(method)) ? listing(method) : repetition(method, id))
+                        .collect(joining()));
     }
 
-    /// The reader can fold it if an exercise asks the student to write it.
     private String listing(Member method) {
         CodeListing listing = code.forExcerpt(method.file(), hrefs);
         run.ifPresent(shown -> shown.mark(listing, method));
         String id = escaped(method.anchor());
-        String html = run.map(shown -> shown.captions(method)).orElse("")
-                + listing.excerpt(method.lines(), hrefs.to(method.file()), "after-" + id);
+        return foldable(method, "id=\"%s\" data-method=\"%s\"".formatted(id, method.simpleName()),
+                run.map(shown -> shown.captions(method)).orElse("")
+                        + listing.excerpt(method.lines(), hrefs.to(method.file()), "after-" + id));
+    }
+
+    /// Only a method's first listing shows the run, so that each of the run's steps has one place on the page.
+    private String repetition(Member method, String idOfName) {
+        String id = idOfName + "-" + escaped(method.anchor());
+        String caption = "<p><code>%s</code> is repeated from %s%s.</p>\n".formatted(method.simpleName(),
+                Hrefs.link(hrefs.to(method), "step " + path.firstReading(method).step()),
+                run.isPresent() ? ", without the example's values" : "");
+        return foldable(method, "id=\"%s\" class=\"again\"".formatted(id), caption
+                + code.forExcerpt(method.file(), hrefs).excerpt(method.lines(), hrefs.to(method.file()), "after-" + id));
+    }
+
+    /// The reader can fold a listing if an exercise asks the student to write its method.
+    private String foldable(Member method, String attributes, String html) {
         String askedBy = exercises.askingFor(method).stream().filter(demand -> !demand.isRepair()).map(Demand::id)
                 .distinct().collect(joining(" and "));
-        String attributes = "id=\"%s\" data-method=\"%s\"".formatted(id, method.simpleName());
         return askedBy.isEmpty() ? "<div %s>\n%s</div>\n".formatted(attributes, html)
                 : "<details %s open><summary><code>%s</code>, which you write in exercise %s</summary>\n%s</details>\n"
                         .formatted(attributes, method.simpleName(), askedBy, html);
@@ -161,14 +183,14 @@ final class PathPage {
     }
 
     private String breakIt() {
-        return """
-                <h2 id="break-it">Break it</h2>
-                %s<p>To watch the example run with this edit or one of your own, run this in the repository's root. Then open
+        String rerun = run.isEmpty() ? "" : """
+                <p>To watch the example run with this edit or one of your own, run this in the repository's root. Then open
                 the page that it names, or reload it.</p>
-                <pre><code>./readis book --path %2$s</code></pre>
+                <pre><code>./readis book --path %1$s</code></pre>
                 <p>The example is only one run, so it can pass although your edit breaks a law. This runs the properties:</p>
-                <pre><code>./readis test %2$s</code></pre>
-                """.formatted(html(path.breakIt()), escaped(path.module()));
+                <pre><code>./readis test %1$s</code></pre>
+                """.formatted(escaped(path.module()));
+        return path.breakIt().isEmpty() ? "" : "<h2 id=\"break-it\">Break it</h2>\n" + html(path.breakIt()) + rerun;
     }
 
     private String linkTo(GuidedPath next) {

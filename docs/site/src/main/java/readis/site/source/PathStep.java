@@ -27,9 +27,12 @@ record PathStep(int number, String title, List<Reading> readings) {
             return file.getFileName().toString().replaceFirst("\\.java$", "");
         }
 
-        /// Two files of one step may have a method of the same name.
+        /// Two files of one step may have a method of the same name, and two of its notes may name the same method.
         String anchor(Code name) {
-            return "step-" + step + "-" + type() + "-" + name.getLiteral();
+            long earlier = Stream.iterate(line.getPrevious(), block -> !(block instanceof Heading), Node::getPrevious)
+                    .map(Tables::text).filter(text -> text.matches("Read " + type() + ":.* " + name.getLiteral() + "[,.].*"))
+                    .count();
+            return "step-" + step + "-" + type() + "-" + name.getLiteral() + (earlier == 0 ? "" : "-" + (earlier + 1));
         }
     }
 

@@ -18,9 +18,10 @@ import readis.site.recording.Recording.Step;
 record RecordedRun(Story story, Recording recording) {
 
     private static final String LEGEND = """
-            <p class="legend">Below, each method shows one of its calls in this moment. A statement that ran is marked, with
-            its position in the run (#) and its values: a variable as the statement began, <code>→</code> its new value, and
-            the results of calls, except those into the JDK. An unchanged value is repeated only in a condition.</p>
+            <p class="legend">Below, each method that runs in this moment shows one of its calls. A statement that ran is
+            marked, with its position in the run (#) and its values: a variable as the statement began, <code>→</code> its
+            new value, and the results of calls, except those into the JDK. An unchanged value is repeated only in a
+            condition.<noscript> Without JavaScript, the marks and values are always those of %s.</noscript></p>
             """;
 
     private List<Step> steps(int moment) {
@@ -61,10 +62,12 @@ record RecordedRun(Story story, Recording recording) {
                 moments().isEmpty() ? "" : "<p>The run ends there. A moment's text describes the unedited code.</p>");
         String choices = moments().stream().map(moment -> "<button data-choose=\"%s\">%s</button>"
                 .formatted(moment, title(moment))).collect(joining("\n", "<p class=\"controls\" hidden>", "</p>\n"));
-        String run = choices + moments().stream().map(moment -> moment(moment, code, hrefs)).collect(joining()) + LEGEND;
+        String run = moments().isEmpty() ? "" : choices
+                + moments().stream().map(moment -> moment(moment, code, hrefs)).collect(joining())
+                + LEGEND.formatted(title(opening()));
         return "<section id=\"example\">\n<h2>The example: %s</h2>\n%s%s%s</section>\n".formatted(
                 Hrefs.link(hrefs.to(story.test().file()), story.test().name()), Markdown.html(story.test().comment()),
-                problem, moments().isEmpty() ? "" : run);
+                problem, run);
     }
 
     private String title(int moment) {
@@ -89,7 +92,7 @@ record RecordedRun(Story story, Recording recording) {
         String calls = steps(moment).stream().flatMap(step -> story.methods().stream().filter(shown -> isIn(step, shown)))
                 .distinct().map(shown -> Hrefs.link(hrefs.to(shown), shortName(shown))).collect(joining(", "));
         return """
-                <div class="moment" data-moment="%s"%s>
+                <div class="moment" id="moment-%1$s" data-moment="%s"%s>
                 <h3>%s</h3>
                 <div class="sentence">%s</div>
                 %s<p class="in-source">On this path, it runs %s.</p>
@@ -126,9 +129,18 @@ record RecordedRun(Story story, Recording recording) {
         allSteps().forEach(steps -> steps.mark(listing, method));
     }
 
-    /// For each moment, the line that says which call of a method is shown.
+    /// For each moment, the line that says which call of a method is shown, or else in which moments it runs.
     String captions(Member method) {
-        return allSteps().map(steps -> steps.caption(method)).collect(joining());
+        return allSteps().map(steps -> steps.runs(method) ? steps.caption(method) : absence(method, steps))
+                .collect(joining());
+    }
+
+    private String absence(Member method, MomentSteps current) {
+        String links = allSteps().filter(steps -> steps.runs(method))
+                .map(steps -> Hrefs.link("#moment-" + steps.moment(), name(steps.moment()))).collect(joining(", "));
+        String text = links.isEmpty() ? "runs in none of the recorded moments"
+                : "does not run in %s. It runs in %s".formatted(title(current.moment()), links);
+        return "<p class=\"absent\" %s><code>%s</code> %s.</p>\n".formatted(current.attributes(), method.simpleName(), text);
     }
 
     private Stream<MomentSteps> allSteps() {
