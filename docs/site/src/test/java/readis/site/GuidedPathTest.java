@@ -80,11 +80,11 @@ class GuidedPathTest {
     @Test
     void aMethodThatIsNamedAgainIsShownAgainWithoutItsRun(@TempDir Path folder) throws IOException {
         SmallBook book = SmallExample.in(folder);
-        book.edit("shop/README.md", "`scan`.", "`scan`.\n\nRead [`Till`](src/main/java/shop/Till.java): `sell`, `tax`.");
+        book.edit("shop/README.md", "`scan`.", "`scan`.\n\nRead [`Till`](src/main/java/shop/Till.java): `total`, `tax`.");
         book.write();
         Document twice = book.page(PAGE);
         assertThat(twice.select("[id]").eachAttr("id")).doesNotHaveDuplicates();
-        assertThat(twice.select(".values, .moment").outerHtml()).isEqualTo(page.select(".values, .moment").outerHtml());
+        assertThat(twice.select(".values, .absent").eachText()).isEqualTo(page.select(".values, .absent").eachText());
         assertThat(twice.select("details.again").text()).contains("tax is repeated from step 1", "price / 10");
     }
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import readis.site.source.PathStep.Reading;
 
-/// The fields that a path's methods use. Each is shown in the first step that uses it.
+/// The fields that a path's methods use. Each is shown in the first step that uses it, unless the path names it.
 final class PathFields {
 
     private final SourceIndex index;
@@ -17,7 +17,7 @@ final class PathFields {
 
     PathFields(GuidedPath path, SourceIndex index) {
         this.index = index;
-        Set<Member> earlier = new HashSet<>();
+        Set<Member> earlier = new HashSet<>(path.members());
         for (Reading reading : path.readings()) {
             List<Member> used = path.members(reading).stream().flatMap(method -> index.references(method).stream())
                     .filter(this::isOfAField).map(Reference::target).distinct().filter(field -> !earlier.contains(field))

@@ -149,7 +149,7 @@ final class PathPage {
         run.ifPresent(shown -> shown.mark(listing, method));
         String id = escaped(method.anchor());
         return foldable(method, "id=\"%s\" data-method=\"%s\"".formatted(id, method.simpleName()),
-                run.map(shown -> shown.captions(method)).orElse("")
+                run.filter(_ -> method.kind() == Member.Kind.METHOD).map(shown -> shown.captions(method)).orElse("")
                         + listing.excerpt(method.lines(), hrefs.to(method.file()), "after-" + id));
     }
 
