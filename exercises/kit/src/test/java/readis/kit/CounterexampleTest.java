@@ -15,6 +15,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -61,6 +63,26 @@ class CounterexampleTest {
             return asked.size() < 2;
         }
 
+        @Property
+        boolean strings(@ForAll("punctuation") List<String> words) {
+            return false;
+        }
+
+        @Property
+        boolean characters(@ForAll("signs") List<Character> signs) {
+            return false;
+        }
+
+        @Provide
+        Arbitrary<List<String>> punctuation() {
+            return Arbitraries.just(List.of("~a,b", "[", "a\\", "\"", "x\"y, z", "", ") ,"));
+        }
+
+        @Provide
+        Arbitrary<List<Character>> signs() {
+            return Arbitraries.just(List.of(',', '\'', '(', '"', '\\', '"'));
+        }
+
         @Provide
         Arbitrary<Scenario> scenarios() {
             return Arbitraries.just(new Scenario());
@@ -98,6 +120,32 @@ class CounterexampleTest {
         String quoted = "  \"" + STEP + "\"";
         assertThat(sampleOf("several")).containsExactly("asked: [0, 0]", "steps:", quoted, quoted, quoted,
                 "scenario:", "  b replicates a, and c replicates b", "  crash: b", "  " + STEP, "  " + STEP);
+    }
+
+    @Test
+    void aStringStaysWhole() {
+        assertThat(sampleOf("strings")).map(String::strip)
+                .containsExactly("words:", "\"~a,b\"", "\"[\"", "\"a\\\"", "\"\"\"", "\"x\"y, z\"", "\"\"", "\") ,\"");
+    }
+
+    @Test
+    void aCharacterStaysWhole() {
+        assertThat(sampleOf("characters")).map(String::strip).containsExactly("signs:", ",", "'", "(", "\"", "\\", "\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SET k \"a, b\"", "SET k \"a\\\", [b\" NX", "SET k \"a\\\\\"", "SET k 'a, (b'",
+            "Put[key=\"]\", value=',']", "b's link breaks", "SET k \"a", "SET k 'a", "SET k a\"b"})
+    void aStepStaysWholeAndApartFromTheNext(String step) {
+        List<String> steps = List.of(step, step, "GET \"k\"");
+        assertThat(Counterexample.of("", "Sample\n------\n  steps: " + steps + "\n").lines()).map(String::strip)
+                .containsExactly("steps:", step, step, "GET \"k\"");
+    }
+
+    @Test
+    void aLongStringDoesNotOverflowTheStack() {
+        String quoted = "\"" + "a,\\\"".repeat(200_000) + "\"";
+        assertThat(Counterexample.of("", "Sample\n------\n  words: [" + quoted + ", 1]\n").lines()).hasSize(3);
     }
 
     private static List<String> sampleOf(String property) {
