@@ -6,6 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Advice for nested YAML, as CacheStorm uses it: names the flat setting that is equivalent to each key.
+/// CacheStorm is a Redis-compatible server in Go; see `docs/decisions/0033-three-go-servers.md`.
 final class NestedSettings {
 
     /// CacheStorm's top-level keys.
