@@ -169,6 +169,14 @@ class DifferencesOracleTest extends OnBothServers {
                 .filter(line -> !line.startsWith(" ")).map(line -> line.split(" ")[0]).collect(Collectors.toSet());
     }
 
+    /// The oracle has no module to load, so only Readis is asked.
+    @Test
+    void helloListsNoModules() {
+        differences.named("hello-modules");
+        assertThat(toReadis.call("MODULE LIST").toString()).contains("tagging");
+        assertThat(((Reply.Array) toReadis.call("HELLO 2")).items()).endsWith(Reply.bulk("modules"), Reply.EMPTY_ARRAY);
+    }
+
     @Test
     void thePictureIsOnlySigned() {
         differences.named("lolwut");
