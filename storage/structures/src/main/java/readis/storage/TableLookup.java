@@ -9,7 +9,7 @@ import readis.protocol.Bytes;
 /// @param compared the number of entries compared, including the match
 public record TableLookup(Dict<?> table, Bytes key, int bucket, int buckets, int compared, boolean isFound) {
 
-    /// Observes searches in all tables of a [Keyspace], its values included.
+    /// Observes searches in all tables of a `Keyspace`, its values included.
     @FunctionalInterface
     public interface Listener {
         /// Called before each search, on the command thread. Must not search itself.
