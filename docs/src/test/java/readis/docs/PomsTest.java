@@ -8,12 +8,24 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// `mvn compile` works in a fresh clone. Running it would prove nothing once the launcher has installed the modules.
+/// Rules for the poms that Maven does not check.
 class PomsTest {
 
     private static final Pattern MODULE = Pattern.compile("<module>(.*?)</module>");
     private static final Pattern DEPENDENCY = Pattern.compile("(?s)<dependency>.*?</dependency>");
+    private static final Pattern QUESTION = Pattern.compile("(?m)^\\| \\d\\d \\| \\[([\\w-]+)]\\S+ \\| (.*?) \\|");
 
+    /// `runtime` is only a folder, and has no pom.
+    @Test
+    void aModulesDescriptionIsItsQuestionInTheReadme() {
+        Path root = Repository.here().root();
+        assertThat(QUESTION.matcher(Repository.read(root.resolve("README.md"))).results())
+                .filteredOn(row -> !row.group(1).equals("runtime")).isNotEmpty()
+                .allSatisfy(row -> assertThat(root.resolve(row.group(1)).resolve("pom.xml")).content()
+                        .contains("<description>" + row.group(2) + "</description>"));
+    }
+
+    /// `mvn compile` works in a fresh clone. Running it would prove nothing once the launcher has installed the modules.
     @Test
     void noModuleNeedsATestJarToCompile() {
         Path root = Repository.here().root();
