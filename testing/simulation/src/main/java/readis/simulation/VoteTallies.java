@@ -19,8 +19,10 @@ import java.util.stream.Collectors;
 final class VoteTallies {
 
     private static final Pattern CANDIDACY = Pattern.compile("Starting a failover election for epoch (\\d+)\\.");
-    private static final Pattern GRANT = Pattern.compile("Failover auth granted to (\\S+) for epoch (\\d+)");
-    private static final Pattern DENIAL = Pattern.compile("Failover auth denied to (\\S+): (.*)");
+    /// A node's name, and then its `cluster-announce-human-nodename`, if it has one.
+    private static final String NODE = "(\\S+)(?: \\(\\S+\\))?";
+    private static final Pattern GRANT = Pattern.compile("Failover auth granted to " + NODE + " for epoch (\\d+)");
+    private static final Pattern DENIAL = Pattern.compile("Failover auth denied to " + NODE + ": (.*)");
     private static final Pattern ATTEMPT = Pattern.compile("\\+try-failover master (\\S+) .*");
     private static final Pattern SENTINEL_VOTE = Pattern.compile("\\+vote-for-leader (\\S+) (\\d+)");
     private static final Pattern NEW_EPOCH = Pattern.compile("\\+new-epoch (\\d+)");

@@ -41,6 +41,12 @@ class NarratorTest {
     }
 
     @Test
+    void votesCountForACandidateWithAHumanName() {
+        assertThat(sentences("cluster a b c | d\nconfig cluster-announce-human-nodename low\ncrash a\nwait 5s"))
+                .contains("epoch 5: d 2, needs 2. d becomes master, with the votes of b, c.");
+    }
+
+    @Test
     void aCandidateWithoutAMajorityIsNotElected() {
         assertThat(sentences("cluster a b c | d\ncrash a\nuntil Start of election\ncut d c\nwait 3s\ncrash d"))
                 .first().isEqualTo("epoch 5: d 1, needs 2. Too few votes, so no one is elected.");
