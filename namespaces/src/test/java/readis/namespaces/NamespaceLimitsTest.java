@@ -38,7 +38,8 @@ class NamespaceLimitsTest {
         long used = server.selected().weight();
 
         server.ask("NSLIMIT shop MAXMEMORY " + used);
-        assertThat(ReplyText.of(server.ask("SET k v"))).startsWith("NSFULL");
+        assertThat(ReplyText.of(server.ask("SET k v")))
+                .startsWith("NSFULL the namespace 'shop' has a memory limit of " + used + " bytes:");
         server.ask("NSLIMIT shop MAXMEMORY " + (used + 1));
         assertThat(server.ask("SET k v")).isEqualTo(Reply.OK);
     }

@@ -106,6 +106,10 @@ class NamespacesTest {
         Session tenant = server.userOf("shop");
         server.ask(tenant, Request.of("DBSIZE"));
         assertThat(tenant.isConfined()).isTrue();
+        server.ask("NSCREATE blog DB 5");
+        tenant.grant(server.userOf("blog").permissions());
+        server.ask(tenant, Request.of("DBSIZE"));
+        assertThat(tenant.database()).isEqualTo(5);
 
         tenant.grant(Permissions.ALL);
         server.ask(tenant, Request.of("DBSIZE"));

@@ -28,6 +28,7 @@ class SavedDefinitionsTest {
 
     @Test
     void aReplicaOrAPausedMasterKeepsTheDefinitionForLater() {
+        loadUser("shop,db=2");
         loadUser(SHOP);
         server.isPaused = true;
         assertThat(server.ask("NAMESPACES")).isEqualTo(Reply.EMPTY_ARRAY);
@@ -49,6 +50,8 @@ class SavedDefinitionsTest {
         assertThat(server.rule().parse("unused,db=5")).contains("unused");
 
         assertThat(server.ask("NAMESPACES")).isEqualTo(Reply.array(Reply.bulk("blog")));
+        server.ask("NSDEL blog");
+        assertThat(server.ask("NAMESPACES")).as("a refused definition is not tried again").isEqualTo(Reply.EMPTY_ARRAY);
     }
 
     @ParameterizedTest

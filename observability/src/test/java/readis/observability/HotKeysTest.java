@@ -42,6 +42,9 @@ class HotKeysTest {
             commands.observability.tick();
         }
         assertThat(commands.ask("hotkeys")).isEqualTo(Reply.array(hot("today", 1, 99.9)));
+        commands.ask("hotkeys reset");
+        commands.observe("get today", 1);
+        assertThat(commands.ask("hotkeys")).as("after a reset").isEqualTo(Reply.array(hot("today", 1, 100)));
     }
 
     /// A million requests a second: an eighth of them is looked at, and what that says is still right.
@@ -65,6 +68,10 @@ class HotKeysTest {
     void whatIsOffCountsNothingAndSaysHowToBegin() {
         commands.observe("get k", 1);
         assertThatThrownBy(() -> commands.ask("hotkeys")).hasMessageContaining("CONFIG SET hotkeys-tracking yes");
+        commands.set("hotkeys-tracking", "yes");
+        assertThat(commands.ask("hotkeys")).isEqualTo(Reply.EMPTY_ARRAY);
+        commands.observe("get k", 1);
+        commands.set("hotkeys-tracking", "no");
         commands.set("hotkeys-tracking", "yes");
         assertThat(commands.ask("hotkeys")).isEqualTo(Reply.EMPTY_ARRAY);
         commands.observe("get k", 1);

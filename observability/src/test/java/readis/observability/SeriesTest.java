@@ -29,6 +29,7 @@ class SeriesTest {
             latency_histogram_get:1=3,4=5; redis_commands_latencies_usec_count{cmd="get"} 5
             latency_spike_command:time=9,millis=250; redis_latency_spike_duration_seconds{event_name="command"} 0.25
             config_databases:2; redis_db_keys{db="db1"} 0.0
+            db12:keys=5,expires=0,avg_ttl=0; redis_db_keys{db="db12"} 5.0
             cluster_state:fail; redis_cluster_state 0.0
             cluster_stats_messages_auth-req_sent:2; redis_cluster_stats_messages_auth_req_sent 2.0
             migrate_cached_sockets:2; redis_migrate_cached_sockets_total 2.0

@@ -81,6 +81,17 @@ class SlowLogProperties {
     }
 
     @Example
+    void idsContinueAfterAResetAndALoweredLengthAppliesWithTheNextEntry() {
+        ObservedCommands commands = new ObservedCommands();
+        commands.observe("get a", 10_000);
+        commands.ask("slowlog reset");
+        List.of("get b", "get c").forEach(line -> commands.observe(line, 10_000));
+        commands.set("slowlog-max-len", 1);
+        commands.observe("get d", 10_000);
+        assertThat(commands.items("slowlog get")).containsExactly("[3 1700000000 10000 [get d] 127.0.0.1:5000 me]");
+    }
+
+    @Example
     void anInvalidCountIsRejected() {
         assertThatThrownBy(() -> new ObservedCommands().ask("slowlog get -2")).hasMessageContaining("or equal to -1");
         assertThatThrownBy(() -> new ObservedCommands().ask("slowlog get 1 2")).hasMessageContaining("wrong number");

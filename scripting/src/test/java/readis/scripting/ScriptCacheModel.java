@@ -1,11 +1,14 @@
 package readis.scripting;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static readis.storage.KeyModel.require;
 
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.command.CommandException;
 
@@ -21,7 +24,11 @@ final class ScriptCacheModel {
     private final Set<String> cached = new HashSet<>();
 
     static String digest(String text) {
-        return RedisLibrary.sha1(Bytes.of(text)).toString();
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(text.getBytes(UTF_8)));
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
+        }
     }
 
     /// @param text the script that `line` names, by its text or by its digest

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -75,6 +76,17 @@ class AccessLogProperties {
         assertCounted(attempts, harness);
         Statistics.label("merged").collect(model.nextId < attempts.size())
                 .coverage(seen -> seen.check(true).percentage(share -> share > 15));
+    }
+
+    @Example
+    void idsContinueAfterAResetAndALoweredLengthAppliesWithTheNextEntry() {
+        SecurityHarness harness = new SecurityHarness();
+        Session admin = harness.connect();
+        List.of("AUTH a x", "ACL LOG RESET", "AUTH b x", "AUTH c x").forEach(line -> harness.ask(admin, line));
+        harness.set("acllog-max-len", "1");
+        harness.ask(admin, "AUTH d x");
+        assertThat(((Reply.Array) harness.ask(admin, "ACL LOG")).items()).map(ReplyText::of).singleElement().asString()
+                .contains("username=d ", "entry-id=3 ");
     }
 
     /// Returns the context that ACL LOG should name.

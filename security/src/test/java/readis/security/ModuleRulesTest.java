@@ -68,9 +68,11 @@ class ModuleRulesTest {
     void changingAModuleRuleDisconnectsTheUsersClients() {
         harness.security.add(only);
         harness.alice(List.of("+@all", "~a", "only=get"));
-        harness.connectAs("alice");
-        harness.ask(admin, "ACL SETUSER alice only=");
-        assertThat(harness.sessions).containsExactly(admin);
+        for (String rule : List.of("only=publish", "only=")) {
+            harness.connectAs("alice");
+            harness.ask(admin, "ACL SETUSER alice " + rule);
+            assertThat(harness.sessions).as(rule).containsExactly(admin);
+        }
         assertThat(harness.ask(admin, "ACL DRYRUN alice SET a 1")).isEqualTo(Reply.OK);
     }
 

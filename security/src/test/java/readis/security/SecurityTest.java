@@ -182,8 +182,10 @@ class SecurityTest {
     @Test
     void configRewriteWritesUsersUnlessTheyHaveAFile() {
         harness.set("rename-command", "get fetch");
+        harness.set("rename-command", "set store");
         harness.ask(admin, "ACL SETUSER default -get");
-        assertThat(harness.setting("rename-command").lines()).map(Directive.Line::text).contains("rename-command get fetch");
+        assertThat(harness.setting("rename-command").lines()).map(Directive.Line::text)
+                .containsExactly("rename-command get fetch", "rename-command set store");
         assertThat(harness.setting("user").lines()).map(Directive.Line::text)
                 .containsExactly("user default on nopass sanitize-payload ~* &* +@all -get");
         harness.set("aclfile", "users.acl");

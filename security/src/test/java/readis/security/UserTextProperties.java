@@ -53,8 +53,9 @@ class UserTextProperties {
     /// The administrator is the default user, whose rules therefore stay as they are.
     @Provide
     static Arbitrary<List<String>> commands() {
-        Arbitrary<String> rules = Arbitraries.of("on", "OFF", "nopass", "NOPASS", "RESETPASS", ">p", ">q", "<p", "RESET",
-                "~a", "~b", "RESETKEYS", "&n", "resetchannels", "+@ALL", "-@all", "+GET", "-get", "(~b)", "CLEARSELECTORS");
+        Arbitrary<String> rules = Arbitraries.of("on", "ON", "OFF", "nopass", "NOPASS", "RESETPASS", ">p", ">q", "<p",
+                "RESET", "~a", "~b", "RESETKEYS", "&n", "resetchannels", "+@ALL", "-@all", "+GET", "-get", "(~b)",
+                "CLEARSELECTORS");
         Arbitrary<String> setUser = Combinators.combine(Arbitraries.of("ACL SETUSER ", "acl setuser "),
                 Arbitraries.of(NAMES.subList(0, 3)), rules.list().ofMaxSize(6))
                 .as((command, name, words) -> command + name + " " + String.join(" ", words));

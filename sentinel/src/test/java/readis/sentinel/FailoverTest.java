@@ -75,6 +75,16 @@ class FailoverTest {
     }
 
     @Test
+    void aSecondFailoverStartsAsSoonAsTheNewMasterIsDown() {
+        promote();
+        List.of("c", "d").forEach(host -> sentinel.stub(host).replicates("b", ""));
+        sentinel.await("+switch-master");
+        sentinel.kill("b");
+        sentinel.await("+odown master m b");
+        assertThat(sentinel.events).contains("+new-epoch 2", "+try-failover master m b 6379");
+    }
+
+    @Test
     void replicasThatAreDownOrDoNotSwitchAreSkipped() {
         sentinel.kill("c");
         promote();
@@ -133,6 +143,14 @@ class FailoverTest {
         assertThat(sentinel.await("+fix-slave-config slave c")).isEqualTo(20_100 - 8100);
         assertThat(sentinel.stub("c").received("SLAVEOF")).containsExactly("SLAVEOF a 6379");
         assertThat(sentinel.stub("d").received("SLAVEOF")).isEmpty();
+    }
+
+    @Test
+    void noServerIsCorrectedInTiltMode() {
+        sentinel.now += 5000;
+        sentinel.stub("b").info("role:master");
+        sentinel.await("-tilt");
+        assertThat(sentinel.stub("b").received("SLAVEOF")).isEmpty();
     }
 
     @Test

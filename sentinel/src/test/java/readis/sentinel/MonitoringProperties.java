@@ -32,7 +32,7 @@ class MonitoringProperties {
 
     @Property
     @Law("SEN-8")
-    void aClockJumpSuspendsAllActionForThirtySeconds(@ForAll("gaps") long gap) {
+    void aClockJumpSuspendsAllActionForThirtySeconds(@ForAll("gaps") long gap, @ForAll boolean jumpsAgain) {
         ScriptedSentinel sentinel = new ScriptedSentinel(1, "known-replica m b 6379");
         sentinel.stub("b").replicates("a", "");
         sentinel.kill("a");
@@ -45,7 +45,8 @@ class MonitoringProperties {
         assertThat(sentinel.run("SENTINEL is-master-down-by-addr a 6379 0 *")).isEqualTo(isJump ? "0 * 0" : "1 * 0");
         if (isJump) {
             assertThat(sentinel.info()).contains("sentinel_tilt:1\r\nsentinel_tilt_since_seconds:2\r\n");
-            assertThat(sentinel.await("-tilt")).isEqualTo(28_000);
+            sentinel.now += jumpsAgain ? 5000 : 0;
+            assertThat(sentinel.await("-tilt")).isEqualTo(jumpsAgain ? ScriptedSentinel.TICK + 30_000 : 28_000);
         }
     }
 
@@ -85,6 +86,18 @@ class MonitoringProperties {
         sentinel.pass(4000);
         assertThat(sentinel.events("+sdown")).hasSize(error.matches("BUSY|NOAUTH") ? 1 : 0);
         assertThat(sentinel.stub("a").received("SCRIPT KILL")).hasSize(error.equals("BUSY") ? 1 : 0);
+    }
+
+    @Example
+    void aBusyMasterGetsOneScriptKillPerOutage() {
+        ScriptedSentinel sentinel = started();
+        for (int outage = 1; outage <= 2; outage++) {
+            sentinel.stub("a").replies.put("PING", Reply.error("BUSY"));
+            sentinel.pass(8000);
+            assertThat(sentinel.stub("a").received("SCRIPT KILL")).hasSize(outage);
+            sentinel.stub("a").replies.put("PING", Reply.PONG);
+            sentinel.await("-sdown");
+        }
     }
 
     @Example

@@ -27,6 +27,7 @@ class SentinelCommandsTest {
             DEBUG ping-period 1                     | OK
             DEBUG ping-period 0                     | ERR Invalid argument '0' for SENTINEL DEBUG 'ping-period'
             DEBUG size 1                            | ERR Unknown option or number of arguments for SENTINEL DEBUG 'size'
+            DEBUG ask-period | ERR Unknown option or number of arguments for SENTINEL DEBUG 'ask-period'
             INFO-CACHE m n m                        | m 0 nil 0 nil
             SIMULATE-FAILURE help                   | crash-after-election crash-after-promotion
             SIMULATE-FAILURE x                      | ERR Unknown failure simulation specified

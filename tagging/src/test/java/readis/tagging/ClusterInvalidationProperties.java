@@ -76,6 +76,12 @@ class ClusterInvalidationProperties {
 
     private static List<TagNode> invalidating() {
         List<TagNode> nodes = TagNode.clusterOf(3);
+        // Each master has exported a key long before, so a migration in the schedule is its second.
+        for (TagNode node : nodes) {
+            node.ask("SETTAG earlier v t");
+            node.move("earlier", TagNode.clusterOf(1).getFirst());
+            node.storage.pass(60_000);
+        }
         nodes.forEach(node -> node.ask("SETTAG old-" + node.id + " v t"));
         assertThat(nodes.getFirst().ask("INVALIDATE t")).isEqualTo(Reply.NONE);
         return nodes;
