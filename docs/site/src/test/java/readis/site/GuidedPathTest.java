@@ -73,7 +73,7 @@ class GuidedPathTest {
     @Test
     void aMethodThatDoesNotRunNamesTheMomentsInWhichItDoes() {
         assertThat(page.select(".absent:not([hidden])").eachText())
-                .containsExactly("scan does not run in (a) A sale. It runs in (c) A scan.");
+                .containsExactly("scan does not run in moment (a). It runs in (c) A scan.");
         assertThat(page.select("#step-1-Till-tax .absent a").eachAttr("href")).containsExactly("#moment-0", "#moment-2");
     }
 

@@ -76,8 +76,11 @@ record RecordedRun(Story story, Recording recording) {
 
     /// With a letter for its position in the run, unless the recording ended before it. The path's steps have the numbers.
     private String name(int moment) {
-        String letter = moments().contains(moment) ? "(%c) ".formatted('a' + moments().indexOf(moment)) : "";
-        return letter + story.moments().get(moment).name();
+        return (moments().contains(moment) ? letter(moment) + " " : "") + story.moments().get(moment).name();
+    }
+
+    private String letter(int moment) {
+        return "(%c)".formatted('a' + moments().indexOf(moment));
     }
 
     private String moment(int moment, LinkedCode code, Hrefs hrefs) {
@@ -139,7 +142,7 @@ record RecordedRun(Story story, Recording recording) {
         String links = allSteps().filter(steps -> steps.runs(method))
                 .map(steps -> Hrefs.link("#moment-" + steps.moment(), name(steps.moment()))).collect(joining(", "));
         String text = links.isEmpty() ? "runs in none of the recorded moments"
-                : "does not run in %s. It runs in %s".formatted(title(current.moment()), links);
+                : "does not run in moment %s. It runs in %s".formatted(letter(current.moment()), links);
         return "<p class=\"absent\" %s><code>%s</code> %s.</p>\n".formatted(current.attributes(), method.simpleName(), text);
     }
 
