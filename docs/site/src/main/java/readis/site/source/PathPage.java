@@ -82,7 +82,7 @@ final class PathPage {
         List<Demand> demands = path.members().stream().flatMap(method -> exercises.askingFor(method).stream()).toList();
         List<String> links = demands.stream().filter(demand -> !opening.contains(href(demand)))
                 .map(demand -> Hrefs.link(href(demand), demand.id())).distinct().sorted().toList();
-        String sentence = links.isEmpty() ? "" : "This page gives away part of exercise%s %s."
+        String sentence = links.isEmpty() ? "" : "This page gives away part of the solution%1$s to exercise%1$s %2$s."
                 .formatted(links.size() > 1 ? "s" : "", String.join(", ", links));
         String toggle = demands.stream().allMatch(Demand::isRepair) ? ""
                 : " <label hidden><input type=\"checkbox\" id=\"fold\"> Hide the methods that you will write</label>";
