@@ -135,7 +135,7 @@ class CounterexampleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SET k \"a, b\"", "SET k \"a\\\", [b\" NX", "SET k \"a\\\\\"", "SET k 'a, (b'",
-            "Put[key=\"]\", value=',']", "b's link breaks", "SET k \"a", "SET k 'a", "SET k a\"b"})
+            "Put[key=\"]\", value=',']", "b's link breaks", "SET k \"a", "SET k 'a", "SET k a\"b", "SET k a,b"})
     void aStepStaysWholeAndApartFromTheNext(String step) {
         List<String> steps = List.of(step, step, "GET \"k\"");
         assertThat(Counterexample.of("", "Sample\n------\n  steps: " + steps + "\n").lines()).map(String::strip)
