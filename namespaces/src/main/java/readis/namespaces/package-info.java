@@ -1,7 +1,7 @@
 /// How do several applications share one server? Namespaces: databases with names and limits, to which users can belong.
 ///
 /// **The tour, in reading order.** [Namespaces][readis.namespaces.Namespaces] is a module, written against
-/// [readis.storage.modules] alone. A `Namespace` is a name for a numbered database, with `Limits`; `NamespaceTable` holds
+/// `readis.storage.modules` alone. A `Namespace` is a name for a numbered database, with `Limits`; `NamespaceTable` holds
 /// all of them. `NamespaceGate` enforces isolation and limits before each command. `HomeRule` is the rule `namespace=shop`
 /// of ACL SETUSER. `NamespaceObserver` applies default TTLs. `NamespaceCommands` has the commands for clients, and
 /// `AdministrationCommands` those for administrators.

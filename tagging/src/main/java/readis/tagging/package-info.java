@@ -1,7 +1,7 @@
 /// Tags, an example of extending the server: one command invalidates every cached page that depends on a changed item.
 ///
 /// **The tour, in reading order.** [Tagging][readis.tagging.Tagging] is a loadable module, written against
-/// [readis.storage.modules] alone. `TagIndex` maps between a database's keys and tags, and `Bearers` holds the keys of one
+/// `readis.storage.modules` alone. `TagIndex` maps between a database's keys and tags, and `Bearers` holds the keys of one
 /// tag. `TaggedKeys` observes the keyspace, so that tags follow their keys. `TaggedKeyCommands` (SETTAG, TAG, UNTAG, TAGS)
 /// take a key, and `TagCommands` (TAGKEYS, TAGCOUNT, TAGINFO, TAGDEL, INVALIDATE) take a tag. `Invalidation` deletes keys,
 /// here and on the other masters of a cluster.
