@@ -143,6 +143,12 @@ class CounterexampleTest {
     }
 
     @Test
+    void aBlankLastItemLeavesNoComma() {
+        assertThat(Counterexample.of("", "Sample\n------\n  steps: [GET a, GET b, ]\n").lines()).map(String::strip)
+                .containsExactly("steps:", "GET a", "GET b");
+    }
+
+    @Test
     void aLongStringDoesNotOverflowTheStack() {
         String quoted = "\"" + "a,\\\"".repeat(200_000) + "\"";
         assertThat(Counterexample.of("", "Sample\n------\n  words: [" + quoted + ", 1]\n").lines()).hasSize(3);
