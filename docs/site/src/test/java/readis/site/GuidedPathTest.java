@@ -78,6 +78,13 @@ class GuidedPathTest {
     }
 
     @Test
+    void anOverloadThatDoesNotRunIsNamedWithItsParameters(@TempDir Path folder) throws IOException {
+        Document path = afterEdit(folder, "int tax(int price) {", "int tax() { return 0; }\nint tax(int price) {");
+        assertThat(path.select("#step-1-Till-tax .absent:not([hidden])").eachText())
+                .containsExactly("Till.tax() runs in none of the recorded moments.");
+    }
+
+    @Test
     void aMethodThatIsNamedAgainIsShownAgainWithoutItsRun(@TempDir Path folder) throws IOException {
         SmallBook book = SmallExample.in(folder);
         book.edit("shop/README.md", "`scan`.", "`scan`.\n\nRead [`Till`](src/main/java/shop/Till.java): `total`, `tax`.");

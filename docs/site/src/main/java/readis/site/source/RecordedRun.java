@@ -143,7 +143,8 @@ record RecordedRun(Story story, Recording recording) {
                 .map(steps -> Hrefs.link("#moment-" + steps.moment(), name(steps.moment()))).collect(joining(", "));
         String text = links.isEmpty() ? "runs in none of the recorded moments"
                 : "does not run in moment %s. It runs in %s".formatted(letter(current.moment()), links);
-        return "<p class=\"absent\" %s><code>%s</code> %s.</p>\n".formatted(current.attributes(), method.simpleName(), text);
+        return "<p class=\"absent\" %s><code>%s</code> %s.</p>\n"
+                .formatted(current.attributes(), escaped(shortName(method)), text);
     }
 
     private Stream<MomentSteps> allSteps() {
