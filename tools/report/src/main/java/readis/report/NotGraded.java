@@ -1,0 +1,50 @@
+package readis.report;
+
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A submission gets no score, because something other than the student's own code would decide it. The message says what,
+/// as a clause without a full stop.
+public final class NotGraded extends IOException {
+
+    public enum Cause {
+        /// A full disk, a killed process, a missing library or program.
+        MACHINE("Fix that on this machine, and regrade."),
+        /// The work may be in a file that the grader does not open.
+        UNOPENED("Put the student's unpacked files into a folder that is named after the student's ID, and regrade it."),
+        /// It is not clear which files the student meant.
+        VERSIONS("Put the files that count into a folder that is named after the student's ID, and regrade it."),
+        /// Any failure that is not a [NotGraded].
+        OTHER("Fix that, and regrade.");
+
+        private final String remedy;
+
+        Cause(String remedy) {
+            this.remedy = remedy;
+        }
+
+        /// What the instructor of a class should do.
+        String remedy() {
+            return remedy;
+        }
+    }
+
+    private final Cause kind;
+
+    public NotGraded(Cause kind, String message) {
+        super(message);
+        this.kind = kind;
+    }
+
+    public Cause kind() {
+        return kind;
+    }
+
+    /// Finds one in `failure` or among its causes, so it may be wrapped in an unchecked exception.
+    public static Optional<NotGraded> in(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).filter(NotGraded.class::isInstance)
+                .map(NotGraded.class::cast).findFirst();
+    }
+}
