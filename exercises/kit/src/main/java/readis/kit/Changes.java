@@ -23,7 +23,7 @@ record Changes(Exercise exercise, Collection<StudentFile> starters, List<Student
 
     /// The package must be right, because TinyRedis too has classes such as `Dict` and `Replica`.
     boolean isCertainlyWork(StudentFile file) {
-        return declaresStarter(file) && differsFromBook(file) && !ReleasedFiles.containsForAnyExercise(file.text());
+        return declaresStarter(file) && differsFromBook(file) && !ProvidedFiles.containsForAnyExercise(file.text());
     }
 
     /// Such a file has no code of the student's, so it is work only if there is no other.

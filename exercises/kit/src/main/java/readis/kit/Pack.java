@@ -58,7 +58,7 @@ record Pack(Grading grading, PrintStream out) {
     private void warnAboutAddedTests(Submission submission) {
         for (Path file : submission.tests()) {
             String text = Sources.read(file);
-            if (!submission.isStudents(file) && !ReleasedFiles.contains(grading.exercise(), text)
+            if (!submission.isStudents(file) && !ProvidedFiles.contains(grading.exercise(), text)
                     && !text.contains(Task.class.getName())) {
                 out.println(Report.printable(("Left out %s, which counts as provided. If you wrote it and your tests need "
                         + "it, move its code into a packed file.").formatted(file.getFileName())));

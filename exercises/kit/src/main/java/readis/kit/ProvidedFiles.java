@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The starters and tests of all exercises. A student's copy has them, and they are not the student's work.
-/// `.ci/released-files` writes the list.
-final class ReleasedFiles {
+/// `.ci/provided-files` writes the list.
+final class ProvidedFiles {
 
     private static final int ID_DIGITS = 16;
-    private static final Set<String> LIST = new String(Sources.bytes(ReleasedFiles.class.getResource("released-files.txt")),
+    private static final Set<String> LIST = new String(Sources.bytes(ProvidedFiles.class.getResource("provided-files.txt")),
             UTF_8).lines().collect(Collectors.toSet());
 
-    private ReleasedFiles() {
+    private ProvidedFiles() {
     }
 
     static boolean contains(Exercise exercise, String text) {
