@@ -19,7 +19,7 @@ class AdminMutantsTest {
     @Test
     @Rejects("SRV-21")
     void aForeignKeyFailsTheListing() {
-        PlantedBug.in("KeyPages").replace("isError(answers.get(3 * i), FOREIGN_KEY)", "false")
+        PlantedBug.in("KeyPages").replace("isError(type, FOREIGN_KEY)", "false")
                 .assertCaughtBy("BrowsingMachineProperties");
     }
 
