@@ -56,7 +56,7 @@ public final class Book {
         target = folder;
         files = 0;
         requireOwnFolder();
-        source = new SourceBrowser(project, pages, contents::title);
+        source = new SourceBrowser(project, pages, contents.pages(), contents::title);
         links = new Links(project, pages, source);
         StepFigures figures = new StepFigures(project);
         contents.pages().forEach(page -> figures.embed(page, page.address()));
@@ -87,7 +87,7 @@ public final class Book {
         BookPage readme = readmeWithPath(module);
         target = folder;
         requireOwnFolder();
-        source = SourceBrowser.ofPath(project, pages, readme);
+        source = SourceBrowser.ofPath(project, pages, contents.pages(), readme);
         links = new Links(project, pages, source);
         StepFigures figures = new StepFigures(project);
         figures.embed(readme, readme.address());

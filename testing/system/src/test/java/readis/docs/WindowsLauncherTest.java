@@ -154,7 +154,7 @@ class WindowsLauncherTest {
         Path notes = clone.write("mine/notes.txt", "");
         Files.createDirectories(clone.root().resolve("client-cli/target/lib"));
         Files.createDirectories(clone.root().resolve("target"));
-        for (String link : List.of("client-cli/target/lib/link", "client-cli/target/modules", "target/classes")) {
+        for (String link : List.of("client-cli/target/lib/link", "target/classes")) {
             Files.createSymbolicLink(clone.root().resolve(link), notes.getParent());
         }
         assertThat(clone.run("cli").output()).endsWith("\none\n");

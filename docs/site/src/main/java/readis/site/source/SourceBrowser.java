@@ -54,16 +54,20 @@ public final class SourceBrowser {
     /// Reads the source, and adds links to it to the pages.
     ///
     /// @param pages by their files, with the links of those files
+    /// @param order the pages as the contents list them; the guided paths follow each other in this order
     /// @param titles what the contents call each page
-    public SourceBrowser(Project project, Map<Path, BookPage> pages, Function<BookPage, String> titles) throws IOException {
-        this(project, pages, titles,
+    public SourceBrowser(Project project, Map<Path, BookPage> pages, List<BookPage> order, Function<BookPage, String> titles)
+            throws IOException {
+        this(project, pages, order, titles,
                 new SourceTree(project, pages.values().stream().flatMap(SourceBrowser::linkedFiles).toList()));
     }
 
     /// Reads only the source of one README's guided path, for [#recordPath].
-    public static SourceBrowser ofPath(Project project, Map<Path, BookPage> pages, BookPage readme) throws IOException {
+    public static SourceBrowser ofPath(Project project, Map<Path, BookPage> pages, List<BookPage> order, BookPage readme)
+            throws IOException {
         List<Path> files = GuidedPath.files(readme);
-        return new SourceBrowser(project, pages, BookPage::title, new SourceTree(new SourceTree(project, files), files));
+        SourceTree tree = new SourceTree(new SourceTree(project, files), files);
+        return new SourceBrowser(project, pages, order, BookPage::title, tree);
     }
 
     /// The address of a README's guided path, if it has one.
@@ -71,8 +75,8 @@ public final class SourceBrowser {
         return Optional.of(GuidedPath.address(readme)).filter(_ -> !GuidedPath.files(readme).isEmpty());
     }
 
-    private SourceBrowser(Project project, Map<Path, BookPage> pages, Function<BookPage, String> titles, SourceTree tree)
-            throws IOException {
+    private SourceBrowser(Project project, Map<Path, BookPage> pages, List<BookPage> order,
+            Function<BookPage, String> titles, SourceTree tree) throws IOException {
         this.tree = tree;
         index = new SourceIndex(tree);
         Laws laws = new Laws(Optional.ofNullable(pages.get(Laws.PAGE)));
@@ -87,8 +91,7 @@ public final class SourceBrowser {
             GuidedPath.of(page, index).ifPresent(paths::add);
             laws.linkIn(page);
         }
-        paths.sort(Comparator.comparing((GuidedPath path) -> path.title().replaceFirst(" .*", ""))
-                .thenComparing(path -> tree.modules().indexOf(path.readme().file().getParent())));
+        paths.sort(Comparator.comparing(path -> order.indexOf(path.readme())));
         paths.forEach(GuidedPath::linkFromReadme);
         for (Path module : lists.modules()) {
             Optional.ofNullable(pages.get(module.resolve("README.md"))).filter(_ -> !module.equals(BOOK))

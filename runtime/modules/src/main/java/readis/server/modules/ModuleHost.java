@@ -43,9 +43,7 @@ public interface ModuleHost {
     Reply run(Session session, Request request);
 
     /// See [readis.storage.modules.ModuleContext#refusal].
-    default Optional<Reply.Error> refusal(Request request) {
-        return Optional.empty();
-    }
+    Optional<Reply.Error> refusal(Request request);
 
     /// Replays a command from a file.
     Reply replay(Session session, Command command, Request request);

@@ -2,7 +2,6 @@ package readis.storage.modules;
 
 import java.time.InstantSource;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
@@ -46,9 +45,7 @@ public interface ModuleContext {
 
     /// The error with which the server would now refuse `request` from an unrestricted client: LOADING, MISCONF, NOREPLICAS,
     /// READONLY and so on. Nothing runs. A module asks before it changes data directly, outside a command.
-    default Optional<Reply.Error> refusal(Request request) {
-        return Optional.empty();
-    }
+    Optional<Reply.Error> refusal(Request request);
 
     /// Sends clients an out-of-band message, such as a [Reply.Push].
     void send(Collection<Session> clients, Reply message);
@@ -58,36 +55,23 @@ public interface ModuleContext {
     void sendToNodes(Bytes message);
 
     /// Like [#sendToNodes], but only to the node with this ID.
-    default void sendToNode(String node, Bytes message) {
-    }
+    void sendToNode(String node, Bytes message);
 
     /// The cluster; empty outside cluster mode.
-    default Optional<ClusterView> cluster() {
-        return Optional.empty();
-    }
+    Optional<ClusterView> cluster();
 
     /// Sends `reply` to a client that the module has [blocked][readis.storage.BlockedClients#park], and lets it continue.
-    default void unblock(Session client, Reply reply) {
-        if (keyspace().blockedClients().forget(client)) {
-            send(List.of(client), reply);
-        }
-    }
+    void unblock(Session client, Reply reply);
 
     /// Whether writes are paused, by CLIENT PAUSE, a failover or a shutdown. The server holds back write commands; a module
     /// must hold back the changes that it makes on its own.
-    default boolean isPaused() {
-        return false;
-    }
+    boolean isPaused();
 
     /// The bytes that `database` takes, including [what modules keep][LoadableModule#memoryUsage(Database)] about its keys.
-    default long memoryUsage(Database database) {
-        return database.weight();
-    }
+    long memoryUsage(Database database);
 
     /// All users, with their values for the module's [rules][LoadableModule#userRules].
-    default Collection<Permissions> users() {
-        return List.of();
-    }
+    Collection<Permissions> users();
 
     /// Whether this server is a replica or is loading its files. Follow-up changes then arrive as separate effects, so an
     /// observer must not make them again.

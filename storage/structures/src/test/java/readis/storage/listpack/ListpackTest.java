@@ -15,7 +15,7 @@ class ListpackTest {
         Listpack pack = new Listpack();
         pack.append(Bytes.of("b"));
         pack.append(42);
-        pack.prepend(Bytes.of("a"));
+        pack.insert(pack.first(), Bytes.of("a"));
         assertThat(pack.size()).isEqualTo(3);
         assertThat(pack.bytes(pack.entry(-1))).isEqualTo(Bytes.of("42"));
         assertThat(pack.delete(pack.find(Bytes.of("b"), pack.first(), 1))).isEqualTo(pack.last());
