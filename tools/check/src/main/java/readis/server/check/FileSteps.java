@@ -145,7 +145,22 @@ final class FileSteps {
         return run.values().expand(String.join("\n", step.body()) + "\n");
     }
 
+    /// The checker is outside the sandbox, so a link could make it show or overwrite any file.
     private Path path(String name) {
-        return folder.resolve(run.values().expand(name));
+        Path file = folder.resolve(run.values().expand(name));
+        for (Path part = file; part.startsWith(folder); part = part.getParent()) {
+            if (Files.isSymbolicLink(part) && !leadsInside(part)) {
+                throw new StageFailure("%s is a link to no file in the folder after --dir.".formatted(part));
+            }
+        }
+        return file;
+    }
+
+    private boolean leadsInside(Path link) {
+        try {
+            return link.toRealPath().startsWith(folder);
+        } catch (IOException dangling) {
+            return false;
+        }
     }
 }

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import readis.report.Student;
 
@@ -81,6 +83,22 @@ class WorkspaceTest {
         Workspace workspace = workspace("java", "TinyRedis.java");
         assertThat(workspace.folder().resolve("TinyRedis.java")).hasContent("mine");
         assertThat(workspace.notes()).anyMatch(note -> note.startsWith("Ignored readis/tiny/TinyRedis.java"));
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a link needs a privilege")
+    void noLinkLeadsOutOfTheCopy() throws IOException {
+        submit("run.sh", "mine");
+        Path secret = Files.writeString(copies.resolve("secret"), "");
+        Files.createSymbolicLink(submission.resolve("inside"), Path.of("run.sh"));
+        Files.createSymbolicLink(submission.resolve("absolute"), secret);
+        Files.createSymbolicLink(submission.resolve("relative"), Path.of("../secret"));
+        Files.createSymbolicLink(submission.resolve("here"), Path.of("."));
+        Files.createSymbolicLink(submission.resolve("chained"), Path.of("here/../secret"));
+        Workspace workspace = workspace("sh", "run.sh");
+        assertThat(workspace.folder().resolve("inside")).hasContent("mine");
+        assertThat(List.of("absolute", "relative", "chained")).noneMatch(name -> Files.exists(workspace.folder().resolve(name)));
+        assertThat(workspace.notes()).singleElement().asString().startsWith("Ignored absolute, relative");
     }
 
     @Test
