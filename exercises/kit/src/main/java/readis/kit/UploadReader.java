@@ -93,7 +93,7 @@ final class UploadReader implements Closeable {
         if (zips.size() == MAX_ZIPS) {
             throw new IOException("it has more than " + MAX_ZIPS + " zips");
         }
-        Path copy = Files.createTempFile("readis-submission", ".zip");
+        Path copy = OutputFiles.temporaryZip();
         try {
             try (OutputStream output = OutputFiles.open(copy)) {
                 submitted.copy(zip, output);

@@ -51,6 +51,15 @@ public final class OutputFiles {
         };
     }
 
+    /// An empty file for the copy of a zip, which the caller deletes. A failure is unchecked, as in [#open].
+    public static Path temporaryZip() {
+        try {
+            return Files.createTempFile("readis-submission", ".zip");
+        } catch (IOException failure) {
+            throw new UncheckedIOException(new NotGraded(NotGraded.Cause.MACHINE, message(failure)));
+        }
+    }
+
     /// The failure's message, with the cause where Java leaves it out, as in `cards/ada: Permission denied`.
     public static String message(Throwable failure) {
         return switch (failure) {

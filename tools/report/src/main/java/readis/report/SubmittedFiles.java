@@ -142,7 +142,7 @@ public final class SubmittedFiles implements Closeable {
     }
 
     private void addZip(Entry file) throws IOException {
-        Path copy = Files.createTempFile("readis-submission", ".zip");
+        Path copy = OutputFiles.temporaryZip();
         resources.add(() -> Files.delete(copy));
         try (OutputStream output = OutputFiles.open(copy)) {
             copy(file, output);
