@@ -59,8 +59,9 @@ class CheckProcessTest {
         zip("class/mal.zip", "../../escaped", "");
         Files.writeString(folder.resolve("class/server.py"), "");
 
-        assertThat(start("--class=class", "--jobs=2", "--stage=jm1", "--timeout=60", "--results=marks", "--", "sh", "run.sh")
-                .waitFor()).isOne();
+        // In a sandbox, Eve could not even start the Readis of this build.
+        assertThat(start("--class=class", "--no-sandbox", "--jobs=2", "--stage=jm1", "--timeout=60", "--results=marks", "--",
+                "sh", "run.sh").waitFor()).isOne();
         assertThat(read("marks/grades.csv")).containsSubsequence("student,score,max_score,stage_jm1,seed,status,notes",
                 "\"'=bob\",0,1,0,1,stopped", "\"ada\",1,1,1,1,graded", "\"eve\",0,1,0,1,refused",
                 "\"mal\",,,,1,not graded,\"its zip has a path that leads outside",

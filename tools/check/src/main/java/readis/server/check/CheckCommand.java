@@ -19,6 +19,7 @@ import picocli.CommandLine.Parameters;
 import readis.report.ClassOptions;
 import readis.report.OutputFiles;
 import readis.report.Report;
+import readis.report.Sandbox;
 import readis.report.Student;
 import readis.server.nodes.Interruption;
 import readis.server.process.ServerCommandLine;
@@ -73,6 +74,9 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(names = "--regrade",
             description = "With --class, continue the run in --results: keep absent students' cards, and adjusted marks.")
     private boolean regrades;
+
+    @Option(names = "--no-sandbox", description = "With --class, let the submissions use all your files and variables.")
+    private boolean skipsSandbox;
 
     @Option(names = "--submission", paramLabel = "PATH", description = "Check one student's folder or zip as --class does.")
     private Path submission;
@@ -147,6 +151,7 @@ public final class CheckCommand implements Callable<Integer> {
         require(submissions == null || !resumes, "--resume does not apply to --class.");
         require(submissions != null || roster == null, "--roster needs --class.");
         require(submissions != null || !regrades, "--regrade needs --class.");
+        require(submissions != null || !skipsSandbox, "--no-sandbox needs --class.");
         require(roster != null || column == null, "--column needs --roster.");
         require(column != null || !scales, "--scale needs --column.");
         require(submission == null || (submissions == null && !resumes),
@@ -184,9 +189,9 @@ public final class CheckCommand implements Callable<Integer> {
             ClassCheck check = new ClassCheck(checker(CLASS_SEED), build(), command, stages);
             if (submissions != null) {
                 return check.check(new ClassOptions(submissions, Optional.ofNullable(roster), Optional.ofNullable(column),
-                        scales, regrades, jobs, results), this::print) ? 0 : 1;
+                        scales, regrades, jobs, results), !skipsSandbox, this::print) ? 0 : 1;
             }
-            Scorecard card = check.check(Student.of(submission), results, this::print);
+            Scorecard card = check.check(Student.of(submission), results, Sandbox.NONE, this::print);
             print(Report.printable(card.notice(card.summary() + "\n")) + "The reports are in " + results + ".\n");
             return exitStatus(card);
         } finally {

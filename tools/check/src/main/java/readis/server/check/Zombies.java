@@ -9,6 +9,7 @@ import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import readis.report.Sandbox;
 
 /// Reaps the processes that [Daemons] has adopted, such as the watchdog of every [ChildProcess]. A process that has ended
 /// counts towards the process limit until its parent waits for it, and the JDK waits only for those that it has started.
@@ -36,9 +37,9 @@ final class Zombies {
     }
 
     /// Starts a process whose exit status is safe from [#reap].
-    static synchronized Process start(ProcessBuilder builder) throws IOException {
+    static synchronized Process start(ProcessBuilder builder, Sandbox sandbox) throws IOException {
         started.removeIf(process -> !process.isAlive());
-        started.add(builder.start());
+        started.add(sandbox.start(builder));
         return started.getLast();
     }
 

@@ -10,14 +10,17 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import readis.build.NotOnWindows;
+import readis.report.Sandbox;
 
 class CheckCommandTest {
 
@@ -265,6 +268,15 @@ class CheckCommandTest {
                 && ProcessHandle.current().children().allMatch(before::contains));
     }
 
+    @Test
+    @EnabledIf(value = "readis.report.Sandbox#isAvailable", disabledReason = "needs Landlock")
+    void neitherTheBuildNorTheProgramReadsTheRoster() throws IOException {
+        String script = "cat '%s' >>seen; echo started; cat seen; exit 0".formatted(folder.resolve("roster.csv"));
+        Files.writeString(Files.createDirectories(folder.resolve("class/ada")).resolve("run.sh"), script);
+        runClass(0, "sh run.sh", "--stage=jm1", "--", "sh", "run.sh");
+        assertThat(folder.resolve("cards/ada/card.txt")).content().contains("started").doesNotContain("ID,Lab");
+    }
+
     private String runClass(int status, String build, String... rest) throws IOException {
         Path roster = Files.writeString(folder.resolve("roster.csv"), "ID,Lab\nada,\n");
         return run(status, Stream.concat(Stream.of("--class=" + folder.resolve("class"), "--roster=" + roster,
@@ -281,7 +293,12 @@ class CheckCommandTest {
     private static String run(int status, String... arguments) {
         StringWriter text = new StringWriter();
         PrintWriter writer = new PrintWriter(text);
-        assertThat(new CommandLine(new CheckCommand()).setOut(writer).setErr(writer).execute(arguments)).isEqualTo(status);
+        List<String> words = new ArrayList<>(List.of(arguments));
+        if (words.stream().anyMatch(word -> word.startsWith("--class")) && !Sandbox.isAvailable()) {
+            words.addFirst("--no-sandbox");
+        }
+        assertThat(new CommandLine(new CheckCommand()).setOut(writer).setErr(writer).execute(words.toArray(String[]::new)))
+                .isEqualTo(status);
         return text.toString();
     }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import readis.report.Sandbox;
 
 class ChildProcessTest {
 
@@ -40,7 +41,8 @@ class ChildProcessTest {
     }
 
     private int statusOf(String... command) throws IOException {
-        try (ChildProcess process = ChildProcess.start(List.of(command), folder, OutputStream.nullOutputStream())) {
+        try (ChildProcess process = ChildProcess.start(List.of(command), folder, Sandbox.NONE,
+                OutputStream.nullOutputStream())) {
             await(() -> process.exitStatus().isPresent());
             return process.exitStatus().orElseThrow();
         }
