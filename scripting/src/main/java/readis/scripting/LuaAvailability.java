@@ -9,7 +9,7 @@ import readis.protocol.command.CommandException;
 ///
 /// A failure may pass, as when the disk is full or descriptors run out, so the next script tries again. That is why this
 /// check precedes any use of [LuaLibrary]: the JVM never retries a failed class initialization.
-final class LuaAvailability {
+public final class LuaAvailability {
 
     /// The automatic module of luajava's loader. It looks for the library only in its own jar, which does not hold it.
     private static final String LOADER_MODULE = "gdx.jnigen.loader";
@@ -17,7 +17,7 @@ final class LuaAvailability {
     private LuaAvailability() {
     }
 
-    static boolean isAvailable() {
+    public static boolean isAvailable() {
         try {
             return LuaSymbols.load().find("lua_pcall").isPresent();
         } catch (LinkageError | RuntimeException unavailable) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import readis.report.Sandbox;
 
 /// A row of `docs/weeks.md`. The book's tests grade the rows for `check`, and the exercise kit's those for `grade`.
 ///
@@ -88,7 +89,8 @@ public record Assignment(String syllabus, int week, String program, String selec
     private void run(Path folder) throws IOException, InterruptedException {
         assertThat(Files.writeString(folder.resolve("readis"), LAUNCHER).toFile().setExecutable(true)).isTrue();
         Path output = folder.resolve("output");
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", script.replace("SELECTION", selection))
+        String options = selection + (Sandbox.isAvailable() ? "" : " --no-sandbox");
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", script.replace("SELECTION", options))
                 .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().put("JDK", System.getProperty("java.home"));
         builder.environment().put("READIS_CLASSES", System.getProperty("java.class.path"));

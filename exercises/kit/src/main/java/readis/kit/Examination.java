@@ -2,6 +2,7 @@ package readis.kit;
 
 import com.google.gson.Gson;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -10,10 +11,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import readis.kit.News.Kind;
+import readis.report.NotGraded;
+import readis.report.Pauses;
+import readis.report.Sandbox;
 
 /// The grader's side of a child process that runs tests: gives it orders, hears what comes of them, and ends it when
 /// it takes too long. A child that has died is replaced at the next order.
@@ -21,6 +26,8 @@ final class Examination implements AutoCloseable {
 
     static final long DEFAULT_SEED = 1;
     static final String TIMED_OUT = "timed out";
+    /// The exit status after SIGKILL.
+    static final int KILLED = 137;
 
     private static final String END_OF_CHILD = "";
     private static final int MOST_SECONDS_TO_START = 60;
@@ -58,15 +65,23 @@ final class Examination implements AutoCloseable {
     private final ClassPath classPath;
     private final Path folder;
     private final long seed;
+    private final Sandbox sandbox;
     private final Gson gson = new Gson();
     private Process child;
     private boolean ready;
+    private boolean wasKilled;
+    private Optional<NotGraded> fault = Optional.empty();
     private CpuReports reports = new CpuReports();
     private BlockingQueue<String> heard = new LinkedBlockingQueue<>();
 
+    Examination(ClassPath classPath, Path folder, long seed) {
+        this(classPath, folder, seed, Sandbox.NONE);
+    }
+
     /// @param folder where the child runs
     /// @param seed determines the inputs of properties and all other randomness in the tests
-    Examination(ClassPath classPath, Path folder, long seed) {
+    Examination(ClassPath classPath, Path folder, long seed, Sandbox sandbox) {
+        this.sandbox = sandbox;
         this.classPath = classPath;
         this.folder = folder;
         this.seed = seed;
@@ -77,14 +92,40 @@ final class Examination implements AutoCloseable {
         return Long.getLong(SEED, DEFAULT_SEED);
     }
 
-    /// Runs the tests that `order` names.
+    /// Runs the tests that `order` names. If they fail while the grader is paused, or their JVM is killed, they run again.
     Result run(Order order, TimeLimit limit) {
+        for (int attempt = 1; true; attempt++) {
+            try (Pauses pauses = new Pauses()) {
+                Result result = runOnce(order, limit);
+                boolean hasFailed = !result.trouble().isEmpty() || !result.outcomes().stream().allMatch(Outcome::passed);
+                // The task that runs a trial is repeated as a whole.
+                if (!wasKilled && !(hasFailed && pauses.happened() && !order.isTrial())) {
+                    return result;
+                }
+                if (attempt == Pauses.MAX_ATTEMPTS) {
+                    fault = Optional.of(!wasKilled ? Pauses.tooMany() : new NotGraded(NotGraded.Cause.MACHINE,
+                            "the test JVM was killed, perhaps because the machine is out of memory"));
+                    return result;
+                }
+                close();
+            }
+        }
+    }
+
+    /// Why a result so far says nothing about the code, if one does.
+    Optional<NotGraded> fault() {
+        return fault;
+    }
+
+    private Result runOnce(Order order, TimeLimit limit) {
         List<News> news = new ArrayList<>();
+        wasKilled = false;
         try {
             awaitStart();
             child.outputWriter(StandardCharsets.UTF_8).append(gson.toJson(order)).append('\n').flush();
             return Result.of(news, hear(news, limit));
         } catch (IOException ended) {
+            wasKilled = true;
             return Result.of(news, "the JVM exited before the test started");
         } catch (InterruptedException interrupted) {
             throw new IllegalStateException(interrupted);
@@ -98,6 +139,10 @@ final class Examination implements AutoCloseable {
         while (cpuTime().compareTo(cpuEnd) < 0) {
             String line = heard.poll(LOOK_MS, TimeUnit.MILLISECONDS);
             if (END_OF_CHILD.equals(line)) {
+                // Its output ends just before it does, and killing it now would change its exit status.
+                child.waitFor(MOST_SECONDS_TO_EXIT, TimeUnit.SECONDS);
+                wasKilled = has(news, Kind.SIGNALLED)
+                        || (!child.isAlive() && child.exitValue() == KILLED && !has(news, Kind.EXITING));
                 close();
                 return "the JVM exited during a test, with exit status " + child.waitFor();
             } else if (line != null) {
@@ -113,6 +158,10 @@ final class Examination implements AutoCloseable {
             }
         }
         return "%s after %s s of CPU time%s".formatted(TIMED_OUT, limit.cpu().toSeconds(), stop(news));
+    }
+
+    private static boolean has(List<News> news, Kind kind) {
+        return news.stream().anyMatch(line -> line.kind() == kind);
     }
 
     /// Asks the child to exit first, so that it reports where it was and what it printed.
@@ -140,8 +189,8 @@ final class Examination implements AutoCloseable {
         ready = false;
         try {
             Files.createDirectories(folder);
-            child = StudentClasses.isolated(command()).directory(folder.toFile())
-                    .redirectError(folder.resolve("stderr.txt").toFile()).start();
+            child = sandbox.start(StudentClasses.isolated(command()).directory(folder.toFile())
+                    .redirectError(folder.resolve("stderr.txt").toFile()));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -159,8 +208,8 @@ final class Examination implements AutoCloseable {
         if (!ready) {
             String trouble = hear(new ArrayList<>(), TimeLimit.ofCpuSeconds(MOST_SECONDS_TO_START));
             if (!trouble.isEmpty()) {
-                throw new KitException("the test JVM did not start: " + trouble + "\n"
-                        + Sources.read(folder.resolve("stderr.txt")));
+                throw new KitException(new NotGraded(NotGraded.Cause.MACHINE, "the test JVM did not start: " + trouble + "\n"
+                        + Sources.read(folder.resolve("stderr.txt")).replace(sandbox.javaNotice(), "")));
             }
             ready = true;
         }
@@ -171,6 +220,10 @@ final class Examination implements AutoCloseable {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
         command.add("-D" + SEED + "=" + seed);
+        // In a sandbox, the JVM of a trial has no other way to learn these.
+        for (String name : List.of("user.home", "java.io.tmpdir")) {
+            command.add("-D" + name + "=" + new File(System.getProperty(name)).getAbsolutePath());
+        }
         command.add("-Dreadis.reply.timeout=" + TimeLimit.forReply().toMillis());
         command.addAll(List.of("-cp", ClassPath.joined(classPath.others()), Examiner.class.getName()));
         classPath.house().forEach(entry -> command.add(entry.toString()));

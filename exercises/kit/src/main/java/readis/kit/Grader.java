@@ -10,6 +10,10 @@ import java.util.Optional;
 import readis.kit.Exercise.ExerciseTask;
 import readis.kit.Order.Thoroughness;
 import readis.kit.ScoreCard.TaskResult;
+import readis.report.FreeSpace;
+import readis.report.NotGraded;
+import readis.report.Sandbox;
+import readis.scripting.LuaAvailability;
 
 /// Compiles what a student has written, runs the tests of each task on it, and counts.
 final class Grader implements AutoCloseable {
@@ -25,8 +29,12 @@ final class Grader implements AutoCloseable {
     }
 
     Grader(ClassPath classPath, Path folder, long seed) {
+        this(classPath, folder, seed, Sandbox.NONE);
+    }
+
+    Grader(ClassPath classPath, Path folder, long seed, Sandbox sandbox) {
         this.classPath = classPath;
-        this.examination = new Examination(classPath, folder, seed);
+        this.examination = new Examination(classPath, folder, seed, sandbox);
     }
 
     ScoreCard grade(Submission submission) {
@@ -112,6 +120,26 @@ final class Grader implements AutoCloseable {
                 submission.exercise().stub(), task.number(), "", thoroughness);
         Examination.Result result = examination.run(order, TimeLimit.ofCpuSeconds(task.seconds()));
         return new TaskResult(task, result.outcomes(), result.trouble(), result.printed());
+    }
+
+    /// Why this machine, and not the code, may have cost `card` its lost points.
+    ///
+    /// @param work where it was compiled and tested
+    Optional<NotGraded> fault(ScoreCard card, Path work) {
+        if (card.lost().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            FreeSpace.require(work);
+            FreeSpace.requireInTemporaryFolder();
+        } catch (NotGraded full) {
+            return Optional.of(full);
+        }
+        if (card.wasTested() && card.exercise().module().equals("scripting") && !LuaAvailability.isAvailable()) {
+            return Optional.of(new NotGraded(NotGraded.Cause.MACHINE, "the tests need Lua, which does not load here. On "
+                    + "Windows, use WSL. Elsewhere, java.io.tmpdir must allow execution"));
+        }
+        return examination.fault();
     }
 
     /// How long the tests have kept a processor busy so far.

@@ -18,6 +18,8 @@ record News(Kind kind, Outcome outcome, String text, List<String> printed) {
         READY,
         /// Like `READY`, but a thread is still running and would use up the next task's CPU time.
         BUSY,
+        /// A signal, and not the student's code, is ending the JVM. `EXITING` follows.
+        SIGNALLED,
         /// The JVM is exiting. The text says which method was running.
         EXITING
     }

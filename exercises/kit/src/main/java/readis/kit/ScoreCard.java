@@ -34,6 +34,22 @@ public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileE
         return new ScoreCard(exercise, tasks, errors, notes, pages, isStarter);
     }
 
+    /// The same points, without anything that could give away a hidden test: its name, its input, or output that it caused.
+    /// A task that needs a hidden one may have inherited its failure.
+    ScoreCard withoutHiddenTests() {
+        List<TaskResult> hidden = tasks.stream().filter(result -> result.task().hidden()).toList();
+        List<TaskResult> shown = tasks.stream().map(result -> wasTested() && (result.task().hidden()
+                || hidden.stream().anyMatch(result::hasFailureOf)) ? result.withoutDetails() : result).toList();
+        List<CompileError> shownErrors = errors.stream().map(error -> isPublic(error) ? error
+                : new CompileError("", 0, 0, "a hidden test does not compile with your code", "")).distinct().toList();
+        return new ScoreCard(exercise, shown, shownErrors, notes, replays, isStarter);
+    }
+
+    /// Whether the error is in a file of the student's or of the exercise, and not in an overlay.
+    boolean isPublic(CompileError error) {
+        return error.file().isEmpty() || error.relativeTo(exercise.folder()).file().startsWith("src/");
+    }
+
     /// The card of a submission that did not reach the compiler.
     static ScoreCard rejected(Exercise exercise, String reason, List<String> notes) {
         List<TaskResult> tasks = exercise.tasks().stream().map(task -> new TaskResult(task, List.of(), REJECTED)).toList();
@@ -73,6 +89,16 @@ public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileE
             boolean allStubs = trouble.isEmpty() && !failures().isEmpty()
                     && failures().stream().noneMatch(failure -> failure.stub().isEmpty());
             return allStubs ? failures().getFirst().stub() : "";
+        }
+
+        private boolean hasFailureOf(TaskResult other) {
+            return !isPassed() && outcomes.equals(other.outcomes) && trouble.equals(other.trouble);
+        }
+
+        private TaskResult withoutDetails() {
+            return isPassed() || !stub().isEmpty() ? new TaskResult(task, outcomes, trouble)
+                    : new TaskResult(task, List.of(),
+                            "failed. Task %s uses hidden tests, so ask your instructor for details".formatted(task.number()));
         }
 
         long millis() {

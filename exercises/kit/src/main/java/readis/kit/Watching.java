@@ -13,6 +13,7 @@ import readis.kit.Exercise.ExerciseTask;
 import readis.kit.Order.Thoroughness;
 import readis.kit.ScoreCard.TaskResult;
 import readis.report.Report;
+import readis.report.Sandbox;
 import readis.report.Student;
 
 /// `grade --watch`: grades the exercise's folder whenever a file is saved.
@@ -113,7 +114,7 @@ final class Watching {
         ScoreCard card = new ScoreCard(exercise, List.of(result), List.of());
         print(grading.text(card).explanation(result, MAX_LINES) + CardText.printed(result));
         Grading.clear(exercise.results());
-        Replays.collect(card, work, submission.classes(), exercise.results())
+        Replays.collect(card, work, submission.classes(), exercise.results(), Sandbox.NONE)
                 .forEach(page -> out.println(" Replay: " + page.toAbsolutePath().normalize().toUri()));
     }
 

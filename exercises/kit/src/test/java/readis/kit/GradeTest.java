@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import readis.build.Await;
 
@@ -220,8 +221,37 @@ class GradeTest {
         assertThat(JsonParser.parseString(Sources.read(results)).getAsJsonObject().getAsJsonArray("tests"))
                 .map(test -> test.getAsJsonObject().get("visibility").getAsString())
                 .containsExactly("visible", "after_due_date", "visible", "after_due_date");
-        assertThat(toy.run("--overlay", outside, "--class", toy.exercise().sources(), "--task", 2))
-                .contains("can show the overlay's hidden tests");
+    }
+
+    @Test
+    void theCardsOfAClassShowNoHiddenTest() {
+        Sources.write(outside.resolve("99z/src/test/java/toy/HiddenTest.java"), """
+                package toy;
+                class HiddenTest {
+                    @org.junit.jupiter.api.Test @readis.kit.Task(2) void secretName() {
+                        int secretValue = Counter.two();
+                        if (secretValue != 2) { throw new AssertionError("secret input"); }
+                    }
+                }
+                """);
+        Sources.write(root.resolve("class/ada/Counter.java"),
+                ANSWER.replace("return 2;", "System.out.println(\"secret output\"); return 3;"));
+        Sources.write(root.resolve("class/ben/Counter.java"), ANSWER.replace("int two()", "long two()"));
+        Sources.write(root.resolve("class/cai/Counter.java"), ANSWER);
+        toy.run("--overlay", outside, "--class", root.resolve("class"), "--results", root.resolve("out"));
+        assertThat(root.resolve("out/cards/ada/card.txt")).content().contains(" 70 / 100", "Task 2 uses hidden tests");
+        assertThat(root.resolve("out/cards/ben/card.txt")).content().contains("a hidden test does not compile");
+        assertThat(Sources.below(root.resolve("out/cards"), "")).allSatisfy(file ->
+                assertThat(file).content().doesNotContain("secret", "HiddenTest"));
+    }
+
+    @Test
+    @EnabledIf(value = "readis.report.Sandbox#isAvailable", disabledReason = "needs Landlock")
+    void theTestsOfAClassRunInTheSandbox() {
+        Sources.write(outside.resolve("ada/Counter.java"), ANSWER.replace("return 1;",
+                "return new java.io.File(\"../../escaped\").mkdir() ? 0 : 1;"));
+        assertThat(toy.run("--class", outside, "--results", root.resolve("in"))).contains("100 / 100");
+        assertThat(toy.run("--class", outside, "--results", root.resolve("out"), "--no-sandbox")).contains(" 50 / 100");
     }
 
     @Test

@@ -7,8 +7,11 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import readis.report.Sandbox;
 
 /// A course with one small exercise in a folder of its own: what the grader is tried on.
 ///
@@ -138,8 +141,13 @@ record ToyCourse(Path root) {
     String run(Object... arguments) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        List<String> words = new ArrayList<>(List.of("99z"));
+        Stream.of(arguments).map(String::valueOf).forEach(words::add);
+        if (words.contains("--class") && !Sandbox.isAvailable()) {
+            words.add("--no-sandbox");
+        }
         int status = new Grade(course(), out).commandLine().setErr(new PrintWriter(out, true))
-                .execute(Stream.concat(Stream.of("99z"), Stream.of(arguments).map(String::valueOf)).toArray(String[]::new));
+                .execute(words.toArray(String[]::new));
         return bytes.toString(StandardCharsets.UTF_8) + "exit " + status;
     }
 
