@@ -21,6 +21,7 @@ final class Run {
     private boolean hasWritten;
     private volatile boolean busy;
     private volatile boolean killed;
+    private volatile boolean killedForExit;
 
     /// @param caller who asked for it; it speaks RESP2 until it wishes otherwise
     /// @param request what he asked
@@ -90,6 +91,16 @@ final class Run {
     }
 
     void kill() {
+        killed = true;
+    }
+
+    boolean isKilledForExit() {
+        return killedForExit;
+    }
+
+    /// Kills it because the server is stopping. What it has written must then not be stored or replicated.
+    void killForExit() {
+        killedForExit = true;
         killed = true;
     }
 }
