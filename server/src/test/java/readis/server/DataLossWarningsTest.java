@@ -16,26 +16,11 @@ class DataLossWarningsTest {
     private SteppedServer server = SteppedServer.started();
 
     @Test
-    void anIgnoredSnapshotIsNamedAndCanBeKept() {
-        server.run("SET k v", "SAVE");
-
-        assertThat(restart("appendonly yes")).singleElement().asString()
-                .contains(SteppedServer.RDB.toString(), "SHUTDOWN NOSAVE", "CONFIG SET appendonly yes");
-        assertThat(server.data()).isEmpty();
-
-        server.run("SHUTDOWN NOSAVE");
-        assertThat(restart("appendonly no")).isEmpty();
-        server.run("CONFIG SET appendonly yes");
-        server.runFor(500);
-        assertThat(restart("appendonly yes")).isEmpty();
-        assertThat(server.run("GET k")).isEqualTo("v");
-    }
-
-    @Test
-    void anIgnoredAofIsNamedAndCanBeKept() {
+    void anIgnoredAofOfAnotherProgramIsNamedAndCanBeKept() {
         assertThat(restart("appendonly no")).isEmpty();
         assertThat(restart("appendonly yes", "appenddirname journal")).isEmpty();
         server.run("SET k v");
+        server.machine.delete(LosingDisk.root().resolve("journal/appendonly.aof.manifest.order"));
 
         assertThat(restart("appendonly no", "appenddirname journal")).singleElement().asString()
                 .contains(LosingDisk.root().resolve("journal").toString(), "restart with appendonly yes");

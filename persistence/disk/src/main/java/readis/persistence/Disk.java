@@ -81,6 +81,12 @@ public interface Disk {
         return Optional.of(() -> { });
     }
 
+    /// Keeps other servers from claiming `file`, which need not exist, until the result is closed or the process ends. Empty
+    /// if another server has claimed it. The default suits a disk that only one server uses.
+    default Optional<Closeable> claim(Path file) {
+        return Optional.of(() -> { });
+    }
+
     /// Whether [#rename] can replace a file that is open, as a locked one is.
     default boolean replacesOpenFiles() {
         return true;

@@ -46,6 +46,13 @@ class PersistenceAdapterPlantedBugsTest {
     }
 
     @Test
+    @Rejects("SRV-52")
+    void aSaveIsNotRecordedAsNewer() {
+        PlantedBug.in(FileOrder.class).replace("changesInSnapshot = changes;", "")
+                .assertCaughtBy(FileOrderProperties.class, "aStartServesTheLastValueOrIsRefused");
+    }
+
+    @Test
     @Rejects("SRV-53")
     void errorsInATransactionAreMissed() {
         PlantedBug.in(PropagationErrors.class).replace("transaction.add(new Replayed(command, request));", "")

@@ -155,6 +155,7 @@ class RestartProperties {
     }
 
     /// The RDB file has `old` and `expired`; the AOF has `new` as well. Both have a function and a module's state.
+    /// As with Redis's files, nothing records their order, so either setting starts.
     private LosingDisk bothFiles() {
         SteppedServer server = SteppedServer.on(new LosingDisk(), "appendonly yes");
         server.loadFunction("f");
@@ -164,6 +165,7 @@ class RestartProperties {
         savedOffset = server.replication.offset();
         server.run("BGREWRITEAOF", "SET new 1");
         server.runFor(300);
+        server.machine.delete(LosingDisk.root().resolve("appendonlydir/appendonly.aof.manifest.order"));
         return server.machine.kill();
     }
 

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import readis.persistence.Disk;
+import readis.persistence.FileClaim;
 import readis.persistence.FileReplacement;
 import readis.protocol.Bytes;
 
@@ -16,12 +17,14 @@ final class LogDirectory {
     private final Disk disk;
     private final Supplier<Path> parent;
     private final AofSettings settings;
+    private final FileClaim claim;
 
     /// @param parent where the server keeps its files
     LogDirectory(Disk disk, Supplier<Path> parent, AofSettings settings) {
         this.disk = disk;
         this.parent = parent;
         this.settings = settings;
+        claim = new FileClaim(disk);
     }
 
     Disk disk() {
@@ -47,7 +50,7 @@ final class LogDirectory {
         return parent.get().resolve(prefix());
     }
 
-    private Path manifestFile() {
+    Path manifestFile() {
         return file(prefix() + ".manifest");
     }
 
@@ -55,12 +58,19 @@ final class LogDirectory {
         return disk.exists(path());
     }
 
-    /// Makes the directory unless it is there, and lets its name survive a crash.
+    FileClaim claim() {
+        return claim;
+    }
+
+    /// Makes the directory unless it is there, lets its name survive a crash, and claims the manifest.
+    ///
+    /// @throws IOException also if another server writes this AOF
     void createIfMissing() throws IOException {
         if (!exists()) {
             disk.createDirectory(path());
             disk.syncDirectory(parent.get());
         }
+        claim.take(manifestFile());
     }
 
     /// The manifest; an empty one where there is no file.

@@ -56,6 +56,15 @@ final class LogFiles {
         }
     }
 
+    /// @throws UnrecoverableException if another server writes these files
+    void claim() {
+        try {
+            directory.claim().take(directory.manifestFile());
+        } catch (IOException taken) {
+            throw hopeless("Can't start: " + taken.getMessage());
+        }
+    }
+
     private UnrecoverableException hopeless(String reason) {
         notices.warning(reason);
         return new UnrecoverableException(reason);

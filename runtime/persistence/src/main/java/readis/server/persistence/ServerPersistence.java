@@ -1,5 +1,6 @@
 package readis.server.persistence;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,10 +9,12 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import readis.persistence.Background;
 import readis.persistence.Disk;
+import readis.persistence.FileClaim;
 import readis.persistence.FunctionLibraries;
 import readis.persistence.Loading;
 import readis.persistence.Notices;
 import readis.persistence.Persistence;
+import readis.persistence.UnrecoverableException;
 import readis.persistence.aof.AofRoom;
 import readis.persistence.aof.AppendOnlyLog;
 import readis.persistence.aof.ReplayDoor;
@@ -64,6 +67,8 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
     private final DatasetLoader loader;
     private final ReplicationFiles replicationFiles;
     private final DataDirectory directory;
+    private final FileOrder order;
+    private final FileClaim snapshotClaim;
     private Runnable beforeFlush = () -> { };
 
     /// @param replay replays the commands of an AOF
@@ -83,6 +88,8 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
                 () -> persistence.snapshot(false)));
         replicationFiles = new ReplicationFiles(disk, worker, persistence, keyspace.effects(), saving.saves(), aof.log(),
                 snapshots, loader);
+        order = new FileOrder(disk, keyspace.effects(), aof.log(), saving.saves(), clock, NOTICES);
+        snapshotClaim = new FileClaim(disk);
     }
 
     public DataDirectory directory() {
@@ -98,13 +105,48 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
     ///
     /// @param isReplica whether this server begins as one
     /// @param whenLoaded is called when all has been read
+    /// @throws UnrecoverableException if the files cannot be read, or if running on them would lose data
     public void start(boolean isReplica, Runnable whenLoaded) {
         directory.makeAbsolute();
+        if (!isReplica) {
+            guardSnapshot();
+        }
+        aof.log().readManifest();
+        order.check().ifPresent(ServerPersistence::refuseToStart);
         loader.start(aof.log(), saving.saves(), isReplica, () -> {
             saving.saves().isSaved();
             aof.log().open();
+            order.begin();
             whenLoaded.run();
         });
+    }
+
+    /// Claims the snapshot now, and again whenever CONFIG SET changes where or whether the server saves.
+    private void guardSnapshot() {
+        try {
+            claimSnapshot();
+        } catch (IllegalArgumentException taken) {
+            refuseToStart("Can't start: " + taken.getMessage());
+        }
+        saving.saves().onReconfigured(this::claimSnapshot);
+        directory.setting().onChange(_ -> claimSnapshot());
+    }
+
+    private void claimSnapshot() {
+        try {
+            if (saving.saves().hasPoints() && saving.saves().hasFileName()) {
+                snapshotClaim.take(saving.saves().file());
+            } else {
+                snapshotClaim.release();
+            }
+        } catch (IOException taken) {
+            throw new IllegalArgumentException(taken.getMessage(), taken);
+        }
+    }
+
+    private static void refuseToStart(String reason) {
+        reason.lines().forEach(NOTICES::warning);
+        throw new UnrecoverableException(reason);
     }
 
     /// The formats of the files, and their settings.
@@ -217,6 +259,13 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
         }
         snapshots.cancel();
         aof.log().close();
+        release();
+    }
+
+    /// Lets another server write the files.
+    public void release() {
+        snapshotClaim.release();
+        aof.log().release();
     }
 
     @Override

@@ -1,0 +1,152 @@
+package readis.server.persistence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static readis.server.SteppedServer.RDB;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import readis.persistence.Disk;
+import readis.persistence.LosingDisk;
+import readis.persistence.UnrecoverableException;
+import readis.protocol.Bytes;
+import readis.server.SteppedServer;
+
+/// Which of the snapshot and the AOF a start loads, and when it is refused.
+class FileOrderTest {
+
+    private static final Path AOF = LosingDisk.root().resolve("appendonlydir");
+    private static final Path INCREMENT = AOF.resolve("appendonly.aof.1.incr.aof");
+    private static final Path RECORD = AOF.resolve("appendonly.aof.manifest.order");
+
+    private LosingDisk disk = new LosingDisk();
+
+    /// Starts a server, as after `kill -9` of the previous one.
+    private SteppedServer start(String appendonly) {
+        disk = disk.kill();
+        return SteppedServer.on(disk, "appendonly " + appendonly);
+    }
+
+    private void assertRefused(String appendonly, String... advice) {
+        Map<Path, Bytes> before = disk.contents();
+        assertThatThrownBy(() -> start(appendonly)).isInstanceOf(UnrecoverableException.class)
+                .hasMessageContainingAll(advice);
+        assertThat(disk.contents()).isEqualTo(before);
+    }
+
+    @Test
+    void withoutAnAofTheSnapshotBecomesItsFirstBase() {
+        start("no").run("SET k saved", "SAVE");
+        start("yes");
+        disk = disk.crash(_ -> 0);
+        disk.delete(RDB);
+
+        assertThat(start("yes").run("GET k")).isEqualTo("saved");
+    }
+
+    @Test
+    void aNewerSnapshotIsNotIgnored() {
+        start("yes").run("SET k old", "SAVE");
+        start("no").run("SET k new", "SAVE");
+
+        assertRefused("yes", "--appendonly no", "mv '" + RDB + "'");
+        assertThat(start("no").run("GET k")).isEqualTo("new");
+        assertRefused("yes", "--appendonly no");
+        disk.delete(RDB);
+        assertThat(start("yes").run("GET k")).isEqualTo("old");
+    }
+
+    @Test
+    void aNewerAofIsNotIgnored() {
+        start("yes").run("SET k old", "SAVE", "SET k new");
+
+        assertRefused("no", "--appendonly yes", "mv '" + AOF + "'");
+        assertThat(start("yes").run("GET k")).isEqualTo("new");
+        assertRefused("no", "--appendonly yes");
+        moveAofAway();
+        assertThat(start("no").run("GET k")).isEqualTo("old");
+    }
+
+    @Test
+    void filesWithTheSameDataServeEitherSetting() {
+        start("yes").run("SET k v", "SAVE");
+
+        assertThat(start("no").run("SAVE", "GET k")).isEqualTo("v");
+        assertThat(start("yes").run("GET k")).isEqualTo("v");
+        assertThat(start("no").run("GET k")).isEqualTo("v");
+    }
+
+    @Test
+    void aSnapshotThatWasSavedWithTheAofOnDoesNotOutrankATornAof() throws IOException {
+        start("yes").run("SET k old", "SET k new", "SAVE");
+        try (Disk.Output output = disk.append(INCREMENT)) {
+            output.truncate(disk.size(INCREMENT) - 3);
+        }
+
+        assertThat(start("yes").run("GET k")).isEqualTo("old");
+    }
+
+    @Test
+    void aRestoredSnapshotIsLoaded() {
+        SteppedServer server = start("yes");
+        server.run("SET k backup", "SAVE");
+        byte[] backup = disk.contents().get(RDB).toArray();
+        server.run("SET k later", "SAVE", "SET k latest");
+        disk.put(RDB, backup);
+
+        assertThat(start("no").run("GET k")).isEqualTo("backup");
+    }
+
+    @Test
+    void aBackupThatIsRestoredAsTheAofIsLoaded() {
+        start("yes").run("SET k backup", "SAVE");
+        byte[] backup = disk.contents().get(RDB).toArray();
+        start("no").run("SET k later", "SAVE");
+        moveAofAway();
+        disk.put(LosingDisk.root().resolve("appendonly.aof"), backup);
+
+        assertThat(start("yes").run("GET k")).isEqualTo("backup");
+        assertThat(start("yes").run("GET k")).isEqualTo("backup");
+    }
+
+    @Test
+    void anAofThatAnotherProgramHasExtendedIsLoaded() {
+        start("yes").run("SET k old", "SAVE");
+        start("no").run("SET k new", "SAVE");
+        disk.put(INCREMENT, (disk.contents().get(INCREMENT).toLatin1() + "*2\r\n$3\r\nDEL\r\n$1\r\nk\r\n")
+                .getBytes(StandardCharsets.ISO_8859_1));
+
+        assertThat(start("yes").data()).isEmpty();
+    }
+
+    @Test
+    void aTornRecordIsNoEvidence() {
+        start("yes").run("SET k old", "SAVE", "SET k new");
+        disk.put(RECORD, disk.contents().get(RECORD).slice(0, 30).toArray());
+
+        assertThat(start("no").run("GET k")).isEqualTo("old");
+    }
+
+    /// The server that stored these files had `k` set to `old` in its AOF, and to `new` in its snapshot.
+    @Test
+    void aStoredRecordIsStillUnderstood() throws IOException {
+        for (String name : new String[] {"dump.rdb", "appendonlydir/appendonly.aof.1.base.rdb",
+            "appendonlydir/appendonly.aof.1.incr.aof", "appendonlydir/appendonly.aof.manifest",
+            "appendonlydir/appendonly.aof.manifest.order"}) {
+            try (InputStream stored = FileOrderTest.class.getResourceAsStream("/newer-snapshot/" + name)) {
+                disk.put(LosingDisk.root().resolve(name), stored.readAllBytes());
+            }
+        }
+
+        assertRefused("yes", "--appendonly no");
+        assertThat(start("no").run("GET k")).isEqualTo("new");
+    }
+
+    private void moveAofAway() {
+        disk.list(AOF).forEach(name -> disk.delete(AOF.resolve(name)));
+    }
+}
