@@ -1,6 +1,7 @@
 package readis.persistence;
 
 import java.util.List;
+import java.util.Optional;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
 
@@ -32,6 +33,16 @@ public interface ModuleState {
     /// The commands that belong to this key.
     default List<Request> saved(int database, Bytes key) {
         return List.of();
+    }
+
+    /// Why [this view][#forSnapshot] has left out some data, if a module has failed to return it.
+    default Optional<String> failure() {
+        return Optional.empty();
+    }
+
+    /// The first command that [#run] has skipped since [#clear], because no loaded module has it.
+    default Optional<Bytes> skippedCommand() {
+        return Optional.empty();
     }
 
     /// Runs such a command, which comes from a file.

@@ -1,5 +1,6 @@
 package readis.persistence;
 
+import java.util.Optional;
 import readis.protocol.Bytes;
 import readis.storage.Value;
 
@@ -66,4 +67,9 @@ public interface SnapshotFormat {
 
     /// Writes what stands behind all entries.
     void end(Sink sink);
+
+    /// Why the bytes written so far lack some data, if they do. The snapshot must then be discarded.
+    default Optional<String> failure() {
+        return Optional.empty();
+    }
 }

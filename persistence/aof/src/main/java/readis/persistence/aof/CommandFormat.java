@@ -67,6 +67,11 @@ final class CommandFormat implements SnapshotFormat {
         };
     }
 
+    @Override
+    public Optional<String> failure() {
+        return modules.failure();
+    }
+
     private void select(int database, Sink sink) {
         if (database != selected) {
             selected = database;

@@ -2,6 +2,7 @@ package readis.persistence.rdb;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import readis.persistence.FunctionLibraries;
 import readis.persistence.ModuleState;
 import readis.persistence.Sink;
@@ -177,6 +178,11 @@ public final class RdbFormat implements SnapshotFormat {
         sink.writeByte(Opcode.END);
         addUp(sink, from);
         sink.writeLong(sum);
+    }
+
+    @Override
+    public Optional<String> failure() {
+        return modules.failure();
     }
 
     /// Pieces whose bytes count for the checksum.

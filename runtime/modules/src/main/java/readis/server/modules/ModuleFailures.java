@@ -42,6 +42,17 @@ final class ModuleFailures {
         }, false);
     }
 
+    /// Returns the module's result.
+    ///
+    /// @throws CommandException if the module fails
+    <T> T require(Supplier<T> question) {
+        try {
+            return question.get();
+        } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError broken) {
+            throw failed(broken);
+        }
+    }
+
     /// Wraps a command to return an error if the module fails.
     CommandHandler guarded(CommandHandler handler) {
         return (session, request) -> {
@@ -50,12 +61,15 @@ final class ModuleFailures {
             } catch (CommandException refused) {
                 throw refused;
             } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError broken) {
-                report(broken);
-                throw new CommandException(Reply.error(
-                        "ERR the module '%s' has failed (see the server log for the stack trace): %s"
-                        .formatted(module, broken).replaceAll("\\R", " ")));
+                throw failed(broken);
             }
         };
+    }
+
+    private CommandException failed(Throwable broken) {
+        report(broken);
+        return new CommandException(Reply.error("ERR the module '%s' has failed (see the server log for the stack trace): %s"
+                .formatted(module, broken).replaceAll("\\R", " ")));
     }
 
     /// Wraps a gate to fail closed, because it may be what isolates clients from each other.

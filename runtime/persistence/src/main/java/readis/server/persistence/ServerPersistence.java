@@ -21,6 +21,7 @@ import readis.persistence.aof.ReplayDoor;
 import readis.persistence.snapshot.ForklessSnapshots;
 import readis.persistence.snapshot.SaveRoom;
 import readis.persistence.snapshot.Saves;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.command.Command;
 import readis.protocol.command.Directive;
@@ -114,6 +115,9 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
         aof.log().readManifest();
         order.check().ifPresent(ServerPersistence::refuseToStart);
         loader.start(aof.log(), saving.saves(), isReplica, () -> {
+            if (!isReplica) {
+                persistence.functions().modules().skippedCommand().ifPresent(this::refuseToDropModuleData);
+            }
             saving.saves().isSaved();
             aof.log().open();
             order.begin();
@@ -142,6 +146,15 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
         } catch (IOException taken) {
             throw new IllegalArgumentException(taken.getMessage(), taken);
         }
+    }
+
+    /// The next save or rewrite would erase that data. A replica is only a copy, and may lack its master's modules.
+    private void refuseToDropModuleData(Bytes command) {
+        refuseToStart("""
+                Can't start: the data set includes data of a module that is not loaded (command '%s').
+                To keep that data, start with --loadmodule and the module's jar or name.
+                To discard it, start once as a replica without a master: --replicaof 127.0.0.1 0 --cluster-enabled no. \
+                Then send REPLICAOF NO ONE and %s.""".formatted(command, aof.log().isWanted() ? "BGREWRITEAOF" : "SAVE"));
     }
 
     private static void refuseToStart(String reason) {

@@ -59,7 +59,7 @@ public interface LoadableModule extends Subsystem {
     }
 
     /// The commands that recreate the module's global state on an empty server. They come first in every snapshot, run in
-    /// database 0, and must be commands of the module.
+    /// database 0, and must be commands of the module. If this or [#saved(Contents, Bytes)] throws, the save fails.
     default List<Request> saved() {
         return List.of();
     }
