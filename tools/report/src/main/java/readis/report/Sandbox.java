@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 
 /// Limits the files and the variables that a submission's processes see, because what they print is sent to the student.
 /// See docs/decisions/0036-sandbox.md.
@@ -24,8 +25,8 @@ public record Sandbox(boolean isOn, Map<Path, Long> rights, Map<String, String> 
     /// The instructor's variables that choose a toolchain or a language.
     private static final String ALLOWED_VARIABLES = "PATH|LANG|LANGUAGE|LC_[A-Z]+|TZ|READIS_GRADE_PATIENCE|JAVA_HOME|CLASSPATH"
             + "|CC|CXX|CPATH|(LD_)?LIBRARY_PATH|PYTHON(HOME|PATH)|PYENV_(ROOT|VERSION)|NODE_PATH|GOROOT|RUSTUP_(HOME|TOOLCHAIN)";
-    /// They contain credentials and documents, and lie beside programs.
-    private static final List<String> SECRETS_IN_HOME = List.of(".local/share", ".cargo/credentials.toml");
+    /// Where programs keep the user's data. As a secret, it also protects `~/.local` and the home folder around it.
+    private static final String DATA_IN_HOME = ".local/share";
     private static final List<String> DEVICES = List.of("null", "zero", "full", "random", "urandom");
 
     public static boolean isAvailable() {
@@ -42,9 +43,9 @@ public record Sandbox(boolean isOn, Map<Path, Long> rights, Map<String, String> 
                     + "enabled. To grade here, add --no-sandbox: a submission can then read and change all your files");
         }
         List<Path> secrets = new ArrayList<>(List.of(options.export(), options.results(), Path.of(""),
-                Path.of(System.getProperty("java.io.tmpdir"))));
+                Path.of(System.getProperty("java.io.tmpdir")), realHome().resolve(DATA_IN_HOME)));
         options.roster().ifPresent(secrets::add);
-        SECRETS_IN_HOME.forEach(name -> secrets.add(realHome().resolve(name)));
+        Toolchain toolchain = new Toolchain(secrets.stream().map(Toolchain::real).toList());
 
         Map<String, String> variables = new HashMap<>(System.getenv());
         variables.keySet().removeIf(name -> !name.matches(ALLOWED_VARIABLES));
@@ -53,11 +54,11 @@ public record Sandbox(boolean isOn, Map<Path, Long> rights, Map<String, String> 
         variables.values().forEach(value -> places.addAll(List.of(value.split(":", -1))));
         Toolchain.IN_HOME.forEach(name -> places.add(realHome().resolve(name).toString()));
 
-        return new Sandbox(true, Map.of(), variables)
-                .reading(new Toolchain(secrets.stream().map(Toolchain::real).toList()).paths(places))
+        return new Sandbox(true, Map.of(), variables).reading(toolchain.paths(places))
                 .allowing(DEVICES.stream().map(Path.of("/dev")::resolve).toList(), Landlock.USE_FILE)
                 // POSIX semaphores, which Python's multiprocessing uses, are files there. The folder cannot be listed.
-                .allowing(List.of(Path.of("/dev/shm")), Landlock.USE_FILE | Landlock.CREATE_FILE);
+                .allowing(Stream.of(Path.of("/dev/shm")).filter(toolchain::hasNoSecret).toList(),
+                        Landlock.USE_FILE | Landlock.CREATE_FILE);
     }
 
     private static Path realHome() {
@@ -98,6 +99,11 @@ public record Sandbox(boolean isOn, Map<Path, Long> rights, Map<String, String> 
         String quoted = "'" + folder.toString().replace("'", "'\"'\"'") + "'";
         return writing(folder).with("HOME", folder.toString()).with("TMPDIR", folder.toString())
                 .with(JAVA_OPTIONS, "-Duser.home=" + quoted + " -Djava.io.tmpdir=" + quoted);
+    }
+
+    /// Landlock's first version forbids moving a file to another folder, even where both can be written.
+    public boolean forbidsMoves() {
+        return isOn && Landlock.version() == 1;
     }
 
     /// The line that every JVM prints first in this sandbox, which does not belong on a card. May be empty.

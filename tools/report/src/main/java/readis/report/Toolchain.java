@@ -2,7 +2,9 @@ package readis.report;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,26 +24,42 @@ record Toolchain(List<Path> secrets) {
     /// @param named files and folders that the instructor has named, such as those on the PATH
     List<Path> paths(List<String> named) {
         Stream<Path> installed = named.stream().map(File::new).filter(file -> file.isAbsolute() && file.exists()).distinct()
-                .flatMap(file -> Stream.concat(Stream.of(file), programsIn(file)))
-                .flatMap(file -> Stream.of(file.toPath(), real(file.toPath()))).flatMap(Toolchain::installation);
+                .map(File::toPath).flatMap(path -> Stream.concat(Stream.of(path), linksIn(path)))
+                .flatMap(path -> Stream.of(path, real(path))).distinct().flatMap(Toolchain::installation);
         return Stream.concat(SYSTEM.stream().map(Path::of), installed).distinct().map(Toolchain::real).distinct()
-                .filter(path -> secrets.stream().noneMatch(secret -> secret.startsWith(path))).toList();
+                .filter(this::hasNoSecret).toList();
+    }
+
+    boolean hasNoSecret(Path path) {
+        return secrets.stream().noneMatch(secret -> secret.startsWith(path));
     }
 
     /// A program may be a link into another installation.
-    private static Stream<File> programsIn(File folder) {
-        return Stream.ofNullable(isForPrograms(folder.toPath()) ? folder.listFiles(File::isFile) : null).flatMap(Stream::of);
+    private static Stream<Path> linksIn(Path folder) {
+        return filesIn(folder).filter(Files::isSymbolicLink);
     }
 
-    /// A folder of programs has their libraries beside it.
+    private static Stream<Path> filesIn(Path folder) {
+        return Stream.ofNullable(folder.toFile().listFiles(File::isFile)).flatMap(Stream::of).map(File::toPath);
+    }
+
+    /// A folder of programs has their libraries beside it. A private file there may be a credential, as in `~/.cargo`.
     private static Stream<Path> installation(Path path) {
         Path folder = path.toFile().isFile() ? path.getParent() : path;
-        return !isForPrograms(folder) ? Stream.of(path)
-                : Stream.concat(Stream.of(folder, folder.getParent()), PARTS.stream().map(folder::resolveSibling));
+        if (!folder.endsWith("bin") && !folder.endsWith("shims")) {
+            return Stream.of(path);
+        }
+        boolean hasCredential = !isPrivate(folder) && filesIn(folder.getParent()).anyMatch(Toolchain::isPrivate);
+        return Stream.concat(Stream.of(hasCredential ? folder : folder.getParent(), folder),
+                PARTS.stream().map(folder::resolveSibling));
     }
 
-    private static boolean isForPrograms(Path folder) {
-        return folder.endsWith("bin") || folder.endsWith("shims");
+    private static boolean isPrivate(Path path) {
+        try {
+            return !Files.getPosixFilePermissions(path).contains(PosixFilePermission.GROUP_READ);
+        } catch (IOException gone) {
+            return false;
+        }
     }
 
     /// Resolves the links in the part of `path` that exists.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,7 +62,7 @@ class SandboxTest {
     @Test
     void aProgramFindsItsInstallationThroughALink() throws IOException {
         Path library = write("python-3/share/library", "a library");
-        Path programs = Files.createDirectory(folder.resolve("bin"));
+        Path programs = Files.createDirectory(folder.resolve("programs"));
         Files.createSymbolicLink(programs.resolve("python"), write("python-3/bin/python", ""));
         assertThat(run(sandbox(programs.toString()), "cat \"$1\"", library)).isEqualTo("a library");
     }
@@ -72,6 +73,16 @@ class SandboxTest {
         Path library = write("course/lib/library", "a library");
         assertThat(run(sandbox(program.toString()), "cat \"$@\"", library, roster)).contains("a library")
                 .doesNotContain("the marks");
+    }
+
+    @Test
+    void aCredentialBesideAProgramIsNotPartOfTheToolchain() throws IOException {
+        Path program = write(".cloud/bin/deploy", "a program");
+        Path credential = write(".cloud/credentials", "a token");
+        Files.setPosixFilePermissions(program.getParent(), PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setPosixFilePermissions(credential, PosixFilePermissions.fromString("rw-------"));
+        assertThat(run(sandbox(program.toString()), "cat \"$@\"", program, credential)).contains("a program")
+                .doesNotContain("a token");
     }
 
     private Sandbox sandbox(String... named) throws IOException {
