@@ -20,6 +20,8 @@ final class Target implements Closeable {
     static final String HOST = "127.0.0.1";
     static final InetAddress ADDRESS = InetAddress.ofLiteral(HOST);
     private static final int SIGNAL_BASE = 128;
+    /// What [#exit] says after SIGKILL.
+    static final String KILLED = explain(SIGNAL_BASE + 9);
 
     private final Program program;
     private final Duration startTimeout;

@@ -277,6 +277,15 @@ class CheckCommandTest {
         assertThat(folder.resolve("cards/ada/card.txt")).content().contains("started").doesNotContain("ID,Lab");
     }
 
+    @Test
+    @NotOnWindows("the student's program is a shell script")
+    void aStageIsRepeatedIfTheProgramIsKilled() throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("class/ada")).resolve("run.sh"),
+                "mkdir first && kill -9 $$; exit 41");
+        runClass(0, "true", "--stage=jm1", "--", "sh", "run.sh");
+        assertThat(folder.resolve("cards/ada/card.txt")).content().contains("exited with status 41");
+    }
+
     private String runClass(int status, String build, String... rest) throws IOException {
         Path roster = Files.writeString(folder.resolve("roster.csv"), "ID,Lab\nada,\n");
         return run(status, Stream.concat(Stream.of("--class=" + folder.resolve("class"), "--roster=" + roster,
