@@ -5,6 +5,7 @@ import static readis.build.Await.await;
 
 import java.util.concurrent.CompletableFuture;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +14,8 @@ import readis.protocol.Reply;
 
 /// Commands that are typed into the console page.
 class AdminCommandTest {
+
+    private static final String BLOCKING_READ = "XREAD BLOCK 0 STREAMS events $";
 
     @Test
     void usage() {
@@ -53,12 +56,57 @@ class AdminCommandTest {
     }
 
     @Test
-    void aCommandMayWaitForAKey() {
+    void aReadMayWaitForAKey() {
         try (AdminHarness pages = new AdminHarness()) {
-            CompletableFuture<JSONObject> popped = CompletableFuture.supplyAsync(() -> pages.type("BLPOP queue 0"));
+            CompletableFuture<JSONObject> read = CompletableFuture.supplyAsync(() -> pages.type(BLOCKING_READ));
             await(() -> pages.call("INFO clients").toString().contains("blocked_clients:1"));
-            pages.call("RPUSH queue job");
-            assertThat(popped.join().toString()).contains("\"queue\"", "\"job\"");
+            pages.call("XADD events * kind login");
+            assertThat(read.join().toString()).contains("\"events\"", "\"login\"");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BLPOP jobs 0", "brpop jobs 1", "BLMOVE jobs done LEFT LEFT 0", "BRPOPLPUSH jobs done 0",
+        "BLMPOP 0 1 jobs LEFT", "BZPOPMAX ranks 0", "BZMPOP 0 1 ranks MIN", "XREADGROUP GROUP g c block 0 STREAMS s >",
+        "XREADGROUP BLOCK 0 GROUP g c STREAMS s >", "TAKE jobs 0"})
+    void aBlockingPopIsRefused(String line) {
+        try (AdminHarness pages = new AdminHarness("--rename-command", "BZPOPMIN", "TAKE")) {
+            pages.call("RPUSH jobs first");
+            assertThat(pages.type(line).getString("error")).contains("could take an element after this page has closed");
+            assertThat(pages.call("LLEN jobs")).isEqualTo(Reply.integer(1));
+        }
+    }
+
+    @Test
+    void aGroupIsReadWithoutBlocking() {
+        try (AdminHarness pages = new AdminHarness()) {
+            pages.call("XADD block 1-0 kind login");
+            pages.call("XGROUP CREATE block block 0");
+            assertThat(pages.type("XREADGROUP GROUP block c STREAMS block >").toString()).contains("login");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CLIENT SETNAME a", "client tracking on", "CLIENT REPLY OFF", "CLIENT NO-TOUCH ON", "WAIT 1 0",
+        "READONLY", "SCRIPT DEBUG YES", "XRAY ASKING"})
+    void aCommandThatNeedsItsConnectionIsRefused(String line) {
+        try (AdminHarness pages = new AdminHarness()) {
+            assertThat(pages.type(line).getString("error")).contains("needs a persistent connection");
+        }
+    }
+
+    /// Takes the 10 seconds of the time limit.
+    @Test
+    @Tag("ci")
+    void aTimeoutSaysWhetherTheCommandMayTakeEffect() {
+        try (AdminHarness pages = new AdminHarness()) {
+            CompletableFuture<JSONObject> started = CompletableFuture.supplyAsync(() -> pages.type(BLOCKING_READ));
+            await(() -> pages.call("INFO clients").toString().contains("blocked_clients:1"));
+            pages.call("CLIENT PAUSE 100000 WRITE");
+            assertThat(pages.type("INCR n").getString("error")).contains("has no effect");
+            assertThat(started.join().getString("error")).contains("may still take effect");
+            pages.call("CLIENT UNPAUSE");
+            assertThat(pages.type("GET n").get("reply").toString()).isEqualTo("{\"type\":\"null\"}");
         }
     }
 
@@ -78,10 +126,10 @@ class AdminCommandTest {
     @Test
     void clientKillEndsSuchACommand() {
         try (AdminHarness pages = new AdminHarness()) {
-            CompletableFuture<JSONObject> popped = CompletableFuture.supplyAsync(() -> pages.type("BLPOP queue 0"));
+            CompletableFuture<JSONObject> read = CompletableFuture.supplyAsync(() -> pages.type(BLOCKING_READ));
             await(() -> pages.call("INFO clients").toString().contains("blocked_clients:1"));
             pages.call("CLIENT KILL TYPE normal");
-            assertThat(popped.join().getString("error")).contains("disconnected");
+            assertThat(read.join().getString("error")).contains("disconnected");
         }
     }
 

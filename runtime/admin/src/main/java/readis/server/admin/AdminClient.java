@@ -8,11 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import readis.persistence.UnrecoverableException;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
+import readis.protocol.command.Command;
 import readis.protocol.command.Errors;
 import readis.protocol.command.Session;
 import readis.server.client.Client;
@@ -37,6 +39,10 @@ final class AdminClient implements ClientConnection, AutoCloseable {
         }
     }
 
+    /// How far the latest command has come. A timeout cancels one that is still queued or paused.
+    private enum Progress { WAITING, STARTED, CANCELLED }
+
+    private final AtomicReference<Progress> progress = new AtomicReference<>(Progress.WAITING);
     private final AdminServices services;
     private final String address;
     private final boolean isTyped;
@@ -75,17 +81,20 @@ final class AdminClient implements ClientConnection, AutoCloseable {
     /// after the AOF has been written (law PER-20).
     CompletableFuture<List<Reply>> submit(List<Request> requests) {
         Batch batch = new Batch(requests, new ArrayList<>(), new CompletableFuture<>());
+        progress.set(Progress.WAITING);
         services.queue().add(() -> begin(batch));
         return batch.answer();
     }
 
-    private static <T> T awaited(CompletableFuture<T> answer) {
+    private <T> T awaited(CompletableFuture<T> answer) {
         try {
             return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException late) {
-            throw new AdminException(AdminException.UNAVAILABLE,
-                    "The server has not answered for %s seconds: it is busy, or the command is blocked."
-                            .formatted(TIMEOUT_SECONDS));
+            String outcome = progress.compareAndSet(Progress.WAITING, Progress.CANCELLED)
+                    ? "The command was cancelled before it started, and has no effect."
+                    : "The command has started, and may still take effect.";
+            throw new AdminException(AdminException.UNAVAILABLE, "The server has not answered for %s seconds. %s"
+                    .formatted(TIMEOUT_SECONDS, isTyped ? outcome : "It is busy or paused."));
         } catch (ExecutionException failed) {
             throw new AdminException(AdminException.UNAVAILABLE, failed.getCause().getMessage());
         } catch (InterruptedException interrupted) {
@@ -107,6 +116,11 @@ final class AdminClient implements ClientConnection, AutoCloseable {
             return services.clients().clients().all().stream().map(Client::id)
                     .filter(other -> other > id).limit(count).toList();
         });
+    }
+
+    /// The command that `request` calls, even if `rename-command` gave it another name.
+    Optional<Command> commandOf(Request request) {
+        return onCommandThread(() -> services.table().find(request));
     }
 
     private <T> T onCommandThread(Supplier<T> query) {
@@ -168,11 +182,16 @@ final class AdminClient implements ClientConnection, AutoCloseable {
 
     /// A command that blocks the client, or that a pause postpones, is answered by [#reply] or [#resume].
     private void run(Request request) {
+        if (progress.compareAndExchange(Progress.WAITING, Progress.STARTED) == Progress.CANCELLED) {
+            return;
+        }
         Client asking = client.orElseThrow();
         services.clients().lifecycle().received(asking);
         Optional<Reply> refusal = isTyped ? Optional.empty() : refusal(asking.session(), request);
         Reply reply = refusal.orElseGet(() -> services.clients().requests().handle(asking.session(), request));
-        if (!waits(asking)) {
+        if (asking.state().isPostponed()) {
+            progress.set(Progress.WAITING);
+        } else if (!waits(asking)) {
             services.commands().add(isTyped || refusal.isPresent() ? 0 : 1);
             reply(reply);
         }

@@ -15,7 +15,7 @@ record ConsoleFile(String type, byte[] content) {
     private static final String SCRIPT = "text/javascript; charset=utf-8";
 
     private static final Set<String> SCRIPTS = Set.of("api.js", "charts.js", "clients.js", "command.js", "console.js",
-            "dom.js", "keys.js", "overview.js", "topology.js", "xray.js");
+            "dom.js", "keys.js", "overview.js", "topology.js", "value.js", "xray.js");
 
     /// The types of the other files, by name.
     private static final Map<String, String> TYPES = Map.of(

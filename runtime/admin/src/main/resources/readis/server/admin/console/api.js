@@ -3,16 +3,33 @@
 import {byId} from './dom.js';
 
 const TOKEN = 'readis-admin-token';
+// Time limits in ms. A command's is longer than the server's own, whose message says what became of the command.
+const READ_LIMIT = 7000;
+const COMMAND_LIMIT = 12000;
 let login = null;
 
+// A token has only printable ASCII characters. Any other is wrong, and might make `fetch` throw.
 function headers() {
-  const token = sessionStorage.getItem(TOKEN);
-  return token ? {Authorization: `Bearer ${token}`} : {};
+  const token = sessionStorage.getItem(TOKEN) ?? '';
+  return /^[!-~]+$/.test(token) ? {Authorization: `Bearer ${token}`} : {};
 }
 
+async function send(path, options) {
+  const isCommand = options.method === 'POST';
+  try {
+    const response = await fetch(path, {...options, headers: {...headers(), ...options.headers},
+      signal: AbortSignal.timeout(isCommand ? COMMAND_LIMIT : READ_LIMIT)});
+    return {response, body: await response.json()};
+  } catch {
+    throw new Error('No response from the server.' + (isCommand ? ' The command may have run, or may still take effect.' : ''));
+  }
+}
+
+// Whether the server refused this one request, as opposed to being unable to serve any.
+export const isRefusal = failed => [400, 403, 404].includes(failed.status) && !failed.message.startsWith('BUSY ');
+
 async function answer(path, options) {
-  const response = await fetch(path, {...options, headers: {...headers(), ...options.headers}});
-  const body = await response.json();
+  const {response, body} = await send(path, options);
   if (response.status === 401) {
     await askForToken();
     return answer(path, options);
@@ -27,10 +44,13 @@ async function answer(path, options) {
 function askForToken() {
   login ??= new Promise(done => {
     const dialog = byId('token-dialog');
-    byId('token-error').textContent = sessionStorage.getItem(TOKEN) ? 'Incorrect token.' : '';
+    byId('token-error').textContent = sessionStorage.getItem(TOKEN) === null ? '' : 'Incorrect token.';
     byId('token-form').onsubmit = () => {
       sessionStorage.setItem(TOKEN, byId('token').value.trim());
       byId('token').value = '';
+    };
+    // A browser lets Escape close any dialog. The requests are then repeated, which opens it again.
+    dialog.onclose = () => {
       login = null;
       done();
     };

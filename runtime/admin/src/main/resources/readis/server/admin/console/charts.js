@@ -4,24 +4,33 @@ import {element, svg} from './dom.js';
 
 const WIDTH = 600;
 
-// A curve of the last samples, which end at the right edge. Both scales are those of the box.
-function course(samples, capacity, height, most) {
+// The curves of the last samples, which end at the right edge. Both scales are those of the box. A second without a sample
+// is `undefined`, and ends a curve.
+function curves(samples, capacity, height, most) {
   const step = WIDTH / (capacity - 1);
   const start = WIDTH - (samples.length - 1) * step;
-  return samples.map((value, index) => [start + index * step, height - height * value / most]);
+  const all = [[]];
+  samples.forEach((value, index) => {
+    if (value === undefined) {
+      all.push([]);
+    } else {
+      all.at(-1).push([start + index * step, height - height * value / most]);
+    }
+  });
+  return all.filter(points => points.length > 1);
 }
+
+export const peak = samples => Math.max(0, ...samples.map(value => value ?? 0));
 
 const path = points => 'M' + points.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L');
 
 // A small curve without scales.
 export function sparkline(samples, capacity) {
   const height = 40;
-  const most = Math.max(...samples, 1e-9) * 1.1;
+  const most = Math.max(peak(samples), 1e-9) * 1.1;
   const curve = svg('svg', {class: 'sparkline', viewBox: `0 -2 ${WIDTH} ${height + 4}`, preserveAspectRatio: 'none',
     'aria-hidden': 'true'});
-  if (samples.length > 1) {
-    curve.append(svg('path', {d: path(course(samples, capacity, height, most))}));
-  }
+  curve.append(...curves(samples, capacity, height, most).map(points => svg('path', {d: path(points)})));
   return curve;
 }
 
@@ -34,14 +43,13 @@ function round(value) {
 // The course of the main figure, with a scale and its moments; the pointer reads single ones.
 export function chart(samples, capacity, format) {
   const height = 200;
-  const most = round(Math.max(...samples, 0) * 1.05);
-  const points = course(samples, capacity, height, most);
+  const most = round(peak(samples) * 1.05);
   const drawing = svg('svg', {viewBox: `0 0 ${WIDTH} ${height}`, preserveAspectRatio: 'none', role: 'img',
-    'aria-label': `The last ${samples.length} seconds: at most ${format(Math.max(...samples, 0))}`});
+    'aria-label': `The last ${samples.length} seconds: at most ${format(peak(samples))}`});
   for (const part of [0, 0.25, 0.5, 0.75]) {
     drawing.append(svg('line', {class: 'rule', x1: 0, x2: WIDTH, y1: height * part, y2: height * part}));
   }
-  if (points.length > 1) {
+  for (const points of curves(samples, capacity, height, most)) {
     const [first, last] = [points[0][0], points.at(-1)[0]];
     drawing.append(svg('path', {class: 'area', d: `${path(points)}L${last} ${height}L${first} ${height}Z`}),
       svg('path', {class: 'curve', d: path(points)}));

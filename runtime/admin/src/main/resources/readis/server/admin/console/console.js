@@ -1,9 +1,9 @@
 // The console page: chooses what is shown, and asks the server again and again while somebody looks.
 
-import {get} from './api.js';
+import {get, isRefusal} from './api.js';
 import * as clients from './clients.js';
 import * as command from './command.js';
-import {byId, duration, element, nothing, show} from './dom.js';
+import {byId, clock, duration, element, nothing, show} from './dom.js';
 import * as keys from './keys.js';
 import * as overview from './overview.js';
 
@@ -15,6 +15,8 @@ const SELDOM = 30;
 
 let round = 0;
 let started = false;
+// When the server last answered all requests of a round.
+let answeredAt = null;
 
 const page = () => {
   const name = location.hash.slice(1).split('/')[0];
@@ -27,6 +29,9 @@ function route() {
     document.querySelector(`nav a[href="#${name}"]`).toggleAttribute('aria-current', name === page());
   }
   const [, database, key] = location.hash.split('/');
+  if (page() === 'overview') {
+    round = 0;
+  }
   if (page() === 'keys' && started) {
     report(key ? keys.open(JSON.parse(decodeURIComponent(key)), Number(database)) : keys.reload());
   }
@@ -38,7 +43,9 @@ function route() {
   }
 }
 
-function state(name, text) {
+// `warning` appears above every page.
+function state(name, text, warning = '') {
+  byId('warning').textContent = warning;
   byId('state').dataset.state = name;
   byId('state').textContent = text;
 }
@@ -47,10 +54,11 @@ function state(name, text) {
 async function report(work) {
   try {
     await work;
-    return true;
   } catch (failed) {
-    state('down', failed instanceof TypeError ? 'no response' : failed.message);
-    return false;
+    const date = answeredAt ? ` This page was last updated at ${clock(answeredAt)}.` : '';
+    state('down', failed.status ? 'unavailable' : 'no response', failed.message + date);
+    overview.miss();
+    round = 0;
   }
 }
 
@@ -59,7 +67,7 @@ async function panel(ids, work) {
   try {
     return await work;
   } catch (failed) {
-    if (failed.status !== 400 && failed.status !== 403) {
+    if (!isRefusal(failed)) {
       throw failed;
     }
     ids.forEach(id => show(id, nothing(failed.message)));
@@ -76,22 +84,23 @@ async function begin() {
 function drawHeader({Server: server, Replication: replication}) {
   const role = server.redis_mode === 'standalone' ? replication?.role.replace('slave', 'replica') ?? '' : server.redis_mode;
   document.title = `Readis :${server.tcp_port}`;
-  show('server', element('b', {}, `:${server.tcp_port}`), ` ${role}, up ${duration(1000 * server.uptime_in_seconds + 1)}`);
+  show('server', element('b', {}, `:${server.tcp_port}`), ` ${role}`,
+    element('span', {class: 'uptime'}, `, up ${duration(1000 * server.uptime_in_seconds + 1)}`));
 }
 
 // `info` is null if the user may not run INFO.
 async function drawOverview(info) {
+  const turn = round++;
   if (info) {
     overview.drawRates();
   }
-  if (round % OFTEN === 0) {
+  if (turn % OFTEN === 0) {
     await Promise.all([panel(['slow'], overview.drawSlow()), panel(['hot'], overview.drawHot()),
       info && panel(['topology'], overview.drawTopologyOf(info))]);
   }
-  if (round % SELDOM === 0) {
+  if (turn % SELDOM === 0 || turn % OFTEN === 0 && overview.isMemoryOutdated(info)) {
     await panel(['memory', 'largest'], overview.drawMemory(info));
   }
-  round++;
 }
 
 async function look() {
@@ -99,7 +108,6 @@ async function look() {
   if (!started) {
     await begin();
   }
-  state('up', 'live');
   if (info) {
     drawHeader(info);
     overview.sample(info);
@@ -107,10 +115,15 @@ async function look() {
   if (page() === 'overview') {
     await drawOverview(info);
   } else if (page() === 'keys') {
-    await keys.checkSelected();
+    await keys.follow();
   } else if (page() === 'clients') {
     await panel(['client-table'], clients.draw());
   }
+  if (!info) {
+    await get('health'); // A user who may not run INFO gets NOPERM from a busy server too.
+  }
+  answeredAt = Date.now();
+  state('up', 'live');
 }
 
 async function goOn() {

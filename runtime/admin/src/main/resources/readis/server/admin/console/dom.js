@@ -58,6 +58,17 @@ function escape(letter) {
   return NAMED[letter] ?? [...bytesOf(letter)].map(byte => '\\x' + byte.toString(16).padStart(2, '0')).join('');
 }
 
+// A glob pattern with the escapes of `visible`, such as `\x00` and `\n`, replaced by what they stand for.
+export function unescapedPattern(pattern) {
+  return pattern.replace(/\\(?:x([0-9a-fA-F]{2})|.)/gsu, (sequence, hex) => {
+    if (!hex) {
+      return Object.keys(NAMED).find(letter => NAMED[letter] === sequence) ?? sequence;
+    }
+    const byte = parseInt(hex, 16);
+    return String.fromCharCode(byte < 0x80 ? byte : 0xdc00 + byte).replace(/[*?[\]\\]/, '\\$&');
+  });
+}
+
 // The bytes of a text. The server sends each byte that is no UTF-8 as a lone surrogate, U+DC80 to U+DCFF.
 function bytesOf(text) {
   const all = [];
@@ -104,6 +115,8 @@ export function duration(ms) {
   const amount = ms / size;
   return `${amount >= 10 || name === 'µs' ? Math.round(amount) : Math.round(10 * amount) / 10} ${name}`;
 }
+
+export const clock = (time = Date.now()) => new Date(time).toLocaleTimeString();
 
 // A dot in the colour of a type, with its name.
 export function typeMark(type) {

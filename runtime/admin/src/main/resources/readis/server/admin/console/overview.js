@@ -1,8 +1,8 @@
 // The overview: how busy the server is, where its memory goes, what is slow, who stands beside it.
 
 import {get, plain, run} from './api.js';
-import {bar, chart, sparkline} from './charts.js';
-import {amount, byId, bytes, count, duration, element, nothing, show, table, typeMark, visible} from './dom.js';
+import {bar, chart, peak, sparkline} from './charts.js';
+import {amount, byId, bytes, clock, count, duration, element, nothing, show, table, typeMark, visible} from './dom.js';
 import {drawTopology} from './topology.js';
 
 // How much the curves show: as much as is known, and so many seconds.
@@ -24,6 +24,10 @@ const GAUGES = [
 const rates = [];
 const courses = GAUGES.map(() => []);
 let before = null;
+// The time of the newest entry of `rates`, in ms.
+let keptAt = null;
+// How many keys the server had when their memory was last sampled.
+let keysAtSample = 0;
 
 function hitRate(change) {
   const hits = change('keyspace_hits');
@@ -43,34 +47,57 @@ function keep(list, value) {
   }
 }
 
+// Adds a gap to the curves for each whole second between their newest entry and `time`.
+function keepGapUntil(time) {
+  for (keptAt = Math.max(keptAt ?? time, time - 1000 * SECONDS); keptAt + 1000 <= time; keptAt += 1000) {
+    [rates, ...courses].forEach(list => keep(list, undefined));
+  }
+}
+
+// Records that the server has not answered.
+export function miss() {
+  before = null;
+  keepGapUntil(Date.now());
+  drawRates();
+}
+
 // Takes a report of INFO in. The first one only says from where to count.
 export function sample(info) {
   const now = Object.assign({}, ...Object.values(info));
-  if (before) {
+  // Reports come a little more than a second apart, so only a longer wait is a gap.
+  keepGapUntil(Date.now() - 1500);
+  keptAt = Date.now();
+  if (before && before.run_id === now.run_id && now.server_time_usec - before.server_time_usec > 0) {
     const seconds = (now.server_time_usec - before.server_time_usec) / 1e6;
     const change = name => Math.max(0, (now[name] - before[name]) / seconds);
     // What the admin pages ask themselves is not the work of the server.
     keep(rates, Math.max(0, change('total_commands_processed') - change('admin_commands_processed')));
     GAUGES.forEach(([, measure], index) => keep(courses[index], measure(now, change)));
+  } else if (rates.length > 0) {
+    [rates, ...courses].forEach(list => keep(list, undefined));
   }
   before = now;
 }
 
 export function drawRates() {
   const seconds = Math.max(LEAST_SECONDS, rates.length);
-  byId('rate').textContent = count(rates.at(-1) ?? 0);
-  byId('rate-note').textContent = rates.length > 1 ? `peak ${count(Math.max(...rates))} in ${rates.length} s` : '';
+  byId('rate').textContent = rates.at(-1) === undefined ? '–' : count(rates.at(-1));
+  byId('rate-note').textContent = rates.length > 1 ? `peak ${count(peak(rates))} in ${rates.length} s` : '';
   show('rate-chart', ...chart(rates, seconds, count));
   show('gauges', GAUGES.map(([title, , format], index) => {
     const latest = courses[index].at(-1);
     return element('div', {class: 'gauge'}, element('h2', {}, title),
       element('output', {}, latest === undefined ? '–' : format(latest)),
-      sparkline(courses[index].map(value => value ?? 0), seconds));
+      sparkline(courses[index].map(value => value === null ? 0 : value), seconds));
   }));
 }
 
+// Whether the number of keys has changed by more than a tenth since `drawMemory`.
+export const isMemoryOutdated = info => Math.abs(keys(info?.Keyspace ?? {}) - keysAtSample) > keysAtSample / 10;
+
 // Weighs some keys of the fullest database, and shows which types take the memory. Without INFO, it uses database 0.
 export async function drawMemory(info) {
+  keysAtSample = keys(info?.Keyspace ?? {});
   const databases = Object.entries(info?.Keyspace ?? {})
     .map(([name, text]) => [Number(name.slice(2)), Number(text.match(/keys=(\d+)/)[1])]).sort((a, b) => b[1] - a[1]);
   if (info && databases.length === 0) {
@@ -108,7 +135,7 @@ function showTypes(types, seen, all, database) {
       element('td', {}, typeMark(type)), element('td', {class: 'number'}, `${(100 * size.bytes / (sum || 1)).toFixed(1)} %`),
       element('td', {class: 'number'}, `${(100 * size.keys / seen).toFixed(1)} %`),
       element('td', {class: 'number'}, bytes(size.bytes / size.keys)))), 'Memory by type'),
-    element('p', {class: 'note'}, `${of} in database ${database}${before ? memoryUse(before) : ''}.`));
+    element('p', {class: 'note'}, `${of} in database ${database}${before ? memoryUse(before) : ''}. As of ${clock()}.`));
 }
 
 const memoryUse = now => `, of ${bytes(Number(now.used_memory))} used; `
@@ -119,7 +146,7 @@ const keyLink = (key, database) => element('a', {href: `#keys/${database}/${enco
 
 function showLargest(largest, database) {
   show('largest', ranks(largest.map(({key, type, bytes: size}) =>
-    ({key, type, database, size, text: `${type} · ${bytes(size)}`}))));
+    ({key, type, database, size, text: `${type} · ${bytes(size)}`}))), element('p', {class: 'note'}, `As of ${clock()}.`));
 }
 
 // Keys with a figure each, the largest first; the lines below them compare the sizes.
@@ -156,8 +183,12 @@ export async function drawHot() {
   }
   if (reply.type === 'error') {
     const begin = element('button', {type: 'button', click: async () => {
-      const {reply: result} = await run('CONFIG SET hotkeys-tracking yes');
-      await (result.type === 'error' ? show('hot', nothing(plain(result))) : drawHot());
+      try {
+        const {reply: result} = await run('CONFIG SET hotkeys-tracking yes');
+        await (result.type === 'error' ? show('hot', nothing(plain(result))) : drawHot());
+      } catch (failed) {
+        show('hot', nothing(failed.message));
+      }
     }}, 'Enable tracking');
     show('hot', nothing('Hot key tracking is off.'), element('p', {class: 'actions'}, begin));
     return;

@@ -1,0 +1,328 @@
+package readis.server.admin;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.assertions.LocatorAssertions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import readis.protocol.Reply;
+import readis.protocol.Request;
+import readis.server.WireClient;
+
+/// The console while replies are late or missing, other clients change the data, and values are too long to show whole.
+@Tag("ci")
+class ConsoleFaultsBrowserTest {
+
+    private static final int WIDE = 1440;
+    private static final String EVERYTHING = "**/*";
+    /// Longer than each of the console's time limits.
+    private static final LocatorAssertions.ContainsTextOptions SLOWLY =
+            new LocatorAssertions.ContainsTextOptions().setTimeout(20_000);
+
+    private static BrowserHarness browser;
+
+    private final AdminHarness pages = new AdminHarness("--enable-debug-command", "yes");
+    private final List<Route> held = new ArrayList<>();
+    private Page page;
+
+    @BeforeAll
+    static void start() {
+        browser = new BrowserHarness();
+    }
+
+    @AfterAll
+    static void end() {
+        browser.close();
+    }
+
+    /// The browser itself reports each failed request.
+    @AfterEach
+    void noScriptFailed() {
+        page.close();
+        pages.close();
+        assertThat(browser.errors()).allMatch(error -> error.startsWith("Failed to load resource"));
+    }
+
+    private void open(String part) {
+        page = browser.open(pages, part, WIDE);
+        assertThat(page.locator("#state")).containsText("live", SLOWLY);
+    }
+
+    private void enter(String field, String text) {
+        page.locator(field).fill(text);
+        page.keyboard().press("Enter");
+    }
+
+    private void choose(String key) {
+        page.locator("#key-list").getByText(key, new Locator.GetByTextOptions().setExact(true)).click();
+    }
+
+    /// Holds back the next request that matches `glob`, until the test resumes it. Removing the route would release it too.
+    private void holdNext(String glob) {
+        page.route(glob, route -> {
+            if (held.isEmpty()) {
+                held.add(route);
+            } else {
+                route.resume();
+            }
+        });
+    }
+
+    private void runLate(String line) {
+        holdNext("**/command");
+        enter("#command-line", line);
+        page.waitForCondition(() -> !held.isEmpty());
+    }
+
+    private void push(String key, int count) {
+        pages.call("RPUSH " + key + IntStream.range(0, count).mapToObj(i -> " item" + i).collect(Collectors.joining()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PING", "SELECT 5", "SELECT 99"})
+    void aLateReplyDoesNotChangeTheDatabase(String late) {
+        pages.call("SET user:8 kept");
+        open("command");
+        runLate(late);
+        assertThat(page.locator(".entry")).containsText("Waiting for the reply");
+        enter("#command-line", "SELECT 3");
+        page.locator("#command-line").fill("DEL user:8");
+        held.getFirst().resume();
+        assertThat(page.locator(".entry pre")).hasCount(2);
+        page.keyboard().press("Enter");
+        assertThat(page.locator(".entry").last()).containsText("[3]> DEL user:8(integer) 0");
+        assertThat(pages.call("GET user:8")).isEqualTo(Reply.bulk("kept"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT 99", "SELECT 00"})
+    void thePromptFollowsOnlyAnAcceptedSelect(String refused) {
+        open("command");
+        enter("#command-line", "\"select\" 3");
+        assertThat(page.locator("#prompt")).hasText("[3]>");
+        enter("#command-line", refused);
+        assertThat(page.locator(".entry").last()).containsText("out of range");
+        assertThat(page.locator("#prompt")).hasText("[3]>");
+    }
+
+    @Test
+    void anotherDatabaseClearsTheSelectedKey() {
+        pages.call("SET user:7 zero");
+        pages.call("COPY user:7 user:7 DB 3");
+        open("keys");
+        choose("user:7");
+        assertThat(page.locator("#key-facts")).containsText("Database0");
+        page.locator("#key-database").selectOption("3");
+        assertThat(page.locator("#key-detail")).isEmpty();
+        choose("user:7");
+        assertThat(page.locator("#key-facts")).containsText("Database3");
+        page.locator(".actions").getByText("Delete").click();
+        page.locator("#command-line").press("Enter");
+        assertThat(page.locator(".entry")).containsText("[3]> DEL user:7(integer) 1");
+        assertThat(pages.call("EXISTS user:7")).isEqualTo(Reply.integer(1));
+    }
+
+    @Test
+    void aStalledConnectionShowsOnEveryPageAndLeavesAGapInTheChart() {
+        open("overview");
+        page.onResponse(_ -> pages.server().clock().advance(Duration.ofMillis(100)));
+        assertThat(page.locator(".curve")).hasCount(1, new LocatorAssertions.HasCountOptions().setTimeout(20_000));
+        page.route(EVERYTHING, held::add);
+        page.locator("nav a[href='#command']").click();
+        enter("#command-line", "PING");
+        assertThat(page.locator("#state")).containsText("no response", SLOWLY);
+        assertThat(page.locator(".entry pre")).containsText("may still take effect", SLOWLY);
+        for (String part : List.of("keys", "clients", "overview")) {
+            page.locator("nav a[href='#%s']".formatted(part)).click();
+            assertThat(page.locator("#warning")).containsText("last updated at");
+            assertThat(page.locator("#warning")).isInViewport();
+        }
+        assertThat(page.locator("#rate")).hasText("–");
+        assertThat(page.locator(".uptime")).isHidden();
+        page.unroute(EVERYTHING);
+        assertThat(page.locator("#state")).containsText("live", SLOWLY);
+        assertThat(page.locator(".curve")).hasCount(2, new LocatorAssertions.HasCountOptions().setTimeout(20_000));
+    }
+
+    @Test
+    void aServerThatIsBusyWithAScriptIsNotLive() {
+        pages.call("CONFIG SET busy-reply-threshold 1");
+        open("command");
+        try (WireClient looping = pages.server().connect()) {
+            looping.send(Request.of("EVAL", "while true do end", "0"));
+            page.onRequest(_ -> pages.server().clock().advance(Duration.ofMillis(100)));
+            try {
+                assertThat(page.locator("#warning")).containsText("BUSY", SLOWLY);
+            } finally {
+                pages.call("SCRIPT KILL");
+            }
+        }
+        assertThat(page.locator("#state")).hasText("live");
+    }
+
+    @Test
+    void theSelectedKeyFollowsItsValueTypeAndTtl() {
+        pages.call("SET k first EX 30");
+        open("keys");
+        choose("k");
+        assertThat(page.locator("#key-facts")).containsText("in 30 s");
+        pages.server().clock().advance(Duration.ofSeconds(10));
+        pages.call("SET k second KEEPTTL");
+        assertThat(page.locator("#key-facts")).containsText("in 20 s");
+        assertThat(page.locator("#key-value")).hasText("second");
+        pages.call("DEL k");
+        assertThat(page.locator("#key-detail")).containsText("The key does not exist");
+        pages.call("HSET k name Ada");
+        assertThat(page.locator("#key-value th")).hasText("name");
+    }
+
+    @Test
+    void theMemoryPanelsFollowAFlush() {
+        pages.call("SET k v");
+        open("overview");
+        assertThat(page.locator("#largest")).containsText("As of");
+        pages.call("FLUSHALL");
+        assertThat(page.locator("#memory")).containsText("There are no keys yet", SLOWLY);
+    }
+
+    @Test
+    void theRestOfALongReplyCanBeReached() {
+        pages.call("SET long " + "x".repeat(20_000) + "end");
+        push("list", 1500);
+        open("command");
+        Locator last = page.locator(".entry").last();
+        enter("#command-line", "EVAL \"return {ok = redis.call('GET', 'long')}\" 0");
+        last.getByText("… 3619 more characters").click();
+        assertThat(last).containsText("xend");
+        enter("#command-line", "LRANGE list 0 -1");
+        last.getByText("… 500 more").click();
+        assertThat(last).containsText("1500) \"item1499\"");
+    }
+
+    @Test
+    void quotesAndBackslashesAreEscapedAsInRedisCli() {
+        open("command");
+        enter("#command-line", "ECHO 'a\"b\\n'");
+        assertThat(page.locator(".entry pre")).hasText("\"a\\\"b\\\\n\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HSET k f %s", "RPUSH k %s", "SADD k %s", "ZADD k 1 %s", "XADD k * f %s"})
+    void theRestOfALongItemCanBeReached(String command) {
+        pages.call(command.formatted("x".repeat(794) + "end"));
+        open("keys");
+        choose("k");
+        page.getByText("Show the rest").click();
+        assertThat(page.locator("#key-value")).containsText("xend");
+    }
+
+    @Test
+    void showMoreSkipsNothingAndSurvivesAnOutage() {
+        push("k", 150);
+        open("keys");
+        choose("k");
+        assertThat(page.locator("#key-value tr")).hasCount(100);
+        page.route(EVERYTHING, Route::abort);
+        pages.call("LPOP k 10");
+        page.getByText("Show more").click();
+        assertThat(page.locator("#key-problem")).containsText("No response");
+        page.unroute(EVERYTHING);
+        assertThat(page.locator("#key-value .code"))
+                .hasText(IntStream.range(10, 150).mapToObj(i -> "item" + i).toArray(String[]::new));
+        assertThat(page.locator("#key-problem")).isEmpty();
+    }
+
+    @Test
+    void moreKeysListsEachKeyOnceAndAKeyFarDownOpensInView() {
+        pages.call("DEBUG POPULATE 150");
+        open("keys");
+        page.locator("#key-more").dblclick();
+        assertThat(page.locator("#key-note")).containsText("150 keys, as of");
+        assertThat(page.locator("#key-list .name").allTextContents()).doesNotHaveDuplicates();
+        page.locator("#key-list button").nth(60).click();
+        assertThat(page.locator("#key-detail h2")).isInViewport();
+        assertThat(page.locator("#key-list [aria-current]")).isInViewport();
+    }
+
+    @Test
+    void aSearchCanBeStoppedAndGoesOnUntilItHasAResult() {
+        pages.call("DEBUG POPULATE 50000");
+        pages.call("RPUSH needle x");
+        open("keys");
+        holdNext("**/keys?*type=list");
+        page.locator("#key-type").selectOption("list");
+        assertThat(page.locator("#key-note")).containsText("Scanning");
+        page.locator("#key-stop").click();
+        page.waitForCondition(() -> !held.isEmpty());
+        held.getFirst().resume();
+        assertThat(page.locator("#key-note")).containsText("so far");
+        page.locator("#key-more").click();
+        assertThat(page.locator("#key-note")).containsText("1 key, as of", SLOWLY);
+    }
+
+    @Test
+    void aFailedSearchResumesWhenTheServerReturns() {
+        pages.call("SET k v");
+        open("keys");
+        page.route(EVERYTHING, Route::abort);
+        enter("#key-pattern", "k*");
+        assertThat(page.locator("#key-note")).containsText("No response");
+        page.unroute(EVERYTHING);
+        assertThat(page.locator("#key-note")).containsText("1 key for k*");
+    }
+
+    @Test
+    void aPatternTakesTheListsEscapesAndSurvivesAReload() {
+        pages.call(Request.of("MSET", "bin:\u0000\n\u202e", "1", "bin:x00", "2"));
+        open("keys");
+        enter("#key-pattern", "bin:\\x00\\n\\xe2*");
+        assertThat(page.locator("#key-list .name")).hasText(new String[] {"bin:\\x00\\n\\xe2\\x80\\xae"});
+        page.reload();
+        assertThat(page.locator("#key-note")).containsText("1 key for bin:\\x00");
+    }
+
+    @Test
+    void aClickStraightAfterTypingChoosesTheKey() {
+        pages.call("SET k v");
+        open("keys");
+        page.locator("#key-pattern").pressSequentially("k*");
+        choose("k");
+        assertThat(page.locator("#key-value")).hasText("v");
+    }
+
+    @Test
+    void aLongClientNameLeavesTheOtherColumnsInView() {
+        pages.call("CLIENT SETNAME " + "name".repeat(100));
+        open("clients");
+        assertThat(page.locator("#client-table th").last()).isInViewport();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\u0436", "\u201cquoted\u201d", "0123456789abcdef\u200b"})
+    void theTokenIsAskedForAgainAfterEscapeAndAfterAnyWrongOne(String wrong) {
+        try (AdminHarness guarded = new AdminHarness("--admin-token", "0123456789abcdef")) {
+            page = browser.open(guarded, "overview", WIDE);
+            assertThat(page.locator("#token")).isVisible();
+            page.keyboard().press("Escape");
+            page.keyboard().press("Escape");
+            enter("#token", wrong);
+            assertThat(page.locator("#token-error")).hasText("Incorrect token.");
+            enter("#token", "0123456789abcdef");
+            assertThat(page.locator("#state")).hasText("live");
+        }
+    }
+}
