@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import readis.wcag.Wcag;
 
 /// The viewer in Chromium, on real runs. Each test leaves a screenshot in `target/screenshots`.
@@ -122,6 +125,18 @@ class ViewerBrowserTest {
         assertThat(current.locator(".wall, .isolated")).hasCount(0);
         page.locator("#overview .LOST").click();
         assertThat(current).containsText("a acknowledged SET k 1 and lost it");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"split-brain", "lost-despite-wait", "two-owners"})
+    void atTheReportOfALossTheHeadingNoLongerShowsTheValue(String script) throws IOException {
+        open(Files.readString(Path.of("scripts", script + ".txt")));
+        find("and lost it");
+        MatchResult loss = Pattern.compile("(\\w+) acknowledged SET (\\S+) (\\S+).* and lost it")
+                .matcher(current.locator(".text").textContent()).results().findFirst().orElseThrow();
+        int column = page.locator(".node b").allTextContents().indexOf(loss.group(1));
+        assertThat(page.locator("#values div").nth(column).textContent().lines())
+                .noneMatch(line -> line.startsWith(loss.group(2) + " = " + loss.group(3)));
     }
 
     @Test
