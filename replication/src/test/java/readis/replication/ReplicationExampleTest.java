@@ -42,7 +42,7 @@ class ReplicationExampleTest {
         long before = offset(master);
         network.cutAfter(50);
         master.write(0, "milk", "sugar");
-        runUntil(11_300);
+        runUntilTheLinkIsDown();
         assertThat(replica.writes()).containsExactly("0 tea");
         assertThat(offset(replica)).isEqualTo(before).isLessThan(offset(master));
     }
@@ -50,6 +50,7 @@ class ReplicationExampleTest {
     /// **The replica resumes.** It reconnects, and sends PSYNC with the replication ID and the next byte that it needs.
     /// The ID matches and the backlog has that byte, so the master sends the whole transaction again, and no snapshot.
     private void theReplicaResumes() {
+        assertThat(master.node().masterRole().requests().partial()).isZero();
         runUntil(11_900);
         assertThat(replica.writes()).containsExactly("0 tea", "0 milk", "0 sugar");
         assertThat(master.node().masterRole().requests().partial()).isEqualTo(1);
@@ -66,6 +67,12 @@ class ReplicationExampleTest {
 
     private long acknowledged() {
         return master.node().masterRole().replicas().getFirst().acknowledged;
+    }
+
+    private void runUntilTheLinkIsDown() {
+        while (replica.node().hasMasterLink() && network.now() < start + 11_300) {
+            network.pass(1);
+        }
     }
 
     private void runUntil(long millis) {
