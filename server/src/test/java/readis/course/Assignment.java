@@ -31,7 +31,6 @@ public record Assignment(String syllabus, int week, String program, String selec
             program=$1
             shift
             case $program in
-                jdk) exec printf '%s\\n' "$JDK" ;;
                 check) set -- -Djava.io.tmpdir=. readis.server.Main check --timeout 30 "$@" ;;
                 grade) set -- readis.kit.Grade "$@" ;;
             esac

@@ -71,13 +71,67 @@ class GradeTest {
         assertThat(Files.readAllLines(root.resolve("out/grades.csv"))).zipSatisfy(List.of(
                 "\uFEFFstudent,score,max_score,task_1,task_2,task_3,seed,status,notes",
                 "\"'007\",100,100,50,30,20,1,graded,\"\"",
-                "\"'007.zip\",0,100,0,0,0,1,rejected,\"The submission was rejected: it cannot be read",
+                "\"'007.zip\",,,,,,1,not graded,\"it cannot be read",
                 "\"'=SUM(1,\"\"2\"\")\",0,100,0,0,0,1,compile error,\"src/main/java/toy/Counter.java:12: ",
                 "\"Gone\",,,,,,1,not graded,\"there is no submission",
                 "\"Zoë\",70,100,50,0,20,1,graded,\"Task 2: the JVM exited"),
                 (row, start) -> assertThat(row).startsWith(start));
-        assertThat(Sources.below(root.resolve("out/cards"), "card.txt")).hasSize(4);
+        assertThat(Sources.below(root.resolve("out/cards"), "card.txt")).hasSize(3);
         assertThat(toy.folder().resolve("target")).isEmptyDirectory();
+    }
+
+    @Test
+    void workThatMayBeRightGetsNoMarkInAClass() {
+        Sources.write(outside.resolve("ada/work.tar.gz"), "");
+        Sources.write(outside.resolve("bob/a/Counter.java"), ANSWER);
+        Sources.write(outside.resolve("bob/b/Counter.java"), ANSWER.replace("return 1;", "return 0;"));
+        Sources.write(outside.resolve("cy/Counter.java"), ANSWER.replace("return 1;", "return 0;"));
+        Sources.write(outside.resolve("cy/backup.rar"), "");
+        Sources.write(outside.resolve("di/report.pdf"), "");
+        Sources.write(outside.resolve("ed/Counter.java.txt"), ANSWER);
+        Sources.write(root.resolve("roster.csv"), "ID,Lab\nada,\nbob,7\ncy,\ndi,\ned,\n");
+        assertThat(grade(outside, root.resolve("roster.csv"), "Lab", "1-3")).containsSubsequence("In doubt",
+                "ada: the work may be in work.tar.gz", "bob: it has different versions", "ed: the work may be in")
+                .endsWith("exit 1");
+        assertThat(root.resolve("marks/upload/roster.csv")).hasContent("ID,Lab\nada,\nbob,7\ncy,50\ndi,0\ned,\n");
+        assertThat(toy.run("--submission", outside.resolve("bob"))).contains("was rejected").endsWith("exit 0");
+    }
+
+    @Test
+    void aClassIsNotGradedIfTheReferenceLosesPoints() {
+        Sources.write(outside.resolve("ada/Counter.java"), ANSWER);
+        toy.write("answer/src/main/java/toy/Counter.java", ANSWER.replace("return 2;", "return 0;"));
+        assertThat(toy.run("--class", outside, "--results", root.resolve("marks")))
+                .contains("The reference solution gets only 70 of 100").endsWith("exit 2");
+        assertThat(root.resolve("marks")).doesNotExist();
+    }
+
+    @Test
+    void anotherMaximumNeedsAChoice() {
+        Sources.write(outside.resolve("ada/Counter.java"), ANSWER);
+        Path roster = root.resolve("roster.csv");
+        Sources.write(roster, "ID,Lab\nPoints Possible,10\nada,\n");
+        assertThat(grade(outside, roster, "Lab", "1")).contains("--scale", "--no-scale").endsWith("exit 2");
+        assertThat(grade(outside, roster, "Lab", "1", "--scale", "--no-scale")).endsWith("exit 2");
+        assertThat(grade(outside, roster, "Lab", "1", "--no-scale")).endsWith("exit 0");
+        assertThat(root.resolve("marks/upload/roster.csv")).content().contains("ada,50");
+    }
+
+    @Test
+    void aClassIsNotGradedWithoutItsOverlay() {
+        Sources.write(outside.resolve("01a/src/test/java/toy/HiddenTest.java"), HIDDEN_TESTS);
+        assertThat(toy.run("--overlay", outside, "--class", toy.exercise().sources())).contains("has no folder 99z")
+                .endsWith("exit 2");
+    }
+
+    @Test
+    void aNewStarterKeepsEveryEarlierVersion() {
+        assertThat(toy.run("--starter")).contains("Counter.java.1.orig");
+        assertThat(toy.run("--starter")).doesNotContain(".orig");
+        toy.handIn("return 1;", "return 0;");
+        assertThat(toy.run("--starter")).contains("Counter.java.2.orig");
+        assertThat(toy.folder().resolve("Counter.java.1.orig")).hasContent(ANSWER);
+        assertThat(toy.folder().resolve("Counter.java.2.orig")).content().contains("return 0;");
     }
 
     @Test

@@ -12,13 +12,8 @@ import java.util.stream.Collectors;
 /// Those of one student's exported files that are graded.
 ///
 /// @param notes what the card says about the others
-/// @param doubt present if the student may have meant other files
-record Attempt(List<ExportedFile> files, List<String> notes, Optional<Doubt> doubt) {
-
-    /// @param text what the instructor should check
-    /// @param explainsZero whether the files themselves may cost all points, so that 0 is no mark
-    record Doubt(String text, boolean explainsZero) {
-    }
+/// @param doubt why the student may have meant other files, as a clause
+record Attempt(List<ExportedFile> files, List<String> notes, Optional<String> doubt) {
 
     /// The last attempt that has source files, because students hand in their report afterwards.
     static Attempt lastWithSources(List<ExportedFile> all) {
@@ -37,15 +32,13 @@ record Attempt(List<ExportedFile> files, List<String> notes, Optional<Doubt> dou
     }
 
     /// A student who uploads two files one after the other has made two attempts.
-    private static Optional<Doubt> leftBehind(List<ExportedFile> ignored, List<ExportedFile> graded) {
+    private static Optional<String> leftBehind(List<ExportedFile> ignored, List<ExportedFile> graded) {
         Set<String> names = sources(ignored);
         names.removeAll(sources(graded));
         if (names.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Doubt(("only an earlier attempt has %s, and it was ignored. If the attempts belong together, "
-                + "put their files into one folder that is named after the student's ID.")
-                .formatted(SubmittedFiles.someOf(List.copyOf(names))), false));
+        return Optional.of("only an earlier attempt has " + SubmittedFiles.someOf(List.copyOf(names)));
     }
 
     private static Set<String> sources(List<ExportedFile> files) {

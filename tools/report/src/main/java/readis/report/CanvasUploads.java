@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import readis.report.Attempt.Doubt;
 
 /// Finds the last attempt among one student's files from Canvas. An export has only that one, but a folder into which two
 /// exports were unpacked has two. The names have no time, so only a repeated name or a change of `LATE` proves it.
@@ -69,14 +68,13 @@ final class CanvasUploads {
     }
 
     /// `week3.zip` and `fixed.zip` may be two attempts, or one with a backup.
-    private static Optional<Doubt> doubt(List<Uploaded> graded) {
+    private static Optional<String> doubt(List<Uploaded> graded) {
         List<String> names = graded.stream()
                 .filter(one -> graded.stream().anyMatch(one::mayBeOfAnotherAttemptThan))
                 .map(Uploaded::name).toList();
         if (names.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Doubt("the uploads %s may come from different attempts. Keep only the files that count."
-                .formatted(SubmittedFiles.someOf(names)), true));
+        return Optional.of("the uploads %s may come from different attempts".formatted(SubmittedFiles.someOf(names)));
     }
 }

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import readis.report.Attempt.Doubt;
 import readis.report.Student.Part;
 
 /// Assigns the entries of a class's folder to students.
@@ -32,7 +31,7 @@ public final class ClassFolder {
     private final Map<String, Student> students = new TreeMap<>();
     /// By the student's encoded name, as is the next.
     private final Map<String, ExportName> exportNames = new HashMap<>();
-    private final Map<String, Doubt> doubts = new HashMap<>();
+    private final Map<String, String> doubts = new HashMap<>();
 
     private ClassFolder(List<ClassEntry> entries) {
         this.entries = new ArrayList<>(entries);
@@ -70,7 +69,7 @@ public final class ClassFolder {
     }
 
     /// Why the files that are graded may not be the ones that the student meant.
-    Optional<Doubt> doubt(Student student) {
+    Optional<String> doubt(Student student) {
         return Optional.ofNullable(doubts.get(student.encodedName()));
     }
 

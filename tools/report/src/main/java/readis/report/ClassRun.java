@@ -15,7 +15,7 @@ import readis.report.GradeSheet.Line;
 /// course platform into `results`. Nothing there changes before the last student is graded.
 ///
 /// @param columns the heading of each item's column, such as `task_1`
-public record ClassRun(List<String> columns, long seed, Path results, Consumer<String> out) {
+public record ClassRun(List<String> columns, GradedWith with, Path results, Consumer<String> out) {
 
     /// One student's result, with one number of `points` per column.
     ///
@@ -32,6 +32,11 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
         /// For a student who is missing or could not be graded, which is not the same as 0 points.
         static Marks none(String status, List<String> notes) {
             return new Marks(List.of(), 0, status, notes);
+        }
+
+        /// @param remedy what the instructor should do
+        static Marks notGraded(String reason, String remedy) {
+            return none(GradeSheet.NOT_GRADED, List.of(reason.strip().replaceFirst("\\.?$", "."), remedy));
         }
 
         boolean exist() {
@@ -57,26 +62,24 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
         Marks grade(Student student, Path card) throws IOException;
     }
 
-    /// Returns whether every submission has a score and a student, and the set-up is not suspect. The order of lines and
-    /// rows does not depend on `jobs`.
+    /// Returns whether there are no [Doubts]. The order of lines and rows does not depend on `jobs`.
     public boolean run(ClassList list, int jobs, Grader grader) throws IOException {
         ResultsFolder folder = new ResultsFolder(results);
         folder.requireOnlyOwnFiles();
         boolean hasEarlierRun = Files.exists(folder.sheet());
         folder.deletePending();
         Files.createDirectories(folder.pending().cards());
-        if (hasEarlierRun && list.earlier.isEmpty()) {
+        if (GradeSheet.hasScores(folder.sheet()) && list.earlier.isEmpty()) {
             println("This run replaces the one in %s when it ends. To continue that one instead, stop now and add --regrade."
                     .formatted(results));
         }
         if (list.earlier.isPresent() && list.matching.isPresent()) {
             println(list.round.isNew()
-                    ? "This run begins a new round. If the last round's files in upload/ are not imported yet, stop now."
+                    ? "This run begins a new round. If you have not returned the last round's cards yet, stop now."
                     : "The roster is the same as in the last run, so this run amends that round. "
                             + "If you have imported its upload, use a fresh roster instead.");
         }
         list.matching.ifPresent(matching -> println(matching.summary()));
-        list.upload.flatMap(Upload::warning).ifPresent(this::println);
         List<Outcome> outcomes = new GradingJobs(list, folder.pending(), grader, out).run(jobs);
         boolean isInterrupted = Thread.currentThread().isInterrupted();
         if (isInterrupted && hasEarlierRun) {
@@ -84,70 +87,43 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
             println("The run was interrupted, so the earlier one in %s is unchanged.".formatted(results));
             return false;
         }
-        printProblems(list, outcomes);
-        boolean isAccepted = conclude(list, outcomes, folder);
-        return isAccepted && !isInterrupted && list.matching.flatMap(Matching::advice).isEmpty()
-                && submissions(outcomes).stream().allMatch(Marks::exist);
+        List<Outcome> certain = CommonCause.of(submissions(outcomes))
+                .map(common -> outcomes.stream().map(common::withholdZero).toList()).orElse(outcomes);
+        printMissing(certain);
+        write(list, certain, folder);
+        List<String> doubts = Doubts.of(list, certain);
+        if (!doubts.isEmpty()) {
+            println("");
+            println("In doubt, so this run gives no mark for:");
+            doubts.forEach(this::println);
+        }
+        return doubts.isEmpty() && !isInterrupted;
     }
 
-    private void printProblems(ClassList list, List<Outcome> outcomes) {
+    private void printMissing(List<Outcome> outcomes) {
         for (Outcome outcome : outcomes) {
             ClassList.Row row = outcome.row();
-            row.problem().filter(_ -> outcome.kept().isEmpty()).ifPresent(problem ->
-                    println((row.work().isEmpty() ? "missing " : "") + row.label() + ": " + problem));
+            row.problem().filter(_ -> row.work().isEmpty() && outcome.kept().isEmpty())
+                    .ifPresent(problem -> println("missing %s: %s".formatted(row.label(), problem)));
         }
-        list.matching.stream().flatMap(Matching::doubts).forEach(this::println);
-        list.rows.forEach(row -> row.work().flatMap(list.folder::doubt).ifPresent(doubt ->
-                println("check %s: %s".formatted(row.id(), doubt.text()))));
-        list.matching.flatMap(Matching::advice).ifPresent(this::println);
     }
 
-    /// Writes the results, and returns false if the set-up is suspect.
-    private boolean conclude(ClassList list, List<Outcome> outcomes, ResultsFolder folder) throws IOException {
-        CommonCause common = CommonCause.of(submissions(outcomes));
+    private void write(ClassList list, List<Outcome> outcomes, ResultsFolder folder) throws IOException {
         if (list.upload.isPresent() && list.round.isNew()) {
             Files.deleteIfExists(list.upload.get().file());
         }
-        // If such zeros became the earlier scores, the next run would replace every adjusted mark.
-        boolean staysPending = common.makesSetUpSuspect() && list.earlier.isPresent();
-        ResultsFolder written = staysPending ? folder.pending() : folder;
-        if (!staysPending) {
-            // The zeros of a suspect run must not reach a later upload of the round.
-            List<ClassList.Row> graded = common.makesSetUpSuspect() ? List.of()
-                    : outcomes.stream().filter(outcome -> outcome.marks().exist()).map(Outcome::row).toList();
-            list.round.withGraded(graded).write(folder.round());
-            replaceCards(list, outcomes, folder);
+        Round round = list.round.withGraded(
+                outcomes.stream().filter(outcome -> outcome.marks().exist()).map(Outcome::row).toList());
+        round.write(folder.round());
+        JsonFiles.write(folder.gradedWith(), with);
+        replaceCards(list, outcomes, folder);
+        sheet(list, outcomes).write(folder.path());
+        println("written: %s, and a card per student in %s".formatted(folder.sheet(), folder.cards()));
+        if (list.upload.isPresent()) {
+            round.with(list.upload.get().write(outcomes, this::println)).write(folder.round());
         }
-        sheet(list, outcomes).write(written.path());
-        println("written: %s, and a card per student in %s".formatted(written.sheet(), written.cards()));
-        common.lines().forEach(this::println);
-        if (common.makesSetUpSuspect()) {
-            println("All submissions fail for the same reason, so the set-up is suspect and no upload was written."
-                    + (staysPending ? " The earlier run's rows and cards are unchanged." : ""));
-            println("If the set-up is at fault, fix it and run this again. If the submissions are, their marks are in %s."
-                    .formatted(written.sheet()));
-        } else {
-            if (list.upload.isPresent()) {
-                list.upload.get().write(outcomes, this::println);
-            }
-            new ReturnedCards(list, folder, this::println).write(outcomes);
-            warnOfLostScores(outcomes, common);
-        }
-        if (!staysPending) {
-            folder.deletePending();
-        }
-        return !common.makesSetUpSuspect();
-    }
-
-    /// In a new round with a fixed set-up, these students will have another score, as if they had handed in again.
-    private void warnOfLostScores(List<Outcome> outcomes, CommonCause common) {
-        for (Outcome outcome : outcomes) {
-            int earlierScore = outcome.scoreBeforeRound().filter(score -> score > 0).or(outcome::earlierScore).orElse(0);
-            if (earlierScore > 0 && common.explains(outcome.marks())) {
-                println("check %s: the score fell from %s to 0. If the set-up is at fault, fix it and regrade with the "
-                        .formatted(outcome.row().label(), earlierScore) + "same roster before you import.");
-            }
-        }
+        new ReturnedCards(list, folder, this::println).write(outcomes);
+        folder.deletePending();
     }
 
     private static void replaceCards(ClassList list, List<Outcome> outcomes, ResultsFolder folder) throws IOException {
@@ -166,7 +142,7 @@ public record ClassRun(List<String> columns, long seed, Path results, Consumer<S
     }
 
     private GradeSheet sheet(ClassList list, List<Outcome> outcomes) {
-        GradeSheet sheet = new GradeSheet(columns, seed, list.matching.isPresent());
+        GradeSheet sheet = new GradeSheet(columns, with.seed(), list.matching.isPresent());
         for (Outcome outcome : outcomes) {
             sheet.add(outcome.kept().orElseGet(() -> line(sheet, outcome.row(), outcome.marks())));
         }

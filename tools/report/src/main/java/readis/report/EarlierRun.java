@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import readis.report.ClassList.Row;
 import readis.report.GradeSheet.Line;
 
@@ -58,6 +59,19 @@ record EarlierRun(Map<Row, Line> lines, List<Line> others, List<Line> superseded
                 throw mismatch(results, "has a maximum of %s, but this run has %s"
                         .formatted(line.maxScore(), work.fullMark()));
             }
+        }
+    }
+
+    /// Other tests would change the scores of unchanged work. The overlay itself may have been corrected or moved.
+    void requireSameTests(ResultsFolder results, GradedWith with) throws IOException {
+        List<String> seeds = Stream.concat(lines.values().stream(), others.stream()).filter(line -> line.score().isPresent())
+                .map(line -> line.numbers().getLast()).distinct().toList();
+        if (!seeds.isEmpty() && !seeds.contains(String.valueOf(with.seed()))) {
+            throw mismatch(results, "had --seed %s, but this run has %s".formatted(seeds.getFirst(), with.seed()));
+        }
+        String overlay = GradedWith.read(results.gradedWith()).map(GradedWith::overlay).orElse("");
+        if (!overlay.isEmpty() && with.overlay().isEmpty()) {
+            throw mismatch(results, "had --overlay %s, but this run has none".formatted(overlay));
         }
     }
 

@@ -33,7 +33,7 @@ public final class FileNames {
 
     /// Whether this is an archive of a format that the graders do not read.
     public static boolean isOtherArchive(String name) {
-        return name.matches("(?is).*\\.(rar|7z|tar|tgz|gz|bz2|xz)");
+        return name.matches("(?is).*\\.(rar|7z|tar|t?gz|t?bz2?|t?xz|t?zst|zipx)");
     }
 
     /// Whether this path in a zip could name a file outside of the folder into which it is unpacked.

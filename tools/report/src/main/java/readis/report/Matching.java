@@ -72,17 +72,17 @@ final class Matching {
                 gradebook.heading(gradebook.idColumn()));
     }
 
-    /// A line for each match that the instructor should check.
-    Stream<String> doubts() {
-        return submissions(true).filter(one -> !matches.get(one).doubt().isEmpty())
-                .map(one -> "check %s: matched to %s, but %s"
-                        .formatted(gradebook.ids(matches.get(one).rows()), one.name(), matches.get(one).doubt()));
+    /// The submissions that students who count as missing may have a share in.
+    List<String> possibleTeams() {
+        boolean anyIsMissing = gradebook.table().rows().stream().anyMatch(row -> submissionOf(row).isEmpty());
+        return submissions(true).filter(one -> anyIsMissing && matches.get(one).mayHaveTeammates()).map(Student::name)
+                .toList();
     }
 
-    /// Whether the submission is its students' only one, and needs no check.
+    /// Whether the submission is its students' only one.
     boolean isBeyondDoubt(Student work) {
         Match match = matches.get(work);
-        return match.isCertain() && match.doubt().isEmpty() && !isDisputed()
+        return match.isCertain() && !isDisputed()
                 && match.rows().stream().allMatch(row -> submissionOf(row).isPresent());
     }
 

@@ -99,8 +99,13 @@ final class MatchingRules {
         }
         Match match = Match.of(clues.numbered(), "by the number in '%s'".formatted(column.heading()));
         Label label = clues.label();
-        return Optional.of(label.platform().nameSupportsNumber(gradebook, label, clues.named(), clues.numbered().getFirst())
-                ? match : match.but("only the number matches. It may be a team's number, or a coincidence. " + TEAMS));
+        if (label.platform().nameSupportsNumber(gradebook, label, clues.named(), clues.numbered().getFirst())) {
+            return Optional.of(match);
+        }
+        // On Canvas, even a team's number is a member's.
+        boolean isAnAuthors = label.platform().numbersTeamsByMember() && column.isNoCoincidence();
+        return Optional.of(isAnAuthors ? match.withUnknownTeammates()
+                : match.but("only the number matches. It may be a team's number, or a coincidence."));
     }
 
     private Optional<Match> uniqueNameIsThatStudents(Clues clues) {

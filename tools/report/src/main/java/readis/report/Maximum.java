@@ -24,11 +24,9 @@ record Maximum(BigDecimal points, boolean hasDecimalComma) {
                 .min(points).stripTrailingZeros().toPlainString().replace('.', hasDecimalComma ? ',' : '.');
     }
 
-    /// What to tell the instructor, if this is not the grader's maximum.
-    Optional<String> warning(int fullMark, boolean scales) {
-        return Optional.of("The roster's maximum is %s, but the grader's is %s. %s".formatted(
-                points.toPlainString(), fullMark,
-                scales ? "The upload's marks are scaled." : "The marks are not scaled: add --scale, or change the maximum."))
+    /// Empty if this is the grader's maximum.
+    Optional<String> difference(int fullMark) {
+        return Optional.of("the roster's maximum is %s, but the grader's is %s".formatted(points.toPlainString(), fullMark))
                 .filter(_ -> points.compareTo(BigDecimal.valueOf(fullMark)) != 0);
     }
 }

@@ -1,6 +1,7 @@
 package readis.report;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,6 +37,12 @@ public final class NotGraded extends IOException {
     public NotGraded(Cause kind, String message) {
         super(message);
         this.kind = kind;
+    }
+
+    /// @param files those that were not opened, and may hold the work
+    public static Optional<NotGraded> ifAnyUnopened(List<String> files) {
+        return files.isEmpty() ? Optional.empty() : Optional.of(new NotGraded(Cause.UNOPENED,
+                "the work may be in %s, which the grader does not open".formatted(SubmittedFiles.someOf(files))));
     }
 
     public Cause kind() {

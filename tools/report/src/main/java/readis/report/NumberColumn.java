@@ -59,6 +59,11 @@ record NumberColumn(Gradebook gradebook, int column, Platform platform, Map<Labe
         return isPlatformsOwn() && platform.namesOnlySubmitters() && isTrusted();
     }
 
+    /// Whether a number that is in the column cannot be there by chance.
+    boolean isNoCoincidence() {
+        return platform.hasWritten(gradebook) || hasEnoughWitnesses() || (hasLongIds() && hasEveryNumber());
+    }
+
     private boolean isPlatformsOwn() {
         return platform.exportsNumbersIn(gradebook, column);
     }

@@ -155,11 +155,12 @@ sealed interface Platform permits Moodle, Brightspace, Blackboard, Canvas, NoPla
         return cell;
     }
 
-    /// The columns that an import should not see.
+    /// The columns that an import should not see. Those of other assignments would undo marks given since the export.
     ///
     /// @param marks the column of the marks
     default Stream<Integer> harmfulColumns(Table table, int marks) {
-        return Stream.empty();
+        return table.columns().filter(column -> column != marks)
+                .filter(column -> !title(table.headings().get(column)).equals(table.headings().get(column)));
     }
 
     // The cards.

@@ -9,10 +9,11 @@ import java.nio.file.Path;
 ///
 ///     grades.csv         a row per student, which `--regrade` reads back
 ///     round.json         the last round, which `--regrade` with the same roster amends
+///     graded-with.json   the last run's overlay, seed and commit
 ///     cards/STUDENT/     the card, and the files that it names
 ///     upload/ROSTER      the marks, for the course platform
 ///     upload/cards.zip   the cards, for the course platform
-///     pending-run/       the results of a run that has not ended, or whose set-up is suspect
+///     pending-run/       the results of a run that has not ended
 ///
 /// A run grades into [#pending()], so one that is stopped leaves the earlier results as they were.
 record ResultsFolder(Path path) {
@@ -29,6 +30,10 @@ record ResultsFolder(Path path) {
         return path.resolve("round.json");
     }
 
+    Path gradedWith() {
+        return path.resolve("graded-with.json");
+    }
+
     Path cards() {
         return path.resolve("cards");
     }
@@ -41,10 +46,14 @@ record ResultsFolder(Path path) {
         return path.resolve("upload").resolve("cards.zip");
     }
 
-    /// An ID from a roster may be any text, so it is kept from naming another folder.
     Path card(String encodedId) {
         String folder = cards().toUri().toString().replaceFirst("/?$", "/");
-        return Path.of(URI.create(folder + FileNames.escaped(encodedId).replaceAll("%2F|%00|^\\.", "_")));
+        return Path.of(URI.create(folder + cardName(encodedId)));
+    }
+
+    /// An ID from a roster may be any text, so it is kept from naming another folder.
+    static String cardName(String encodedId) {
+        return FileNames.escaped(encodedId).replaceAll("%2F|%00|^\\.", "_");
     }
 
     /// @throws IOException if a run would overwrite a file that no run has written
@@ -52,6 +61,7 @@ record ResultsFolder(Path path) {
         GradeSheet.requireOwn(sheet());
         GradeSheet.requireOwn(pending().sheet());
         Round.read(round());
+        GradedWith.read(gradedWith());
         if (Files.exists(returnedCards()) && !ReturnedCards.isOwn(returnedCards())) {
             throw Folders.notOwn(returnedCards());
         }
@@ -69,7 +79,7 @@ record ResultsFolder(Path path) {
         Folders.deleteIfEmpty(card);
     }
 
-    /// Other files there are the instructor's, who may have worked on the marks of a suspect run.
+    /// Older releases also left a sheet there. Other files are the instructor's.
     void deletePending() throws IOException {
         ResultsFolder pending = pending();
         Folders.delete(pending.cards());

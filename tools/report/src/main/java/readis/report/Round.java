@@ -1,8 +1,5 @@
 package readis.report;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonParseException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import readis.report.ClassList.Row;
 
 /// Consecutive runs with the same roster file. That roster shows none of their marks, so every upload of the round must
@@ -20,46 +18,30 @@ import readis.report.ClassList.Row;
 /// @param rosterHash the SHA-256 hash of the roster; empty if there is none
 /// @param scoresBefore the scores when the round began, from which the roster's marks derive
 /// @param graded the students who have got a score in the round's finished runs
-/// @param replaced the students whose score before the round does not count, because the round has had a run without
-///     `--regrade`, and they were in no export since
-record Round(String rosterHash, Map<String, Integer> scoresBefore, Set<String> graded, Set<String> replaced) {
+/// @param replaced only in the files of older releases: the students whose score before the round does not count
+/// @param upload null if the round has written none, or an older release has
+record Round(String rosterHash, Map<String, Integer> scoresBefore, Set<String> graded, Set<String> replaced,
+        LastUpload upload) {
 
-    private static final Gson JSON = new GsonBuilder().setPrettyPrinting().create();
-
-    Round {
-        // The files of older releases lack it.
-        replaced = replaced == null ? Set.of() : replaced;
-    }
-
-    /// The round of a run that continues no other.
-    static Round first(String rosterHash) {
-        return new Round(rosterHash, Map.of(), Set.of(), Set.of());
+    /// A round that has had no run yet.
+    static Round begin(String rosterHash, Map<String, Integer> scoresBefore) {
+        return new Round(rosterHash, scoresBefore, Set.of(), null, null);
     }
 
     /// Empty if the file does not exist.
     ///
     /// @throws IOException with a message for the instructor
     static Optional<Round> read(Path file) throws IOException {
-        if (!Files.exists(file)) {
-            return Optional.empty();
-        }
-        String problem = file + " is not in the grader's format. Move it out of that folder";
-        try {
-            Round round = JSON.fromJson(SubmittedFiles.text(Files.readAllBytes(file)), Round.class);
-            if (round == null || round.rosterHash == null || round.scoresBefore == null || round.graded == null) {
-                throw new IOException(problem);
-            }
-            return Optional.of(round);
-        } catch (JsonParseException malformed) {
-            throw new IOException(problem, malformed);
-        }
+        return JsonFiles.read(file, Round.class,
+                round -> round.rosterHash != null && round.scoresBefore != null && round.graded != null
+                        && (round.upload == null || (round.upload.name() != null && round.upload.oldMarks() != null)));
     }
 
     void write(Path file) throws IOException {
         if (rosterHash.isEmpty()) {
             Files.deleteIfExists(file);
         } else {
-            OutputFiles.write(file, JSON.toJson(this) + "\n");
+            JsonFiles.write(file, this);
         }
     }
 
@@ -67,19 +49,17 @@ record Round(String rosterHash, Map<String, Integer> scoresBefore, Set<String> g
     Round withGraded(List<Row> rows) {
         Set<String> all = new TreeSet<>(graded);
         rows.forEach(row -> all.add(row.idInSheet()));
-        return new Round(rosterHash, new TreeMap<>(scoresBefore), all, new TreeSet<>(replaced));
+        return new Round(rosterHash, new TreeMap<>(scoresBefore), all, replaced, upload);
     }
 
-    /// The round of a run without `--regrade`, which replaces every mark.
-    Round replacingAll() {
-        return new Round(rosterHash, scoresBefore, Set.of(), scoresBefore.keySet());
+    Round with(LastUpload written) {
+        return new Round(rosterHash, scoresBefore, graded, replaced, written);
     }
 
-    /// The round of a run with `--regrade`, which compares the students in its export with their scores before the round.
-    Round regrading(List<Row> rows) {
-        Set<String> rest = new TreeSet<>(replaced);
-        rows.stream().filter(row -> row.work().isPresent()).forEach(row -> rest.remove(row.idInSheet()));
-        return new Round(rosterHash, scoresBefore, graded, rest);
+    /// An older release did not record its upload, which is then taken to have filled empty cells.
+    LastUpload lastUpload(String defaultName) {
+        return upload != null ? upload
+                : new LastUpload(defaultName, graded.stream().collect(Collectors.toMap(id -> id, _ -> "")));
     }
 
     boolean isNew() {
@@ -91,6 +71,7 @@ record Round(String rosterHash, Map<String, Integer> scoresBefore, Set<String> g
     }
 
     Optional<Integer> scoreBefore(Row row) {
-        return Optional.ofNullable(scoresBefore.get(row.idInSheet())).filter(_ -> !replaced.contains(row.idInSheet()));
+        return Optional.ofNullable(scoresBefore.get(row.idInSheet()))
+                .filter(_ -> replaced == null || !replaced.contains(row.idInSheet()) || row.work().isPresent());
     }
 }

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Assume;
@@ -48,6 +47,7 @@ class ClassProperties {
     void createFolder() throws IOException {
         root = Files.createTempDirectory("class");
         instructor = new Instructor(root);
+        instructor.scaling = Scaling.UNSCALED;
     }
 
     @AfterTry
@@ -76,7 +76,7 @@ class ClassProperties {
             throws IOException {
         boolean scales = asksToScale && export.statesMaximum;
         export.write(root);
-        instructor.scales = scales;
+        instructor.scaling = Scaling.of(scales, !scales);
         boolean succeeds = run(export);
         List<List<String>> upload = upload(export);
 
@@ -85,15 +85,14 @@ class ClassProperties {
         for (int line = 0; line < upload.size(); line++) {
             List<String> expected = new ArrayList<>(export.rows.get(line));
             if (line >= firstStudent && line - firstStudent < export.course.enrolled().size()) {
-                String cell = upload.get(line).get(export.markColumn);
+                String cell = upload.get(line).get(export.uploadedMarkColumn());
                 checkCell(export, export.course.enrolled().get(line - firstStudent), expected, cell, scales);
                 expected.set(export.markColumn, cell);
             }
-            assertThat(upload.get(line)).isEqualTo(expected);
+            assertThat(upload.get(line)).isEqualTo(export.uploaded(expected));
         }
-        assertThat(succeeds).as("exit status%n%s", output()).isEqualTo(!says("unmatched ") && !says("The columns "));
-        assertThat(instructor.lines().stream().filter(line -> line.startsWith("The roster's maximum is " + export.maximum)))
-                .hasSize(export.statesMaximum && export.maximum != Course.FULL_MARK ? 2 : 0);
+        assertThat(succeeds).as("exit status%n%s", output()).isEqualTo(!says("In doubt"));
+        assertThat(succeeds && says("unmatched ")).as(output()).isFalse();
         checkReturnedCards(export, person -> person.work().map(Course.Work::score));
     }
 
@@ -106,10 +105,7 @@ class ClassProperties {
         boolean wasEmpty = old.isEmpty() || old.equals("-");
         boolean isTrue = truth.isPresent() && truth.equals(number(cell));
         if (!cell.equals(old)) {
-            // These guesses can be wrong, so they must be listed.
-            boolean isGuess = says("check " + id + ":") && Stream.of("no names", "a namesake who has left",
-                    "teams that look like students").anyMatch(export.obstacles::contains);
-            assertThat(isTrue || isGuess).as(description).isTrue();
+            assertThat(isTrue).as(description).isTrue();
             assertThat(cell).as(description).doesNotContain(export.hasDecimalComma ? "." : ",");
             assertThat(wasEmpty || (number(old).isPresent() && instructor.says("replaced " + id, " by " + cell)))
                     .as("explained: " + description).isTrue();
@@ -128,8 +124,7 @@ class ClassProperties {
         instructor.returnedCards().forEach((name, card) -> {
             Person recipient = export.numbered.get(Integer.valueOf(name.split("_", -1)[1]));
             assertThat(card).as(name).startsWith("score " + truth.apply(recipient).orElseThrow() + " ");
-            assertThat(recipient.isEnrolled() && !says("check " + export.row(recipient).get(export.idColumn) + ":"))
-                    .as("%s is beyond doubt%n%s", name, output()).isTrue();
+            assertThat(recipient.isEnrolled()).as("%s is beyond doubt%n%s", name, output()).isTrue();
             recipients.add(recipient);
         });
         if (export.platform.matches("Moodle|Canvas") && !says("not returned ") && !says("unmatched ")) {
@@ -153,6 +148,8 @@ class ClassProperties {
                 model.collect(export.programmers());
             }
             export.write(root, model.exported, model.cells);
+            // The instructor skips imports and empties cells on purpose, so the last upload must not be in the way.
+            Files.deleteIfExists(instructor.upload());
             if (run > 1 && export.course.oneIn(3)) {
                 runInVain(export, model);
             }
@@ -171,17 +168,11 @@ class ClassProperties {
     private void runInVain(Export export, Rounds model) throws IOException {
         instructor.column = "Weak 3";
         assertThatIOException().isThrownBy(this::grade);
-        assertThat(instructor.upload()).exists();
         if (model.exported.size() > 1) {
             model.events.add("broken set-up");
             instructor.grader = ClassProperties::failToCompile;
-            byte[] upload = Files.readAllBytes(instructor.upload());
             assertThat(run(export)).isFalse();
-            if (model.hasScoresToAmend()) {
-                assertThat(instructor.upload()).hasBinaryContent(upload);
-            } else {
-                assertThat(instructor.upload()).doesNotExist();
-            }
+            model.beginRun();
         }
     }
 
@@ -197,7 +188,7 @@ class ClassProperties {
             return marks;
         };
         run(export);
-        if (says("unmatched ") || says("check ")) {
+        if (says("unmatched ")) {
             return false;
         }
         List<List<String>> upload = upload(export);
@@ -206,7 +197,7 @@ class ClassProperties {
         model.beginRun();
         for (Person person : export.course.enrolled()) {
             String id = export.row(person).get(export.idColumn);
-            String cell = upload.get(export.line(person)).get(export.markColumn);
+            String cell = upload.get(export.line(person)).get(export.uploadedMarkColumn());
             String description = "%s in run %s%n%s%n%s".formatted(id, run, export, output());
             Optional<Integer> score = scores.apply(person);
             score.ifPresent(points -> model.recordScore(person, points, run));
@@ -237,22 +228,22 @@ class ClassProperties {
     @Property
     void aSecondRunOnTheUploadChangesNothing(@ForAll("exports") Export export) throws IOException {
         export.write(root);
-        instructor.scales = export.statesMaximum;
+        instructor.scaling = Scaling.of(export.statesMaximum, false);
         run(export);
         Path roster = Files.move(instructor.upload(), root.resolve("roster.csv"), StandardCopyOption.REPLACE_EXISTING);
+        instructor.regrades = true;
         run(export);
         assertThat(instructor.upload()).hasSameBinaryContentAs(roster);
         assertThat(says("replaced ")).isFalse();
     }
 
     @Property
-    void aBrokenSetUpLeavesNoUpload(@ForAll("exports") Export export) throws IOException {
+    void aBrokenSetUpChangesNoCell(@ForAll("exports") Export export) throws IOException {
         export.write(root);
         Assume.that(ClassFolder.students(root.resolve("class"), _ -> Map.of()).size() > 1);
-        run(export);
         instructor.grader = ClassProperties::failToCompile;
         assertThat(run(export)).isFalse();
-        assertThat(instructor.upload()).doesNotExist();
+        assertThat(upload(export)).isEqualTo(export.rows.stream().map(export::uploaded).toList());
         assertThat(instructor.returnedCards()).isEmpty();
         assertThat(output()).contains("for the same reason: javac is too old");
     }

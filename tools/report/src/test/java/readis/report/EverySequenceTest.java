@@ -1,6 +1,7 @@
 package readis.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,8 +25,8 @@ import readis.report.RegradeTable.Cell;
 import readis.report.RegradeTable.Roster;
 import readis.report.RegradeTable.Run;
 
-/// Compares every short sequence of runs with the [RegradeTable]. A run has `--regrade` or not, everyone's work or only
-/// Ben's, and the same roster or a fresh one. After it, the instructor may import the upload, and may apply a penalty.
+/// Compares every short sequence of runs with the [RegradeTable]. A run has everyone's work or only Ben's, and the same
+/// roster or a fresh one. After it, the instructor may import the upload, and may apply a penalty.
 class EverySequenceTest {
 
     private static final List<String> STUDENTS = List.of("ada", "ben", "cy");
@@ -85,12 +86,9 @@ class EverySequenceTest {
         for (List<String> export : List.of(STUDENTS, List.of("ben"))) {
             Map<String, Integer> scores = new TreeMap<>();
             export.forEach(student -> scores.put(student, SCORES.get(student).get(index)));
-            runs.add(new Run(false, scores, fresh));
+            runs.add(new Run(scores, fresh));
             if (index > 0) {
-                Roster same = state.runs().getLast().roster();
-                runs.add(new Run(true, scores, fresh));
-                runs.add(new Run(false, scores, same));
-                runs.add(new Run(true, scores, same));
+                runs.add(new Run(scores, state.runs().getLast().roster()));
             }
         }
         return runs;
@@ -98,11 +96,15 @@ class EverySequenceTest {
 
     private List<State> statesAfter(State state, Run run) throws IOException {
         Input input = new Input(state.files(), run, state.runs().size());
+        RegradeTable table = new RegradeTable(Stream.concat(state.runs().stream(), Stream.of(run)).toList());
+        if (table.isRefused()) {
+            assertThatIOException().as("%s", table).isThrownBy(() -> grade(input)).withMessageContaining("lacks the marks");
+            return List.of();
+        }
         if (!outputs.containsKey(input)) {
             outputs.put(input, grade(input));
         }
         Output output = outputs.get(input);
-        RegradeTable table = new RegradeTable(Stream.concat(state.runs().stream(), Stream.of(run)).toList());
         STUDENTS.forEach(student -> check(student, output, table));
         Map<String, String> imported = cells(student -> table.uploaded(student).text());
         return Stream.of(state.platform(), imported, withPenalty(state.platform()), withPenalty(imported))
@@ -141,7 +143,7 @@ class EverySequenceTest {
         }
         String roster = STUDENTS.stream().map(student -> student + "," + run.roster().cells().get(student) + "\n")
                 .collect(Collectors.joining("", "id,Lab\n", "\n".repeat(run.roster().download())));
-        instructor.regrades = run.regrades();
+        instructor.regrades = input.index() > 0;
         instructor.grader = (student, card) -> {
             write(card.resolve("card.txt"), "run " + input.index());
             return new Marks(List.of(run.scores().get(student.name())), Course.FULL_MARK, "graded", List.of());

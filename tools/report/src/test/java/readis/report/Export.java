@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import readis.report.Course.Attempt;
@@ -130,8 +131,7 @@ final class Export {
             int number = course.hasTeams ? course.firstNumber + course.teams.indexOf(person.team()) : person.number();
             numbered.put(number, person);
             submit(person, _ -> garbled(name) + "_" + number + "_assignsubmission_file" + end);
-            note(isAnonymous && !garbled(name).equals(name), "garbled");
-            note(obstacles.contains("no column of teams") && !garbled(name).equals(name), "teams that look like students");
+            note(!garbled(name).equals(name), "garbled");
             note(!person.isEnrolled() && course.hasNamesake(person), "a namesake who has left");
         }
     }
@@ -262,6 +262,16 @@ final class Export {
     /// The submitters who have code.
     List<Person> programmers() {
         return authors.keySet().stream().filter(file -> file.contains(".java")).map(authors::get).distinct().toList();
+    }
+
+    /// What the upload has of a row: on Canvas, the five identifying columns and the marks.
+    List<String> uploaded(List<String> row) {
+        return !platform.equals("Canvas") ? row
+                : Stream.concat(row.stream().limit(5), Stream.of(row.get(markColumn))).toList();
+    }
+
+    int uploadedMarkColumn() {
+        return platform.equals("Canvas") ? 5 : markColumn;
     }
 
     List<String> row(Person person) {

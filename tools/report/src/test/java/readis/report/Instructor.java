@@ -20,10 +20,13 @@ import readis.report.ClassRun.Marks;
 /// Grades exports as the command line does, into the folder `marks`. A Java file's text is its score.
 final class Instructor {
 
+    static final GradedWith PLAIN = new GradedWith("", 1, "");
+
     Work work = new Work(List.of("task_1"), Course.FULL_MARK, Optional.of("exercise 01a"));
     String column = "Lab";
     boolean regrades;
-    boolean scales;
+    Scaling scaling = Scaling.UNDECIDED;
+    GradedWith with = PLAIN;
     ClassRun.Grader grader = (student, card) -> grade(student, card, "");
     Consumer<String> listener = _ -> { };
     private final Path root;
@@ -64,10 +67,10 @@ final class Instructor {
 
     boolean grade(Path export, Optional<Path> roster) throws IOException {
         output.setLength(0);
-        ClassOptions options = new ClassOptions(export, roster, roster.map(_ -> column), scales, regrades, 1, results());
+        ClassOptions options = new ClassOptions(export, roster, roster.map(_ -> column), scaling, regrades, 1, results());
         try (UnpackedExport unpacked = UnpackedExport.of(export)) {
-            return new ClassRun(work.columns(), 1, results(), listener.andThen(output::append))
-                    .run(options.list(unpacked, _ -> Map.of(), work), 1, grader);
+            return new ClassRun(work.columns(), with, results(), listener.andThen(output::append))
+                    .run(options.list(unpacked, _ -> Map.of(), work, with), 1, grader);
         }
     }
 

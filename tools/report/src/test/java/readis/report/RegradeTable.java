@@ -13,21 +13,18 @@ record RegradeTable(List<Run> runs) {
     }
 
     /// @param scores those of the students in the export
-    record Run(boolean regrades, Map<String, Integer> scores, Roster roster) {
+    record Run(Map<String, Integer> scores, Roster roster) {
     }
 
     /// @param listedAs the first word of the output's line about this cell; empty if there is none
     record Cell(String text, String listedAs) {
     }
 
-    /// The index of the run that the student's card and row are from. A run without `--regrade` discards all earlier ones.
+    /// The index of the run that the student's card and row are from.
     Optional<Integer> gradedIn(String student) {
         for (int i = runs.size() - 1; i >= 0; i--) {
             if (runs.get(i).scores().containsKey(student)) {
                 return Optional.of(i);
-            }
-            if (!runs.get(i).regrades()) {
-                break;
             }
         }
         return Optional.empty();
@@ -36,6 +33,22 @@ record RegradeTable(List<Run> runs) {
     /// Empty if the student has none.
     String score(String student) {
         return gradedIn(student).map(i -> runs.get(i).scores().get(student).toString()).orElse("");
+    }
+
+    /// Whether the last run begins a round with a roster that lacks marks of the last upload.
+    boolean isRefused() {
+        Run run = runs.getLast();
+        RegradeTable before = new RegradeTable(runs.subList(0, runs.size() - 1));
+        if (before.runs.isEmpty() || before.runs.getLast().roster().equals(run.roster())) {
+            return false;
+        }
+        Map<String, String> old = before.runs.getLast().roster().cells();
+        Map<String, String> now = run.roster().cells();
+        List<String> changed = old.keySet().stream()
+                .filter(one -> !before.uploaded(one).text().equals(old.get(one))).toList();
+        boolean isImported = changed.stream().anyMatch(one -> now.get(one).equals(before.uploaded(one).text()));
+        return changed.stream().anyMatch(one -> now.get(one).isEmpty() ? !run.scores().containsKey(one)
+                : !isImported && now.get(one).equals(old.get(one)));
     }
 
     Cell uploaded(String student) {
@@ -54,6 +67,6 @@ record RegradeTable(List<Run> runs) {
             return new Cell(score, runs.getLast().scores().containsKey(student) ? "" : "filled");
         }
         boolean isSameAsBefore = score.equals(new RegradeTable(beforeRound).score(student));
-        return inRound.get().regrades() && isSameAsBefore ? new Cell(old, "kept") : new Cell(score, "replaced");
+        return isSameAsBefore ? new Cell(old, "kept") : new Cell(score, "replaced");
     }
 }

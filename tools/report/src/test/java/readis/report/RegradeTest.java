@@ -47,12 +47,22 @@ class RegradeTest {
     }
 
     @Test
-    void withoutTheOptionARunReplacesTheEarlierOneAndSaysSo() throws IOException {
+    void withoutTheOptionTheRunIsRefused() {
         instructor.regrades = false;
-        instructor.grade(ROSTER.formatted(60, 35, ""), Map.of("ada/A.java", "70"));
-        assertThat(instructor.lines().getFirst()).contains("replaces", "--regrade");
-        assertThat(instructor.upload()).hasContent(ROSTER.formatted(70, 35, ""));
-        assertThat(instructor.card("bob")).doesNotExist();
+        assertRefused(ROSTER.formatted(60, 35, ""), "already has a run. Add --regrade");
+        assertRefused("", "already has a run");
+        assertThat(instructor.upload()).hasContent(ROSTER.formatted(70, 40, ""));
+        assertThat(instructor.card("bob")).exists();
+    }
+
+    @Test
+    void aRosterThatLacksTheLastMarksIsRefusedUntilTheUploadIsDeleted() throws IOException {
+        assertRefused(ROSTER.formatted("", "", "") + "di,\n", "has for bob. Import that file");
+        assertRefused(ROSTER.formatted(70, "", ""), "has for bob. Import that file");
+        instructor.grade(ROSTER.formatted(70, 40, ""), Map.of("ada/A.java", "70", "bob/A.java", "90"));
+        assertRefused(ROSTER.formatted(70, 40, "") + "di,\n", "has for bob. Import that file");
+        Files.delete(instructor.upload());
+        assertThat(instructor.grade(ROSTER.formatted(70, 40, "") + "di,\n", Map.of("di/A.java", "5"))).isTrue();
     }
 
     @Test
@@ -101,7 +111,6 @@ class RegradeTest {
     void anInterruptedRunChangesNothing() throws IOException {
         byte[] sheet = Files.readAllBytes(instructor.sheet());
         Thread runner = Thread.currentThread();
-        instructor.regrades = false;
         instructor.grader = (_, _) -> new Marks(List.of(1), 90, "graded", List.of());
         instructor.listener = _ -> runner.interrupt();
         try {
@@ -115,23 +124,13 @@ class RegradeTest {
     }
 
     @Test
-    void theZerosOfASuspectRunAreKeptApart() throws IOException {
-        instructor.grader = (_, _) -> new Marks(List.of(0), 90, "compile error", List.of("no _ in Java 17"));
-        assertThat(instructor.grade(ROSTER.formatted(70, 40, ""), Map.of("ada/A.java", "", "cy/A.java", ""))).isFalse();
-        Path pending = root.resolve("marks/pending-run/grades.csv");
-        assertThat(instructor.lines().getLast()).endsWith("their marks are in " + pending + ".");
-        assertThat(pending).content().contains("\"ada\",0,");
-        assertThat(instructor.sheet()).content().contains("\"ada\",70,");
-    }
-
-    @Test
-    void aScoreThatIsLostToACommonCauseIsListed() throws IOException {
+    void aCommonCauseCostsNoScoreAndNoAdjustment() throws IOException {
         instructor.grader = (student, _) -> new Marks(List.of(0), 90, "compile error",
                 List.of(student.name().equals("bob") ? "a typo" : "no _ in Java 17"));
         instructor.grade(ROSTER.formatted(60, 40, ""), Map.of("ada/A.java", "", "bob/A.java", "", "cy/A.java", ""));
-        assertThat(instructor.upload()).hasContent(ROSTER.formatted(0, 0, 0));
-        assertThat(instructor.lines()).filteredOn(line -> line.startsWith("check")).singleElement().asString()
-                .startsWith("check ada: the score fell from 70 to 0.").contains("same roster");
+        assertThat(instructor.upload()).hasContent(ROSTER.formatted(60, 40, ""));
+        assertThat(instructor.sheet()).content().contains("\"ada\",70,");
+        assertThat(instructor.lines().getLast()).startsWith("not graded ada; bob; cy: 2 of 3 submissions");
 
         instructor.grader = (student, card) -> Instructor.grade(student, card, "");
         instructor.grade(ROSTER.formatted(60, 40, ""), Map.of("ada/A.java", "70", "bob/A.java", "40", "cy/A.java", "5"));

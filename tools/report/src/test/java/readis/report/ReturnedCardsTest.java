@@ -62,7 +62,10 @@ class ReturnedCardsTest {
                 "Stranger_802_assignsubmission_file/A.java", "90", "Participant 2/A.java", "90"));
         assertThat(instructor.returnedCards()).isEmpty();
         assertThat(instructor.lines()).filteredOn(line -> line.startsWith("not returned ")).hasSize(3);
+    }
 
+    @Test
+    void twoSubmissionsWithOneNumberGetNone() throws IOException {
         instructor.grade("", Map.of("Grün_3_assignsubmission_file/A.java", "90",
                 "Gr++n_3_assignsubmission_file/A.java", "5"));
         assertThat(instructor.returnedCards()).isEmpty();

@@ -1,6 +1,7 @@
 package readis.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,15 +56,6 @@ class RoundTest {
     }
 
     @Test
-    void aForgottenRegradeCanBeRepeated() throws IOException {
-        for (boolean regrades : List.of(false, false, true, true, false, true)) {
-            instructor.regrades = regrades;
-            instructor.grade(WORKSHEET.formatted("Graded", 40, 10, ""), Map.of(ADAS_FILE, "50", BENS_FILE, "20"));
-            assertThat(instructor.upload()).hasContent(WORKSHEET.formatted("Graded", regrades ? 40 : 50, 20, ""));
-        }
-    }
-
-    @Test
     void assigningAnUnmatchedSubmissionKeepsTheOtherMarksAndCards() throws IOException {
         Map<String, String> cards = instructor.returnedCards();
         instructor.grade(FIRST, Map.of("Participant 3/A.java", "30"));
@@ -83,10 +75,18 @@ class RoundTest {
     @Test
     void theWholeExportMakesUpForASkippedImport() throws IOException {
         String fresh = WORKSHEET.formatted("Late", "", "", "");
-        instructor.grade(fresh, Map.of(ADAS_FILE, "60"));
-        assertThat(instructor.says("If a kept cell is empty", "whole class's export")).isTrue();
+        assertThatIOException().isThrownBy(() -> instructor.grade(fresh, Map.of(ADAS_FILE, "60")))
+                .withMessageContaining("has for Participant 2 Ben Kim.");
         instructor.grade(fresh, Map.of(ADAS_FILE, "60", BENS_FILE, "10"));
         assertThat(instructor.upload()).hasContent(WORKSHEET.formatted("Late", 60, 10, ""));
+    }
+
+    @Test
+    void aDeletedColumnIsNoSignOfAReopenedAttempt() {
+        String edited = FIRST.replaceAll(",(Status|Submitted)", "").replace("Full name", "Full name,Tutor")
+                .replaceAll("(Lee|Kim|Ng),", "$1,Di,");
+        assertThatIOException().isThrownBy(() -> instructor.grade(edited, Map.of(ADAS_FILE, "60")))
+                .withMessageContaining("has for Participant 2 Ben Kim.");
     }
 
     @Test

@@ -63,11 +63,6 @@ final class Rounds {
         }
     }
 
-    /// Whether the next run has the roster of a round that has given a score.
-    boolean hasScoresToAmend() {
-        return cells.equals(lastRoster) && !scoresInRound.isEmpty();
-    }
-
     void recordScore(Person person, int score, int run) {
         results.put(person, new Result(score, run));
         scoresInRound.put(person, score);

@@ -24,7 +24,7 @@ class UploadTest {
     @TempDir
     private Path root;
     private final StringBuilder output = new StringBuilder();
-    private boolean scales;
+    private Scaling scaling = Scaling.UNDECIDED;
 
     private Path grade(Path roster, String column, String... folders) throws IOException {
         for (String folder : folders) {
@@ -33,8 +33,8 @@ class UploadTest {
         Path results = root.resolve("marks");
         AtomicInteger score = new AtomicInteger(70);
         ClassList list = ClassList.read(root.resolve("class"), _ -> Map.of(), Optional.of(roster), Optional.of(column),
-                results).outOf(100, scales);
-        new ClassRun(List.of("a"), 1, results, output::append).run(list, 1, (student, card) -> {
+                results).outOf(100, scaling);
+        new ClassRun(List.of("a"), Instructor.PLAIN, results, output::append).run(list, 1, (student, card) -> {
             if (student.name().equals("eve")) {
                 throw new IOException("the grader failed");
             }
@@ -51,15 +51,35 @@ class UploadTest {
     @Test
     void usage() throws IOException {
         String roster = """
-                Student,ID,Lab 9 (31),Lab 9 again (32)
-                    Points Possible,,100.00,100.00
-                "Lee, Ada",ada,%s,
-                "Kim, Bo",bob,EX,
-                "Ng, Eve",eve,55.00,
+                Student,ID,Lab 9 (31)
+                    Points Possible,,100.00
+                "Lee, Ada",ada,%s
+                "Kim, Bo",bob,EX
+                "Ng, Eve",eve,55.00
                 """;
         assertThat(grade(roster(roster.formatted("12.50")), "Lab 9", "ada", "eve", "stranger"))
                 .hasContent(roster.formatted("70"));
         assertThat(root.resolve("roster.csv")).hasContent(roster.formatted("12.50"));
+    }
+
+    @Test
+    void otherAssignmentsAreLeftOut() throws IOException {
+        assertThat(grade(roster("""
+                Student,ID,Section,Notes,Lab 8 (30),Lab 9 (31),Final Score,Override Score,Group
+                Points Possible,,,,5,100,(read only),,
+                Ada,ada,A,ill,4,,80,85,
+                """), "Lab 9", "ada")).hasContent("Student,ID,Section,Lab 9 (31)\nPoints Possible,,,100\nAda,ada,A,70\n");
+        assertThat(grade(roster("Username,Quiz Points Grade,Lab Points Grade,End\nada,4,,#\n"), "Lab", "ada"))
+                .hasContent("Username,Lab Points Grade,End\nada,70,#\n");
+    }
+
+    @Test
+    void theDoubtsComeLastWithWhatToDo() throws IOException {
+        grade(roster("ID,Lab\nada,\nbob,\neve,\n"), "Lab", "ada", "eve", "stranger");
+        assertThat(output.toString().lines().dropWhile(line -> !line.startsWith("In doubt")).skip(1)).satisfiesExactly(
+                line -> assertThat(line).isEqualTo("not graded eve: the grader failed. Fix that, and regrade."),
+                line -> assertThat(line).startsWith("unmatched stranger: "),
+                line -> assertThat(line).contains("To assign a submission"));
     }
 
     @Test
@@ -82,7 +102,7 @@ class UploadTest {
     void aPlatformsOwnSignForNoMarkIsEmpty() throws IOException {
         String roster = "ID,Praktikum 2 (Punkte),Quiz [Total Pts: 100 Score] |31\nada,%s,%s\nbob,-,\n";
         Path file = roster(roster.formatted("-", "Needs Grading"));
-        assertThat(grade(file, "Praktikum 2 (Punkte)", "ada")).hasContent(roster.formatted(70, "Needs Grading"));
+        assertThat(grade(file, "Praktikum 2 (Punkte)", "ada")).hasContent("ID,Praktikum 2 (Punkte)\nada,70\nbob,-\n");
         assertThat(grade(file, "Quiz", "ada")).hasContent(roster.formatted("-", 70));
         assertThat(output).doesNotContain("replaced ada", "kept");
     }
@@ -98,9 +118,8 @@ class UploadTest {
     @Test
     void pointsAreNotScaledIntoAColumnOfPercentages() throws IOException {
         Path roster = roster("ID,Quiz [Total Pts: 20 Percentage] |31\nada,\n");
-        grade(roster, "Quiz", "ada");
-        assertThat(output).contains("displayed as Percentage").doesNotContain("add --scale");
-        scales = true;
+        assertThatThrownBy(() -> grade(roster, "Quiz", "ada")).hasMessageContaining("displayed as Percentage");
+        scaling = Scaling.SCALED;
         assertThatThrownBy(() -> grade(roster, "Quiz", "ada")).hasMessageContaining("displayed as Percentage");
     }
 
@@ -126,12 +145,15 @@ class UploadTest {
     }
 
     @Test
-    void marksAreScaledOnlyOnRequest() throws IOException {
+    void anotherMaximumNeedsAChoice() throws IOException {
         String roster = "Student,ID,Lab\nPoints Possible,,\"37,50\"\nAda,a,%s\nBo,b,%s\n";
         Path file = roster(roster.formatted("", ""));
+        assertThatThrownBy(() -> grade(file, "Lab", "a", "b"))
+                .hasMessageContainingAll("maximum is 37.5, but the grader's is 100", "--scale", "--no-scale");
+        assertThat(output).isEmpty();
+        scaling = Scaling.UNSCALED;
         assertThat(grade(file, "Lab", "a", "b")).hasContent(roster.formatted(70, 71));
-        assertThat(output).containsSubsequence("maximum is 37.5, but the grader's is 100", "[1/2]", "add --scale");
-        scales = true;
+        scaling = Scaling.SCALED;
         assertThat(grade(file, "Lab", "a", "b")).hasContent(roster.formatted("\"26,25\"", "\"26,63\""));
         for (String without : List.of("ID,Lab\na,\n", "ID,Lab\nPoints Possible,0.00\na,\n")) {
             assertThatThrownBy(() -> grade(roster(without), "Lab", "a")).hasMessageContaining("--scale needs a maximum");

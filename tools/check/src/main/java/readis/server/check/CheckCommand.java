@@ -20,6 +20,7 @@ import readis.report.ClassOptions;
 import readis.report.OutputFiles;
 import readis.report.Report;
 import readis.report.Sandbox;
+import readis.report.Scaling;
 import readis.report.Student;
 import readis.server.nodes.Interruption;
 import readis.server.process.ServerCommandLine;
@@ -70,6 +71,9 @@ public final class CheckCommand implements Callable<Integer> {
 
     @Option(names = "--scale", description = "With --column, convert the marks to the maximum that the roster states.")
     private boolean scales;
+
+    @Option(names = "--no-scale", description = "With --column, keep the checker's points whatever the roster's maximum.")
+    private boolean keepsPoints;
 
     @Option(names = "--regrade",
             description = "With --class, continue the run in --results: keep absent students' cards, and adjusted marks.")
@@ -153,7 +157,8 @@ public final class CheckCommand implements Callable<Integer> {
         require(submissions != null || !regrades, "--regrade needs --class.");
         require(submissions != null || !skipsSandbox, "--no-sandbox needs --class.");
         require(roster != null || column == null, "--column needs --roster.");
-        require(column != null || !scales, "--scale needs --column.");
+        require(column != null || !(scales || keepsPoints), "--scale and --no-scale need --column.");
+        require(!(scales && keepsPoints), "--scale cannot be combined with --no-scale.");
         require(submission == null || (submissions == null && !resumes),
                 "--submission cannot be combined with --class or --resume.");
         Daemons daemons = Daemons.adopt();
@@ -189,7 +194,7 @@ public final class CheckCommand implements Callable<Integer> {
             ClassCheck check = new ClassCheck(checker(CLASS_SEED), build(), command, stages);
             if (submissions != null) {
                 return check.check(new ClassOptions(submissions, Optional.ofNullable(roster), Optional.ofNullable(column),
-                        scales, regrades, jobs, results), !skipsSandbox, this::print) ? 0 : 1;
+                        Scaling.of(scales, keepsPoints), regrades, jobs, results), !skipsSandbox, this::print) ? 0 : 1;
             }
             Scorecard card = check.check(Student.of(submission), results, Sandbox.NONE, this::print);
             print(Report.printable(card.notice(card.summary() + "\n")) + "The reports are in " + results + ".\n");

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import readis.report.FileNames;
+import readis.report.NotGraded;
 import readis.report.OutputFiles;
 import readis.report.Student;
 import readis.report.SubmittedFiles;
@@ -148,8 +149,8 @@ final class JavaSources {
         int depth = best.stream().mapToInt(source -> source.file().getNameCount()).min().orElseThrow();
         List<JavaSource> outermost = best.stream().filter(source -> source.file().getNameCount() == depth).toList();
         if (outermost.stream().map(JavaSource::code).distinct().count() > 1) {
-            throw new IOException("it has different versions of %s: %s. Keep only one".formatted(type,
-                    outermost.stream().map(JavaSource::name).collect(Collectors.joining(", "))));
+            throw new NotGraded(NotGraded.Cause.VERSIONS, "it has different versions of %s: %s. Keep only one".formatted(
+                    type, outermost.stream().map(JavaSource::name).collect(Collectors.joining(", "))));
         }
         return outermost.getFirst();
     }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import readis.report.FileNames;
+import readis.report.NotGraded;
 import readis.report.SubmittedFiles;
 import readis.report.SubmittedFiles.Entry;
 
@@ -48,6 +49,13 @@ record ProjectFolder(String name, List<Entry> files, List<String> notes, List<St
         return new ProjectFolder(top(all, "", words), all, List.of(), missing);
     }
 
+    /// Present if no program was found, and it may be in an archive that was not opened.
+    Optional<NotGraded> unopenedWork() {
+        List<String> work = work(files, "").toList();
+        boolean lacksProgram = !missing.isEmpty() || work.stream().allMatch(FileNames::isOtherArchive);
+        return NotGraded.ifAnyUnopened(work.stream().filter(FileNames::isOtherArchive).toList()).filter(_ -> lacksProgram);
+    }
+
     /// On macOS and Windows, a name in the wrong case works, so the student has no other way to notice it.
     private static String withAdvice(String path, List<Entry> files) {
         Pattern ending = Pattern.compile("(?i)(?<=^|/)" + Pattern.quote(path) + "$");
@@ -85,7 +93,7 @@ record ProjectFolder(String name, List<Entry> files, List<String> notes, List<St
         for (String path : paths) {
             List<String> folders = foldersWith(path, files);
             if (folders.size() > 1 && depth(folders.get(0)) == depth(folders.get(1))) {
-                throw new IOException("it has both %s%s and %s%s. Keep only one"
+                throw new NotGraded(NotGraded.Cause.VERSIONS, "it has both %s%s and %s%s. Keep only one"
                         .formatted(folders.get(0), path, folders.get(1), path));
             }
             if (!folders.isEmpty()) {

@@ -119,14 +119,14 @@ class CheckCommandTest {
 
     @Test
     @NotOnWindows("the student's program is a shell script")
-    void aClassInWhichNoProgramStartsGetsNoUpload() throws IOException {
+    void aClassInWhichNoProgramStartsGetsNoMarks() throws IOException {
         for (String student : List.of("ada", "bob")) {
             Files.writeString(Files.createDirectories(folder.resolve("class/" + student)).resolve("run.sh"),
                     "echo Error: LinkageError; echo java.lang.UnsupportedClassVersionError: 69.0; exit 1");
         }
         assertThat(runClass(1, "true", "--stage=qq0,la7", "--", "sh", "run.sh")).contains("0 / 2  stopped",
                 "same reason: The program does not start: java.lang.UnsupportedClassVersionError");
-        assertThat(folder.resolve("upload/roster.csv")).doesNotExist();
+        assertThat(folder.resolve("upload/roster.csv")).hasContent("ID,Lab\nada,\n");
     }
 
     @Test
@@ -136,8 +136,16 @@ class CheckCommandTest {
             Files.writeString(Files.createDirectories(folder.resolve("class/" + project)).resolve("run.sh"),
                     "echo cannot run $PWD/server $1 $2; exit 1");
         }
-        assertThat(runClass(1, "true", "--stage=jm1", "--", "sh", "run.sh")).contains("./server --port N", "suspect");
-        assertThat(folder.resolve("upload/roster.csv")).doesNotExist();
+        assertThat(runClass(1, "true", "--stage=jm1", "--", "sh", "run.sh")).contains("./server --port N", "same reason");
+    }
+
+    @Test
+    @NotOnWindows("the student's program is a shell script")
+    void aProgramThatMayBeInAnArchiveGetsNoMark() throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("class/ada")).resolve("work.7z"), "");
+        assertThat(runClass(1, "true", "--stage=jm1", "--", "sh", "run.sh"))
+                .contains("not graded ada: the work may be in work.7z");
+        assertThat(folder.resolve("upload/roster.csv")).hasContent("ID,Lab\nada,\n");
     }
 
     @Test
@@ -145,13 +153,12 @@ class CheckCommandTest {
     void compileErrorsHaveOneCauseOnlyIfTheyAreInTheSameCode() throws IOException {
         failToCompile("ada", "A.java:3: error: bad\\n  int _;");
         failToCompile("bob", "A.java:3: error: bad\\n  int int;");
-        assertThat(runClass(1, "sh build.sh", "--stage=jm1", "--", "true")).doesNotContain("suspect", "Ignored");
+        assertThat(runClass(1, "sh build.sh", "--stage=jm1", "--", "true")).doesNotContain("same reason", "Ignored");
         assertThat(folder.resolve("upload/roster.csv")).hasContent("ID,Lab\nada,0\n");
 
         failToCompile("bob", "A.java:3: error: bad\\n  int int;\\nsrc/A.java:70: error: bad\\n\\tint _;");
-        assertThat(runClass(1, "sh build.sh", "--stage=jm1", "--", "true"))
-                .contains("same reason: The program does not compile: A.java: error: bad, in: int _;", "suspect");
-        assertThat(folder.resolve("upload/roster.csv")).doesNotExist();
+        assertThat(runClass(1, "sh build.sh", "--stage=jm1", "--regrade", "--", "true"))
+                .contains("same reason: The program does not compile: A.java: error: bad, in: int _;");
     }
 
     private void failToCompile(String student, String errors) throws IOException {

@@ -1,0 +1,70 @@
+package readis.report;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import readis.report.ClassList.Row;
+
+/// What a round's upload has changed. A new round leaves those marks out, so its roster must have them.
+///
+/// @param name that of the file in `upload/`
+/// @param oldMarks by ID, what the roster had in each cell that got a mark
+record LastUpload(String name, Map<String, String> oldMarks) {
+
+    /// A number that is back at its old value may be an adjustment, so it counts only if no mark at all has arrived.
+    ///
+    /// @param next the new round's upload
+    /// @throws IOException if that would lack a mark which only this upload has
+    void requireImported(Upload next, List<Row> rows) throws IOException {
+        Path file = next.file().resolveSibling(name);
+        if (!Files.exists(file)) {
+            return;
+        }
+        Gradebook sent = Gradebook.read(file);
+        int column = sent.table().headings().indexOf(next.gradebook().heading(next.column()));
+        List<String> emptyCells = new ArrayList<>();
+        List<String> oldNumbers = new ArrayList<>();
+        boolean anyHasArrived = false;
+        for (Row row : rows.stream().filter(one -> oldMarks.containsKey(one.idInSheet())).toList()) {
+            Optional<Table.Row> before = sent.table().rows().stream().filter(one -> sent.id(one).equals(row.id())).findAny();
+            if (before.isEmpty() || row.member().isEmpty()) {
+                continue;
+            }
+            String mark = MarkCell.markIn(row.member().get().cell(next.column()));
+            if (mark.isEmpty()) {
+                // A student in this export gets a mark anyway.
+                if (row.work().isEmpty() && !isReopened(sent, before.get(), next, row.member().get())) {
+                    emptyCells.add(row.label());
+                }
+            } else if (column >= 0 && Upload.number(mark).equals(Upload.number(before.get().cell(column)))) {
+                anyHasArrived = true;
+            } else if (mark.equals(oldMarks.get(row.idInSheet()))) {
+                oldNumbers.add(row.label());
+            }
+        }
+        List<String> lacking = emptyCells.isEmpty() && !anyHasArrived ? oldNumbers : emptyCells;
+        if (!lacking.isEmpty()) {
+            throw new IOException(("the roster has changed, but lacks the marks that %s has for %s. Import that file and "
+                    + "export the roster again. If you have imported it and then undone those marks, delete the file")
+                    .formatted(file, SubmittedFiles.someOf(lacking)));
+        }
+    }
+
+    /// Moodle empties the mark when it reopens an attempt. It also changes the status, which is in any language, and
+    /// follows the columns that say who the student is.
+    private static boolean isReopened(Gradebook sent, Table.Row before, Upload next, Table.Row now) {
+        Gradebook roster = next.gradebook();
+        return Moodle.isWorksheet(roster.table()) && IntStream.range(0, next.column())
+                .filter(column -> !roster.nameColumns().contains(column) && !roster.table().isCalledGroup(column)
+                        && !roster.table().knownIdColumns().contains(column) && !now.cell(column).contains("@"))
+                .anyMatch(column -> {
+                    int earlier = sent.table().headings().indexOf(roster.heading(column));
+                    return earlier >= 0 && !before.cell(earlier).equals(now.cell(column));
+                });
+    }
+}
