@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.docs.Page.Fence;
+import readis.report.Sandbox;
 import readis.site.Program;
 import readis.site.Project;
 
@@ -113,7 +114,8 @@ class GradeAWeekTest {
         Files.write(folder.resolve("submissions.zip"), zip(export));
         assertThat(Files.writeString(folder.resolve("readis"), LAUNCHER).toFile().setExecutable(true)).isTrue();
         Path output = folder.resolve("output");
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", commands)
+        String script = Sandbox.isAvailable() ? commands : commands.replace("--class ", "--no-sandbox --class ");
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", script)
                 .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().put("JDK", System.getProperty("java.home"));
         builder.environment().put("READIS_CLASSES", System.getProperty("java.class.path"));

@@ -87,8 +87,7 @@ class SandboxTest {
 
     private Sandbox sandbox(String... named) throws IOException {
         ClassOptions options = new ClassOptions(folder.resolve("class"), Optional.of(roster), Optional.empty(),
-                Scaling.UNDECIDED,
-                false, 1, folder.resolve("results"));
+                Scaling.UNDECIDED, false, 1, folder.resolve("results"));
         return Sandbox.forClass(options, List.of(named)).withHome(home);
     }
 
