@@ -18,6 +18,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import readis.build.NotOnWindows;
 import readis.report.Sandbox;
@@ -291,6 +293,17 @@ class CheckCommandTest {
                 "mkdir first && kill -9 $$; exit 41");
         runClass(0, "true", "--stage=jm1", "--", "sh", "run.sh");
         assertThat(folder.resolve("cards/ada/card.txt")).content().contains("exited with status 41");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TinyRedis.java, true", "Server.java, false"})
+    @NotOnWindows("the build is a shell script")
+    void theCheckersJdkComesFirstOnlyForTinyRedis(String file, boolean isFirst) throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("class/ada")).resolve(file), "");
+        String path = (isFirst ? System.getProperty("java.home") + "/bin:" : "") + System.getenv("PATH");
+        Files.writeString(folder.resolve("class/ada/path"), path);
+        runClass(0, "true", "--stage=jm1", "--", "sh", "-c", "printf %s \"$PATH\" | cmp -s - path; exit $((40 + $?))");
+        assertThat(folder.resolve("cards/ada/card.txt")).content().contains("exited with status 40");
     }
 
     private String runClass(int status, String build, String... rest) throws IOException {
