@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,8 +21,11 @@ final class CommandReference {
 
     private final Map<String, List<Command>> groups = new TreeMap<>();
 
-    CommandReference(CommandTable table) {
+    /// @param sentinel the table of a sentinel, of which the page lists the commands that `table` lacks
+    CommandReference(CommandTable table, CommandTable sentinel) {
         addAll(table.commands());
+        Set<String> names = table.commands().stream().map(Command::name).collect(Collectors.toSet());
+        addAll(sentinel.commands().stream().filter(command -> !names.contains(command.name())).toList());
         groups.values().forEach(commands -> commands.sort(Comparator.comparing(Command::fullName)));
     }
 
@@ -42,7 +46,8 @@ final class CommandReference {
 
                 The syntax and complexity of each command, followed by its flags and ACL categories, which begin with `@`.
                 A command with subcommands lists them with HELP, as in `CLIENT HELP`. `COMMAND DOCS` comes from the same
-                command table as this page, and adds the version of Redis that introduced each option.
+                command table as this page, and adds the version of Redis that introduced each option. Only a
+                [sentinel](08-replication-sentinel.md) has the commands of the group `sentinel`.
                 """);
         groups.forEach((group, commands) -> {
             page.append("\n## ").append(group).append('\n');
@@ -58,12 +63,13 @@ final class CommandReference {
 
                 `%s`
 
-                %s. %s. Complexity: %s
+                %s. %s.%s
 
                 %s
                 """.formatted(name(command), usage(command), sentence(command.summary()),
                 command.module().map(module -> "In the module " + module).orElse("Since " + command.since()),
-                sentence(command.complexity()) + ".", labels(command));
+                command.complexity().isEmpty() ? "" : " Complexity: %s.".formatted(sentence(command.complexity())),
+                labels(command));
     }
 
     private static String name(Command command) {

@@ -3,15 +3,20 @@ package readis.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import readis.persistence.FileDisk;
 import readis.seed.Seed;
+import readis.server.Environment;
 import readis.server.Server;
+import readis.server.process.ServerMode;
 import readis.storage.HandClock;
 
 /// The two references, of commands and of settings.
 class CommandReferenceTest {
 
     private final Server house = new Server(new HandClock(), Seed.random());
-    private final String page = new CommandReference(house.table()).page();
+    private final Server sentinel =
+            new Server(Environment.system(new HandClock(), Seed.random(), new FileDisk()), ServerMode.SENTINEL);
+    private final String page = new CommandReference(house.table(), sentinel.table()).page();
     private final String settings = new SettingReference(house).page();
 
     @Test

@@ -44,14 +44,14 @@ final class SentinelCommands {
 
     private List<Command> lookUps() {
         String ofReplicas = "O(N) where N is the number of replicas";
-        String replicas = "Returns a list of the monitored Redis replicas.";
         return List.of(
                 subcommand("masters", "2.8.4", "Returns a list of monitored Redis masters.",
                         "O(N) where N is the number of masters", "")
                         .runs((_, _) -> list(state.durable.masters().stream())),
                 subcommand("master", "2.8.4", "Returns the state of a master Redis instance.", "O(1)", "master-name")
                         .runs((_, request) -> InstanceReply.of(state, master(request))),
-                subcommand("replicas", "5.0.0", replicas, ofReplicas, "master-name").runs(this::replicas),
+                subcommand("replicas", "5.0.0", "Returns a list of the monitored Redis replicas.", ofReplicas, "master-name")
+                        .runs(this::replicas),
                 subcommand("slaves", "2.8.0", "Returns a list of the monitored replicas.", ofReplicas + ".", "master-name")
                         .deprecated("5.0.0", "`SENTINEL REPLICAS`").runs(this::replicas),
                 subcommand("sentinels", "2.8.4", "Returns a list of Sentinel instances.",
