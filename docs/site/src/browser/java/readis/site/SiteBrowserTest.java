@@ -118,6 +118,30 @@ class SiteBrowserTest {
     }
 
     @Test
+    void theResultsWorkByKeyboardAndCloseOnAClickElsewhere() {
+        open("index.html");
+        page.locator("#search").fill("bucket");
+        assertThat(page.locator("#found a")).hasCount(2);
+        for (String key : List.of("ArrowDown", "ArrowDown", "ArrowUp")) {
+            page.keyboard().press(key);
+        }
+        assertThat(page.locator("#found a").first()).isFocused();
+        page.locator("main th").last().click();
+        assertThat(page.locator("#found")).isHidden();
+    }
+
+    @Test
+    void enterWaitsForTheFirstResults() {
+        open("index.html");
+        page.locator("#search").evaluate("""
+                field => {
+                  field.value = 'bucket';
+                  field.dispatchEvent(new KeyboardEvent('keydown', {key: 'Enter'}));
+                }""");
+        assertThat(page).hasURL(Pattern.compile("tables.html#growth$"));
+    }
+
+    @Test
     void theFirstLinkSkipsTheContents() {
         open("listings.html");
         page.keyboard().press("Tab");

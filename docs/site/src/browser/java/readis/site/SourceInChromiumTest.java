@@ -211,6 +211,31 @@ class SourceInChromiumTest {
     }
 
     @Test
+    void anAddressThatNamesAMomentOpensIt() {
+        openExample();
+        String address = page.url();
+        page.locator("[data-choose='1']").click();
+        page.locator("header .home").click();
+        page.navigate(address + "#moment-0");
+        assertThat(page.locator("#moment-0")).isInViewport();
+        page.navigate(address + "#moment-1");
+        assertThat(page.locator("#moment-1")).isInViewport();
+        page.locator("[data-choose='0']").click();
+        page.reload();
+        assertThat(page.locator("#moment-0")).isVisible();
+    }
+
+    @Test
+    void anArrowStepsAfterAMomentIsChosenInTheMenu() {
+        openExample();
+        page.locator("#player select").focus();
+        page.locator("#player select").selectOption("1");
+        press("ArrowRight", 1);
+        assertThat(page.locator("#player [role=status]")).containsText("#1 of");
+        assertThat(page.locator("#player select")).hasValue("1");
+    }
+
+    @Test
     void theSearchOffersACommandFirst() {
         open("index.html");
         page.locator("#search").fill("get");

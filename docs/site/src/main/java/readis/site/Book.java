@@ -209,7 +209,7 @@ public final class Book {
         }
         write(Path.of("assets/highlight.js"), webJar("org.webjars", "highlightjs", "highlight.min.js"));
         write(Path.of("assets/lunr.js"), webJar("org.webjars.npm", "lunr", "lunr.min.js"));
-        write(Path.of("assets/search.js"), SearchIndex.of(contents));
+        write(Path.of("assets/search.js"), SearchIndex.of(contents, source));
     }
 
     /// A file of a JavaScript library, whose jar keeps it under its version.

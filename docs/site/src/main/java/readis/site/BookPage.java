@@ -16,8 +16,15 @@ public record BookPage(Path file, String title, List<Section> sections, Node doc
     ///
     /// @param level 1 for the title
     /// @param anchor what a link names behind `#`
-    /// @param text words only, without what is folded away
-    public record Section(int level, String title, String anchor, String text) {
+    /// @param text the words of its prose, without what is folded away
+    /// @param listings the text of its fenced blocks
+    /// @param terms those that it defines, which the book sets in italics
+    public record Section(int level, String title, String anchor, String text, String listings, List<String> terms) {
+
+        /// A section that has only prose.
+        public Section(int level, String title, String anchor, String text) {
+            this(level, title, anchor, text, "", List.of());
+        }
     }
 
     /// Where it stands in the site.

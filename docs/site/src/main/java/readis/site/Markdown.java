@@ -17,6 +17,7 @@ import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.Code;
 import org.commonmark.node.CustomBlock;
 import org.commonmark.node.CustomNode;
+import org.commonmark.node.Emphasis;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.HardLineBreak;
 import org.commonmark.node.Heading;
@@ -56,6 +57,9 @@ public final class Markdown {
                     if (node instanceof Heading && next.hasNext()) {
                         attributes.put("id", prefix + next.next().anchor());
                     }
+                    if (page.file().equals(Terms.GLOSSARY)) {
+                        Glossary.anchorOf(node).ifPresent(anchor -> attributes.put("id", prefix + anchor));
+                    }
                 }).build().render(page.document());
     }
 
@@ -77,7 +81,7 @@ public final class Markdown {
     }
 
     /// What a heading is called behind `#`, as on GitHub: small letters, blanks as hyphens, marks left out.
-    private static String anchor(String title) {
+    static String anchor(String title) {
         return title.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-');
     }
 
@@ -87,6 +91,8 @@ public final class Markdown {
         private final List<BookPage.Section> sections = new ArrayList<>();
         private final Map<String, Integer> seen = new HashMap<>();
         private final StringBuilder text = new StringBuilder();
+        private final StringBuilder listings = new StringBuilder();
+        private final List<String> terms = new ArrayList<>();
         private int openFolds;
 
         List<BookPage.Section> done() {
@@ -105,17 +111,18 @@ public final class Markdown {
 
         /// What has been gathered belongs to the last heading.
         private void endSection() {
-            String words = words();
             if (!sections.isEmpty()) {
                 BookPage.Section last = sections.removeLast();
-                sections.add(new BookPage.Section(last.level(), last.title(), last.anchor(), words));
+                sections.add(new BookPage.Section(last.level(), last.title(), last.anchor(), words(text), words(listings),
+                        List.copyOf(terms)));
             }
+            text.setLength(0);
+            listings.setLength(0);
+            terms.clear();
         }
 
-        private String words() {
-            String words = text.toString().strip().replaceAll("\\s+", " ");
-            text.setLength(0);
-            return words;
+        private static String words(StringBuilder gathered) {
+            return gathered.toString().strip().replaceAll("\\s+", " ");
         }
 
         private void add(String words) {
@@ -141,7 +148,18 @@ public final class Markdown {
 
         @Override
         public void visit(FencedCodeBlock node) {
-            add(" " + node.getLiteral() + " ");
+            if (openFolds == 0) {
+                listings.append(node.getLiteral());
+            }
+        }
+
+        @Override
+        public void visit(Emphasis node) {
+            int start = text.length();
+            visitChildren(node);
+            if (openFolds == 0) {
+                terms.add(text.substring(start));
+            }
         }
 
         @Override

@@ -10,7 +10,7 @@
 
   // Step 0 is the whole moment, and `calls` has the reader's choice for each moment and method.
   // The state is saved because Back loads a page from the disk again.
-  const state = { folded: [], moment: momentOf(location) ?? moments[0], step: 0, calls: {} };
+  const state = { folded: [], moment: moments[0], step: 0, calls: {} };
   const withStorage = action => { try { action(sessionStorage); } catch { /* the browser forbids storage */ } };
   const save = () => withStorage(storage => storage.setItem(location.pathname, JSON.stringify(state)));
   withStorage(storage => Object.assign(state, JSON.parse(storage.getItem(location.pathname))));
@@ -127,6 +127,8 @@
 
   function show(moment, step) {
     Object.assign(state, { moment, step });
+    // An address that names a moment follows the reader, so that a reload or Back returns to the same one.
+    if (momentOf(location) && momentOf(location) !== moment) history.replaceState(null, "", "#moment-" + moment);
     const steps = stepsOf(moment);
     const current = steps[step - 1];
     const story = document.querySelector(`.moment[data-moment="${moment}"]`);
@@ -168,6 +170,11 @@
     if (next) showAndScroll(next.moment, next.step);
   }
 
+  function showAddressedMoment() {
+    const moment = momentOf(location);
+    if (moments.includes(moment) && moment !== state.moment) showAndScroll(moment, 0);
+  }
+
   if (player) {
     all("#player, #example .controls").forEach(controls => controls.hidden = false);
     all("[data-choose]").forEach(button => button.addEventListener("click", () => show(button.dataset.choose, 0)));
@@ -181,7 +188,7 @@
     addEventListener("keydown", event => {
       const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
       const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
-      const isTaken = event.defaultPrevented || event.target.matches("#search, select, [tabindex='0']:not(#sentence)");
+      const isTaken = event.defaultPrevented || event.target.matches("#search, [tabindex='0']:not(#sentence)");
       if (!direction || hasModifier || isTaken) return;
       event.preventDefault();
       move(direction);
@@ -191,6 +198,8 @@
     const newFailure = isNewRun && document.getElementById("failure");
     const opening = document.querySelector(".moment:not([hidden])").dataset.moment;
     if (isNewRun) Object.assign(state, { run: player.dataset.run, calls: {} });
+    addEventListener("hashchange", showAddressedMoment);
+    showAddressedMoment();
     show(newFailure || !moments.includes(state.moment) ? opening : state.moment, isNewRun ? 0 : state.step);
     // The browser restores the scroll position of a reloaded page until it has loaded.
     if (newFailure) addEventListener("load", () => requestAnimationFrame(() => newFailure.scrollIntoView()));

@@ -53,9 +53,9 @@ document.querySelectorAll("main pre > code").forEach(code => {
   listing.append(button, block);
 });
 
-// Not every browser lets the keyboard reach a block that scrolls.
+// A block that scrolls says so, because a phone shows no scroll bar. Not every browser lets the keyboard reach it.
 const scrolling = new ResizeObserver(blocks => blocks.forEach(({ target }) => {
-  if (target.scrollWidth > target.clientWidth) target.tabIndex = 0;
+  if (target.classList.toggle("scrolls", target.scrollWidth > target.clientWidth)) target.tabIndex = 0;
   else target.removeAttribute("tabindex");
 }));
 document.querySelectorAll("main :is(pre, table)").forEach(block => scrolling.observe(block));
@@ -74,7 +74,7 @@ function load(name) {
 // The text is large, so it is loaded and indexed only when the reader begins to search.
 let index;
 function loadIndex() {
-  return index ??= Promise.all(["lunr.js", "ranking.js", "search.js"].map(load)).then(() => searcher(window.book));
+  return index ??= Promise.all(["lunr.js", "ranking.js", "search.js"].map(load)).then(() => searcher(window.book, window.glossary));
 }
 
 // The index of the source is loaded only when a query could be a name.
@@ -121,15 +121,23 @@ async function search() {
 
 field.addEventListener("focus", loadIndex);
 field.addEventListener("input", search);
-field.addEventListener("keydown", event => {
-  if (event.key === "Enter") found.querySelector("a")?.click();
+field.addEventListener("keydown", async event => {
+  if (event.key !== "Enter") return;
+  await search();
+  found.querySelector("a")?.click();
 });
 field.parentNode.addEventListener("keydown", event => {
   if (event.key === "Escape") { field.value = ""; field.focus(); found.hidden = true; }
+  const direction = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  const stops = [field, ...found.querySelectorAll("a")];
+  if (!direction || !stops.includes(event.target)) return;
+  event.preventDefault();
+  found.hidden = !field.value.trim();
+  stops[stops.indexOf(event.target) + direction]?.focus();
 });
 // The results would cover whatever has the focus next.
 addEventListener("focusin", event => found.hidden = !(field.value.trim() && field.parentNode.contains(event.target)));
-found.addEventListener("click", () => found.hidden = true);
+addEventListener("click", event => found.hidden = event.target !== field || !field.value.trim());
 // WCAG rules out a shortcut of one character, which speech input triggers by accident.
 addEventListener("keydown", event => {
   if (event.key === "k" && (event.ctrlKey || event.metaKey)) { event.preventDefault(); field.focus(); }

@@ -172,9 +172,10 @@ final class PathPage {
                         .formatted(attributes, method.simpleName(), askedBy, html);
     }
 
+    /// This page has its own copy of the README's "Break it".
     private String closing() {
-        return path.closing().isEmpty() ? ""
-                : "<h2 id=\"after-the-path\">%s</h2>\n%s".formatted(GuidedPath.CLOSING_HEADING, html(path.closing()));
+        String text = html(path.closing()).replace("href=\"README.html#break-it\"", "href=\"#break-it\"");
+        return text.isEmpty() ? "" : "<h2 id=\"after-the-path\">%s</h2>\n%s".formatted(GuidedPath.CLOSING_HEADING, text);
     }
 
     private String laws() {

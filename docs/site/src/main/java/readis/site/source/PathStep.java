@@ -40,9 +40,24 @@ record PathStep(int number, String title, List<Reading> readings) {
     static PathStep of(BookPage readme, int number, Heading heading, List<Node> blocks) {
         return new PathStep(number, Tables.text(heading), blocks.stream().filter(PathStep::isReadLine).map(line -> {
             Link file = Tables.all(Link.class, line).getFirst();
-            List<Code> names = Tables.all(Code.class, line).stream().filter(name -> name.getParent() != file).toList();
-            return new Reading(number, BookLinks.fileOf(readme, file), names, line);
+            return new Reading(number, BookLinks.fileOf(readme, file), namesIn(line), line);
         }).toList());
+    }
+
+    /// For a page with a short path, which has no page of its own: links each name to read to its place in the file.
+    static void linkNames(BookPage page) {
+        for (Node line : Tables.all(Paragraph.class, page.document()).stream().filter(PathStep::isReadLine).toList()) {
+            String file = Tables.all(Link.class, line).getFirst().getDestination();
+            for (Code name : namesIn(line)) {
+                Link link = new Link(file, null);
+                name.insertBefore(link);
+                link.appendChild(name);
+            }
+        }
+    }
+
+    private static List<Code> namesIn(Node line) {
+        return Tables.all(Code.class, line).stream().filter(name -> !(name.getParent() instanceof Link)).toList();
     }
 
     private static boolean isReadLine(Node block) {

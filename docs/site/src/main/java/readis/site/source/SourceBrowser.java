@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.commonmark.node.Link;
 import readis.site.Address;
@@ -88,7 +89,7 @@ public final class SourceBrowser {
         edited = EditedFiles.in(tree);
         for (BookPage page : pages.values()) {
             bookLinks.connect(page, titles.apply(page));
-            GuidedPath.of(page, index).ifPresent(paths::add);
+            GuidedPath.of(page, index).ifPresentOrElse(paths::add, () -> PathStep.linkNames(page));
             laws.linkIn(page);
         }
         paths.sort(Comparator.comparing(path -> order.indexOf(path.readme())));
@@ -123,6 +124,13 @@ public final class SourceBrowser {
     public Optional<Path> guidedPath(Path file, String anchor) {
         return paths.stream().filter(path -> anchor.equals(GuidedPath.ANCHOR) && path.readme().file().equals(file))
                 .findFirst().map(GuidedPath::address);
+    }
+
+    /// The moments of the example in a README's guided path, as sections of that path's own page.
+    public List<BookPage.Section> moments(BookPage readme) {
+        List<Story.Moment> moments = paths.stream().filter(path -> path.readme().equals(readme))
+                .flatMap(path -> path.story().stream()).flatMap(story -> story.moments().stream()).toList();
+        return IntStream.range(0, moments.size()).mapToObj(i -> moments.get(i).section("moment-" + i)).toList();
     }
 
     /// The files that do not compile, each with its first error.

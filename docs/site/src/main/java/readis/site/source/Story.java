@@ -3,6 +3,9 @@ package readis.site.source;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.commonmark.parser.Parser;
+import readis.site.BookPage;
+import readis.site.Tables;
 import readis.site.recording.Example;
 import readis.site.recording.Lines;
 
@@ -18,6 +21,11 @@ record Story(Member test, List<Moment> moments, List<Member> methods) {
     ///
     /// @param text the rest of the comment, in Markdown
     record Moment(Member method, String name, String text) {
+
+        BookPage.Section section(String anchor) {
+            String words = Tables.text(Parser.builder().build().parse(text.replaceAll("\\s+", " ")));
+            return new BookPage.Section(2, name, anchor, words);
+        }
     }
 
     /// None if the file has no moment.

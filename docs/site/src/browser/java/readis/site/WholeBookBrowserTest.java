@@ -1,0 +1,137 @@
+package readis.site;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Playwright;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The book of this project in Chromium, for what depends on its real pages: the search's ranking and the fit on a phone.
+@Tag("ci")
+@Tag("slow")
+class WholeBookBrowserTest {
+
+    private static final int PHONE_WIDTH = 390;
+    /// Lists the elements that cut their content off without a sign, after the page's scripts have seen its size.
+    private static final String HIDDEN_WITHOUT_A_SIGN = """
+            async () => {
+              document.querySelectorAll('main details').forEach(fold => fold.open = true);
+              await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)));
+              const cuts = box => box.scrollWidth > box.clientWidth + 1 && getComputedStyle(box).textOverflow !== 'ellipsis'
+                && (box === document.documentElement || getComputedStyle(box).overflowX !== 'visible');
+              return [document.documentElement, ...document.querySelectorAll('main *:not(.unseen, .skip-listing)')]
+                .filter(box => cuts(box) && !getComputedStyle(box, '::before').content.includes('Scroll'))
+                .map(box => `${location.pathname}: ${box.tagName} ${box.textContent.slice(0, 40)}`);
+            }""";
+
+    @TempDir
+    private static Path site;
+    private static Playwright playwright;
+    private static Browser browser;
+
+    private final Page page = browser.newPage();
+    private final List<String> errors = new ArrayList<>();
+
+    @BeforeAll
+    static void launch() throws IOException {
+        new Book(new Project(Path.of("../..").toAbsolutePath().normalize())).write(site);
+        playwright = Playwright.create(
+                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+        browser = playwright.chromium().launch(new BrowserType.LaunchOptions()
+                .setExecutablePath(Chromium.find().orElseThrow().program()));
+    }
+
+    @AfterAll
+    static void quit() {
+        playwright.close();
+    }
+
+    @AfterEach
+    void noScriptFailed() {
+        page.close();
+        assertThat(errors).isEmpty();
+    }
+
+    private void open(String address) {
+        page.onPageError(errors::add);
+        page.navigate(site.toUri() + address);
+    }
+
+    /// Leaves out the thousands of source files, whose lines wrap.
+    @Test
+    void onAPhoneNoPageHidesAnythingWithoutASign() throws IOException {
+        page.setViewportSize(PHONE_WIDTH, 844);
+        open("storage/sortedsets/README.html");
+        assertThat(page.locator("pre.scrolls").first()).containsText("level 0");
+        List<Object> hidden = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(site)) {
+            for (Path file : files.filter(found -> found.toString().endsWith(".html"))
+                    .filter(found -> !found.startsWith(site.resolve("source"))).toList()) {
+                page.navigate(file.toUri().toString());
+                hidden.addAll((List<?>) page.evaluate(HIDDEN_WITHOUT_A_SIGN));
+            }
+        }
+        assertThat(hidden).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RESP, glossary.html#term-resp", "RDB, glossary.html#term-rdb", "ACL, glossary.html#term-acl",
+        "snapshot, glossary.html#term-snapshot", "skip list, 02-storage-sorted-sets.html#the-idea",
+        "rehashing, 02-storage.html#the-idea", "event loop, 13-server.html#the-idea",
+        "GET, commands.html#get", "SENTINEL MASTERS, commands.html#sentinel-masters",
+        "ONE_IN, SkipList.java.html#SkipList.ONE_IN", "the replica resumes reconnects, replication/core-idea.html#moment-2"})
+    void theFirstHitExplainsTheQuery(String query, String address) {
+        open("index.html");
+        page.locator("#search").fill(query);
+        // Unlike an assertion, getAttribute waits for 30 seconds, which is enough to build the index.
+        assertThat(page.locator("#found a").first().getAttribute("href")).contains(address);
+    }
+
+    @Test
+    void aGlossaryHitLeadsToItsRow() {
+        open("index.html");
+        page.locator("#search").fill("event loop");
+        page.locator("#found a").getByText("Glossary › event loop").click();
+        assertThat(page.locator("tr:target")).containsText("One thread");
+        assertThat(page.locator("tr:target")).isInViewport();
+    }
+
+    @Test
+    void aShortPathLinksItsMethods() {
+        open("storage/sortedsets/README.html");
+        page.locator("main p a").getByText("insert", new Locator.GetByTextOptions().setExact(true)).click();
+        assertThat(page).hasURL(Pattern.compile("SkipList.java.html#SkipList.insert"));
+    }
+
+    @Test
+    void aPathLinksItsOwnBreakIt() {
+        open("replication/core-idea.html");
+        assertThat(page.locator("#after-the-path + p a").getByText("Break it")).hasAttribute("href", "#break-it");
+    }
+
+    @Test
+    void psyncRunsInTheMomentWhoseTextNamesIt() {
+        open("replication/core-idea.html#moment-2");
+        assertThat(page.locator(".moment:visible")).containsText("sends PSYNC");
+        assertThat(page.locator("[data-method=psync] .calls:visible")).hasCount(1);
+    }
+}
