@@ -39,7 +39,7 @@ public final class NotGraded extends IOException {
         this.kind = kind;
     }
 
-    /// @param files those that were not opened, and may hold the work
+    /// Empty if there are no `files`, which are those that were not opened and may hold the work.
     public static Optional<NotGraded> ifAnyUnopened(List<String> files) {
         return files.isEmpty() ? Optional.empty() : Optional.of(new NotGraded(Cause.UNOPENED,
                 "the work may be in %s, which the grader does not open".formatted(SubmittedFiles.someOf(files))));
