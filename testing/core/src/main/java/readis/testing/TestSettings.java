@@ -45,9 +45,9 @@ record TestSettings(List<ConfigurationLine> wanted, boolean usesTls) {
         return usesTls ? "tls-port" : "port";
     }
 
-    /// A copy for a further server, which cannot listen on the same ports.
+    /// A copy for a further server, which can neither listen on the same ports nor write the same files.
     TestSettings forPeer() {
-        return new TestSettings(wanted.stream().filter(line -> !line.name().matches("(?i)(admin-|tls-)?port")).toList(),
+        return new TestSettings(wanted.stream().filter(line -> !line.name().matches("(?i)(admin-|tls-)?port|dir")).toList(),
                 usesTls);
     }
 

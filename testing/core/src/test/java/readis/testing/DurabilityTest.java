@@ -37,6 +37,17 @@ class DurabilityTest {
         }
     }
 
+    @Test
+    void aReplicaDoesNotShareItsMastersFolder() {
+        TestRedisBuilder settings = settings().config("appendonly", "yes").replicas(1);
+        try (TestRedis redis = settings.start()) {
+            redis.call("INCR", "k");
+        }
+        try (TestRedis redis = settings.start()) {
+            assertThat(redis.replicas().getFirst().call("GET", "k")).isEqualTo("1");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"appendonly yes", "save 3600 1"})
     @NeedsLua
