@@ -22,7 +22,7 @@ final class ServerGroup {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long PAUSE_NS = 1_000_000;
 
-    private final TestClock clock = new TestClock();
+    private final TestClock clock = new TestClock(Instant::now);
     private final Map<Integer, EmbeddedServer> byPort = new ConcurrentHashMap<>();
     /// In the order of their start, so a master precedes its replicas.
     private final List<EmbeddedServer> servers = new CopyOnWriteArrayList<>();

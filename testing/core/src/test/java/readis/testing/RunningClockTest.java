@@ -11,6 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.build.NeedsLua;
@@ -113,12 +114,24 @@ class RunningClockTest {
     /// Without a server, whose round trip on a busy machine would end the millisecond by itself.
     @Test
     void overshootEndsTheMillisecondThatACommandHasRead() {
-        TestClock running = new TestClock();
+        TestClock running = new TestClock(Instant::now);
         for (int i = 0; i < TRIES; i++) {
             long read = running.forServers.instant().toEpochMilli();
             running.overshoot();
             assertThat(running.millis()).isGreaterThan(read);
         }
+    }
+
+    /// As in a test that mocks `Instant.now()`.
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aJumpReturnsAlthoughTheSystemClockHasStopped() {
+        Instant newYear = Instant.parse("2024-01-01T00:00:00Z");
+        TestClock stopped = new TestClock(() -> newYear);
+        stopped.noteUse();
+        stopped.advance(TTL);
+        stopped.overshoot();
+        assertThat(stopped.instant()).isEqualTo(newYear.plus(TTL));
     }
 
     @Test
@@ -157,7 +170,7 @@ class RunningClockTest {
     /// Waiting would take 100 s, and the clock would run on meanwhile.
     @Test
     void jumpsWithoutAUseInBetweenDoNotWait() {
-        TestClock alone = new TestClock();
+        TestClock alone = new TestClock(Instant::now);
         Instant end = alone.forApplications.instant().plusSeconds(60);
         for (int i = 0; i < 100_000; i++) {
             alone.advance(Duration.ZERO);
