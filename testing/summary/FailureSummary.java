@@ -39,6 +39,7 @@ public final class FailureSummary implements Runnable {
     public void run() {
         if (build.options().containsKey(LAUNCHER)) {
             new StaleOutput(build).start();
+            DamagedLibraries.refuse(build);
             if (build.isQuiet() && !build.treatsFailuresSpecially()) {
                 build.beforeVerdict(this::exitWithoutAdvice);
             }

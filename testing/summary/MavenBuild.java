@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,12 @@ final class MavenBuild {
     List<Path> upstream(Path module) {
         return elements(call(call(session, "getProjectDependencyGraph"), "getUpstreamProjects", project(module), true))
                 .map(MavenBuild::folder).collect(Collectors.toList());
+    }
+
+    /// The jars that Maven has resolved for the module's latest goal.
+    List<File> libraries(Path module) {
+        return elements(call(project(module), "getArtifacts")).map(artifact -> (File) call(artifact, "getFile"))
+                .filter(file -> file.getName().endsWith(".jar")).collect(Collectors.toList());
     }
 
     /// The files and folders from which the main classes and resources are built.
@@ -172,8 +179,8 @@ final class MavenBuild {
         return projects.get(module);
     }
 
-    private static Stream<?> elements(Object list) {
-        return ((List<?>) list).stream();
+    private static Stream<?> elements(Object collection) {
+        return ((Collection<?>) collection).stream();
     }
 
     private static Path folder(Object project) {

@@ -2,7 +2,6 @@ package readis.kit;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +75,7 @@ record ClassPath(List<Path> house, List<Path> others) {
         try (JarFile jar = new JarFile(entry.toFile())) {
             return jar.getEntry(resource) != null;
         } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+            throw new KitException("cannot read %s: %s. Replace it with a complete copy".formatted(entry, failed.getMessage()));
         }
     }
 }
