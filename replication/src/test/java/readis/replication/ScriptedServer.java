@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -241,10 +242,16 @@ final class ScriptedServer implements Replication.Port {
         return request.words().stream().map(Bytes::toLatin1).collect(Collectors.joining(" "));
     }
 
+    /// A master ignores the case of a command's name.
+    private static String withUpperCaseName(Request request) {
+        String name = request.name().toLatin1();
+        return name.toUpperCase(Locale.ROOT) + line(request).substring(name.length());
+    }
+
     @Override
     public void perform(ReplicationAction action) {
         switch (action) {
-            case ReplicationAction.SendToMaster(Request request) -> toMaster.add(line(request));
+            case ReplicationAction.SendToMaster(Request request) -> toMaster.add(withUpperCaseName(request));
             case ReplicationAction.Apply(List<Request> requests) -> requests.forEach(request -> {
                 applied.add(line(request));
                 write(0, line(request));

@@ -6,6 +6,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import readis.kit.Task;
@@ -87,6 +88,13 @@ class ExpiryReportTest {
         });
     }
 
+    /// With the command's name in upper case, because a replica accepts any case.
+    static Effect normalized(Effect effect) {
+        List<Bytes> words = new ArrayList<>(effect.request().words());
+        words.set(0, Bytes.of(words.getFirst().toString().toUpperCase(Locale.ROOT)));
+        return new Effect(effect.database(), Request.of(words), effect.audience());
+    }
+
     /// Runs `command` on a new database in which [#KEY] has expired.
     private static Report report(boolean mayBury, ThrowingConsumer<Database> command) throws Throwable {
         Keyspace keyspace = new Keyspace(new SipHash(1, 2), new Policy(mayBury));
@@ -95,7 +103,7 @@ class ExpiryReportTest {
         database.setDeadline(KEY, HandClock.BEGINNING - 1000);
         List<List<Effect>> groups = new ArrayList<>();
         List<KeyspaceEvent> events = new ArrayList<>();
-        keyspace.effects().listen(groups::add);
+        keyspace.effects().listen(group -> groups.add(group.stream().map(ExpiryReportTest::normalized).toList()));
         keyspace.listen(events::add);
 
         keyspace.effects().begin();

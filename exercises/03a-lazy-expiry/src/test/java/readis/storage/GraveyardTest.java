@@ -50,7 +50,7 @@ class GraveyardTest {
         database.setDeadline(MORTAL, HandClock.BEGINNING + 10);
         keyspace.listen(event -> heard.add(event.name() + " " + event.key()));
         keyspace.effects().listen(group -> group.forEach(effect ->
-                heard.add("replay in " + effect.database() + ": " + effect.request())));
+                heard.add("replay in " + effect.database() + ": " + ExpiryReportTest.normalized(effect).request())));
     }
 
     private void pass(long milliseconds) {

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 /// working directory has that folder, as under Maven, and otherwise in the working directory, where the grader collects it.
 ///
 /// A pattern matches a whole event, written as `node: text`, or `sender > node: text` for a message. `*` matches anything.
-/// Heartbeats, commentary and the events before the script's first step are ignored.
+/// Heartbeats, commentary and the events before the script's first step are ignored. A message matches in upper or lower
+/// case, because commands are case-insensitive.
 public final class Replay {
 
     private final String name;
@@ -66,8 +67,9 @@ public final class Replay {
     }
 
     private static Predicate<Run.Event> matching(String pattern) {
+        int flags = Pattern.DOTALL | (pattern.contains(" > ") ? Pattern.CASE_INSENSITIVE : 0);
         Pattern regex = Pattern.compile(
-                Stream.of(pattern.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")), Pattern.DOTALL);
+                Stream.of(pattern.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")), flags);
         return event -> regex.matcher(line(event)).matches();
     }
 
