@@ -22,7 +22,8 @@ final class DamagedLibraries {
         try {
             new ZipFile(jar).close();
         } catch (IOException damaged) {
-            build.fail("Cannot read " + jar + ": " + damaged.getMessage() + ". Delete it, and the next build fetches it again");
+            build.fail("Cannot read " + jar + ": " + damaged.getMessage()
+                    + ". Delete it, and the next build fetches it again");
         }
     }
 }

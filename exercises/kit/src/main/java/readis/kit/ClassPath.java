@@ -75,7 +75,8 @@ record ClassPath(List<Path> house, List<Path> others) {
         try (JarFile jar = new JarFile(entry.toFile())) {
             return jar.getEntry(resource) != null;
         } catch (IOException failed) {
-            throw new KitException("cannot read %s: %s. Replace it with a complete copy".formatted(entry, failed.getMessage()));
+            throw new KitException(
+                    "cannot read %s: %s. Replace it with a complete copy".formatted(entry, failed.getMessage()));
         }
     }
 }

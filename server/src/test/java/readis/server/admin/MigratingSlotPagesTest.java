@@ -19,7 +19,8 @@ class MigratingSlotPagesTest {
     @Test
     void anImportingNodeListsTheKeysThatItServes(@TempDir Path sourceFolder, @TempDir Path targetFolder) {
         int targetBus = FreePorts.next();
-        try (AdminHarness source = node(sourceFolder, FreePorts.next()); AdminHarness target = node(targetFolder, targetBus)) {
+        try (AdminHarness source = node(sourceFolder, FreePorts.next());
+                AdminHarness target = node(targetFolder, targetBus)) {
             assertOk(source, "CLUSTER ADDSLOTSRANGE 0 8191");
             assertOk(target, "CLUSTER ADDSLOTSRANGE 8192 16383");
             assertOk(source, "CLUSTER MEET 127.0.0.1 " + target.server().port() + " " + targetBus);
