@@ -117,7 +117,7 @@ class MigrateCommandProperties {
                 .as(Call::new).list().ofMinSize(1).ofMaxSize(8).withSizeDistribution(RandomDistribution.uniform());
     }
 
-    /// TAG is a module's command, which follows each accepted key. A target that lacks the module keeps the bare keys.
+    /// TAG is a module's command, which follows each accepted key. If the target refuses it, the keys are deleted there.
     @Property
     @Law("CLU-3")
     void aKeyStaysIfTheTargetRefusesItsModuleData(@ForAll("moduleRefusals") String refused, @ForAll boolean lacksModule,
@@ -129,10 +129,11 @@ class MigrateCommandProperties {
         String reply = migrate("MIGRATE b 1  0 0 %sAUTH pw KEYS x %s".formatted(copies ? "COPY " : "", BINARY));
 
         boolean isXRefused = refused.endsWith("x");
+        String cleanup = refused.equals("TAG") ? ", AUTH pw, SELECT 0, ASKING, DEL x, ASKING, DEL " + BINARY : "";
         assertThat(String.join(", ", target.received)).as("what MIGRATE sends")
-                .endsWith("dump, AUTH pw, " + (isXRefused ? "SELECT 0" : "ASKING, TAG") + ", ASKING, TAG");
-        boolean isOk = refused.equals("nothing") || isTagUnknown;
-        assertThat(reply).isEqualTo(isOk ? "OK" : REFUSAL + refused.split(" ", 2)[0]);
+                .endsWith("dump, AUTH pw, " + (isXRefused ? "SELECT 0" : "ASKING, TAG") + ", ASKING, TAG" + cleanup);
+        boolean isOk = refused.equals("nothing");
+        assertThat(reply).endsWith(isOk ? "OK" : isTagUnknown ? "TAGDEL" : REFUSAL + refused.split(" ", 2)[0]);
         List<String> arrived = isOk ? List.of("x", BINARY) : isXRefused ? List.of(BINARY) : List.of();
         assertKeysHaveLeft(copies ? List.of() : arrived);
     }

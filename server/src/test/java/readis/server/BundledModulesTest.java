@@ -103,6 +103,19 @@ public class BundledModulesTest {
     }
 
     @Test
+    void taggingStaysUntilTheTagsOfEveryDatabaseAreRemoved() {
+        InMemoryServer server = start("enable-module-command yes");
+        List.of("SELECT 3", "SETTAG k v t").forEach(server::call);
+
+        assertThat(server.call("MODULE UNLOAD tagging").toString()).contains("TAGDEL");
+        assertThat(server.call("TAGCOUNT t")).isEqualTo(Reply.integer(1));
+
+        server.call("TAGDEL t");
+        assertThat(server.call("MODULE UNLOAD tagging")).isEqualTo(Reply.OK);
+        assertThat(server.text("GET k")).isEqualTo("v");
+    }
+
+    @Test
     void aRuleThatNamesACommandOfAnUnloadedOneStopsTheStart() {
         InMemoryServer server = start("enable-module-command yes");
         server.call("ACL SETUSER ann +tags");
