@@ -5,29 +5,48 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import readis.laws.Law;
 import readis.persistence.FileReplacement;
 import readis.persistence.LosingDisk;
 import readis.persistence.UnrecoverableException;
 import readis.protocol.Bytes;
 
-/// A newer server may propagate a subcommand that Readis lacks. It is handled like an unknown command.
+/// A newer server may propagate a command, subcommand or option that Readis lacks.
 class UnknownSubcommandTest {
 
-    @Test
-    void aReplicaSkipsAndCountsIt() {
-        InMemoryServers world = new InMemoryServers(1);
+    private final InMemoryServers world = new InMemoryServers(1);
+
+    @ParameterizedTest
+    @Law("SRV-53")
+    @ValueSource(strings = {"ARSET a 0 v", "CLUSTER FLUSHSLOT 1", "XGROUP NEWER s", "SET k v NEWER", "EXPIRE k 1 NEWER",
+        "XADD s NEWER p 1-1 f v", "INCR n NEWER", "MULTI;ARSET a 0 v;EXEC", "MULTI;SET k v NEWER;EXEC"})
+    void aReplicaStopsAtAnUnknownCommandOrOption(String lines) {
+        assertThatThrownBy(() -> replicaAfter(lines)).isInstanceOfSatisfying(UnrecoverableException.class,
+                exit -> assertThat(exit.exitStatus()).isEqualTo(78)).hasMessageContaining("does not know");
+    }
+
+    @ParameterizedTest
+    @Law("SRV-53")
+    @ValueSource(strings = {"JSON.SET k $ 1", "SET k v;INCR k"})
+    void aReplicaSkipsAndCountsAModulesCommandAndOtherErrors(String lines) {
+        InMemoryServer replica = replicaAfter(lines + ";INCR n");
+
+        assertThat(replica.text("GET n")).isEqualTo("1");
+        assertThat(replica.text("INFO stats")).contains("unexpected_error_replies:1");
+    }
+
+    /// @param lines what the master sends, separated by semicolons
+    private InMemoryServer replicaAfter(String lines) {
         InMemoryServer master = world.start("192.0.2.1", "enable-debug-command yes");
         InMemoryServer replica = world.start("192.0.2.2", "replicaof 192.0.2.1 6379");
         world.runFor(Duration.ofSeconds(3));
-
-        List.of("CLUSTER FLUSHSLOT 1", "COMMAND NEWER", "FUNCTION", "MULTI", "XGROUP NEWER s", "INCR n", "EXEC", "INCR n")
-                .forEach(line -> master.call("DEBUG REPLICATE " + line));
+        Stream.of(lines.split(";")).forEach(line -> master.call("DEBUG REPLICATE " + line));
         world.runFor(Duration.ofSeconds(1));
-
-        assertThat(replica.text("GET n")).isEqualTo("2");
-        assertThat(replica.text("INFO stats")).contains("unexpected_error_replies:4");
+        return replica;
     }
 
     @Test

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import readis.server.Oracle;
+import readis.server.ServerProcess;
 import readis.server.TestServer;
 import readis.server.WireClient;
 
@@ -71,13 +72,17 @@ class NewerReplicationOracleTest {
     @ParameterizedTest
     @CsvSource({"REDIS_8_8, ARSET a 0 v, arset", "REDIS_8_8, XADD x IDMP p i * f v, xadd",
         "VALKEY_9_1, GEOSEARCHSTORE d geo BYPOLYGON 3 0 0 3 0 0 3, geosearchstore"})
-    void aFailedCommandShowsInInfoEvenInsideATransaction(NewerServer kind, String line, String name) {
-        try (Oracle oracle = kind.start(); WireClient master = oracle.connect()) {
-            follow(readis, oracle.port());
-            List.of("MULTI", "GEOADD geo 1 1 a", line, "XADD x * f v", "EXEC").forEach(master::call);
-            catchUp(readis, master);
-            assertThat(ask(readis, "INFO")).contains("unexpected_error_replies:1", "last_unexpected_error_command:" + name);
-            assertThat(readis.call("XRANGE x - +")).isEqualTo(master.call("XRANGE x - +"));
+    void theReplicaStopsInsteadOfConfirmingAnUnknownWrite(NewerServer kind, String line, String name, @TempDir Path folder) {
+        try (Oracle oracle = kind.start(); WireClient master = oracle.connect();
+                ServerProcess replica = new ServerProcess(ServerProcess.Kind.READIS, folder)) {
+            try (WireClient client = WireClient.to(replica.port())) {
+                follow(client, oracle.port());
+                master.call("GEOADD geo 1 1 a");
+                catchUp(client, master);
+            }
+            List.of("MULTI", line, "SET k v", "EXEC").forEach(master::call);
+            assertThat(ask(master, "WAIT 1 500")).isEqualTo("0");
+            replica.await("it stops", () -> replica.log().contains("does not know the master's command '" + name + "'"));
         }
     }
 

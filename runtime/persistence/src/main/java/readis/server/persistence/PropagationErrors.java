@@ -1,14 +1,18 @@
 package readis.server.persistence;
 
+import static java.util.regex.Pattern.CASE_INSENSITIVE;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import readis.persistence.UnrecoverableException;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.Directive;
+import readis.protocol.command.Errors;
 import readis.protocol.command.Spelling;
 import readis.server.process.Log;
 import readis.server.statistics.Statistics;
@@ -38,6 +42,12 @@ public final class PropagationErrors {
             return command.map(Command::fullName).orElseGet(() -> printable(request.name().toLowerCase()));
         }
 
+        /// Whether `error` says that this server lacks the command or one of its options. A module's command does not count.
+        boolean isUnsupported(Reply.Error error) {
+            return command.isEmpty() ? BUILT_IN_NAME.matcher(name()).matches()
+                    : UNKNOWN_OPTION.matcher(error.text().toLatin1()).lookingAt();
+        }
+
         /// The first key, for the log. The error for an unknown command already quotes its arguments.
         String keyNote() {
             return command.flatMap(known -> known.keyPositions(request)).flatMap(keys -> keys.stream().findFirst())
@@ -52,6 +62,11 @@ public final class PropagationErrors {
 
     private static final int LONGEST_SHOWN = 512;
     private static final Reply QUEUED = Reply.simple("QUEUED");
+    /// By convention, a module's commands have a prefix and a separator, as in JSON.SET.
+    private static final Pattern BUILT_IN_NAME = Pattern.compile("\\w+");
+    /// How commands reject a word that they do not know. XADD and its relatives take it for an ID.
+    private static final Pattern UNKNOWN_OPTION = Pattern.compile(
+            "ERR (syntax error|unknown|unsupported|unrecognized|wrong number of arg|invalid stream ID)", CASE_INSENSITIVE);
     private static final Log LOG = Log.of(PropagationErrors.class);
 
     private final Directive<String> behavior;
@@ -82,6 +97,12 @@ public final class PropagationErrors {
         }
     }
 
+    /// Logs that the master has sent a metadata command of a module that this replica lacks. Keys and values stay equal.
+    public void noteMissingModule(Request request, boolean isExpected) {
+        Replayed skipped = new Replayed(Optional.empty(), request);
+        report(Source.MASTER, Errors.unknownCommand(request), skipped.name(), "", isExpected);
+    }
+
     /// Logs that `command` of `source` has failed.
     ///
     /// @param isExpected whether the data sets may differ, as on a replica that takes writes
@@ -92,6 +113,13 @@ public final class PropagationErrors {
 
     private void report(Source source, Reply.Error error, Replayed failed, boolean isExpected) {
         report(source, error, failed.name(), failed.keyNote(), isExpected);
+        if (source == Source.MASTER && failed.isUnsupported(error)) {
+            String reason = ("Exiting, because this replica does not know the master's command '%s' or one of its options, "
+                    + "and would confirm a write that it lacks. Stop using it on the master, then remove this replica's RDB "
+                    + "file and AOF, and start it again.").formatted(failed.name());
+            LOG.warning("{}", reason);
+            throw UnrecoverableException.permanent(reason);
+        }
     }
 
     private void report(Source source, Reply.Error error, String command, String keyNote, boolean isExpected) {

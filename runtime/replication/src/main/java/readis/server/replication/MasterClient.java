@@ -103,11 +103,16 @@ public final class MasterClient {
     }
 
     void apply(Replication module, List<Request> requests) {
-        module.apply(() -> requests.forEach(request -> run(module, MetadataEffects.unwrap(request))));
+        module.apply(() -> requests.forEach(request -> run(module, request)));
     }
 
-    private void run(Replication module, Request request) {
+    private void run(Replication module, Request received) {
+        Request request = MetadataEffects.unwrap(received);
         Optional<Command> found = table.get().findReplayable(request);
+        if (found.isEmpty() && MetadataEffects.isWrapped(received)) {
+            errors.noteMissingModule(request, !module.isReadOnly());
+            return;
+        }
         found.ifPresent(command -> checkDisk(command, module.transfers()));
         Reply reply = found.isEmpty() ? Errors.unknownCommand(request) : runner.run(session, found.get(), request);
         errors.check(PropagationErrors.Source.MASTER, found, request, reply, !module.isReadOnly());
