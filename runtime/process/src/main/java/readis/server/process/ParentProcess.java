@@ -18,6 +18,8 @@ public final class ParentProcess {
 
     /// The JVM option by which a parent asks for the lines, followed by [#STAYS], [#GROUP] or [#LEAVES].
     public static final String OPTION = "-D" + PROPERTY + "=";
+    /// The environment variable in which a group names its YAML file.
+    public static final String GROUP_FILE = "READIS_GROUP_FILE";
     /// The parent goes on reading the server's output.
     public static final String STAYS = "stays";
     /// The parent stays, and has generated this server's configuration file, from which its next start reads the role.
@@ -38,6 +40,11 @@ public final class ParentProcess {
     /// Whether this server must save its role for the next start of its [group][#GROUP].
     public static boolean isGroup() {
         return GROUP.equals(System.getProperty(PROPERTY));
+    }
+
+    /// The YAML file from which this server's configuration file is generated, if it is a node of a group.
+    public static Optional<Path> groupFile() {
+        return Optional.ofNullable(System.getenv(GROUP_FILE)).map(Path::of);
     }
 
     /// Reports that the server accepts commands at `port`, which is 0 if there is only a Unix socket.

@@ -24,7 +24,7 @@ public final class NodeGroup {
     /// Starts all nodes and waits until the last one has exited.
     ///
     /// @return the highest exit status of any node
-    public static int serve(List<NodeSettings> settings) throws IOException, InterruptedException {
+    public static int serve(Path yaml, List<NodeSettings> settings) throws IOException, InterruptedException {
         List<NodeConfigFile> files = settings.stream().map(node -> read(node, settings)).toList();
         GroupRoles roles = new GroupRoles(files);
         roles.requireNoOverwrite();
@@ -32,7 +32,7 @@ public final class NodeGroup {
         files.forEach(NodeGroup::prepare);
         roles.warnings().forEach(warning -> System.out.println("Warning: " + warning));
         MixedPersistence.warnings(settings).forEach(warning -> System.out.println("Warning: " + warning));
-        return new NodeGroup().start(settings, files.stream().map(NodeConfigFile::path).toList());
+        return new NodeGroup().start(yaml, settings, files.stream().map(NodeConfigFile::path).toList());
     }
 
     private static NodeConfigFile read(NodeSettings node, List<NodeSettings> settings) {
@@ -60,11 +60,11 @@ public final class NodeGroup {
                 FileFailure.reason(cause)));
     }
 
-    private int start(List<NodeSettings> settings, List<Path> files) throws IOException, InterruptedException {
+    private int start(Path yaml, List<NodeSettings> settings, List<Path> files) throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::stop));
         try {
             for (int i = 0; i < settings.size(); i++) {
-                nodes.add(new NodeProcess(settings.get(i), files.get(i)));
+                nodes.add(new NodeProcess(settings.get(i), files.get(i), yaml));
             }
             if (!settings.getFirst().shard().isEmpty()) {
                 Thread.ofVirtual().name("formation").start(() -> formCluster(settings));

@@ -21,14 +21,16 @@ final class NodeProcess {
     private final Process process;
     private final CompletableFuture<Boolean> started = new CompletableFuture<>();
 
-    /// Starts the node with its configuration `file`.
-    NodeProcess(NodeSettings settings, Path file) throws IOException {
+    /// Starts the node with its configuration `file`, which was generated from `yaml`.
+    NodeProcess(NodeSettings settings, Path file, Path yaml) throws IOException {
         this.settings = settings;
         // A cluster node saves its role in nodes.conf instead.
         String parent = settings.shard().isEmpty() ? ParentProcess.GROUP : ParentProcess.STAYS;
         List<String> command = new ArrayList<>(ServerCommandLine.reporting(parent));
         command.add(file.toString());
-        process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put(ParentProcess.GROUP_FILE, yaml.toAbsolutePath().toString());
+        process = builder.start();
         Thread.ofVirtual().name("log of " + settings.port()).start(this::showLog);
     }
 
