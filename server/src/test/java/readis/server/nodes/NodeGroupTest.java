@@ -136,6 +136,60 @@ class NodeGroupTest {
                 .filteredOn(line -> line.startsWith("Warning: the nodes of this group persist differently")).hasSize(2);
     }
 
+    @Test
+    void configRewriteSavesARoleButConfirmsNoOtherChange() throws IOException {
+        int one = FreePorts.next();
+        int two = FreePorts.next();
+        Path file = pair(one, two);
+        Process group = start(file);
+        try {
+            awaitLink(two);
+            call(two, "REPLICAOF NO ONE");
+            assertThat(call(two, "CONFIG REWRITE")).isEqualTo(Reply.OK);
+            call(one, "ACL SETUSER ann on >secret");
+            assertThat(call(one, "CONFIG REWRITE").toString()).contains("changes to: user.", "pair.yaml");
+            call(two, "CONFIG SET maxmemory 10mb");
+            assertThat(call(two, "CONFIG REWRITE").toString()).contains("changes to: maxmemory.", "pair.yaml");
+        } finally {
+            end(group);
+        }
+    }
+
+    @Test
+    void aMasterWithoutItsFileStartsOnlyIfTheReplicaHasNoKeys() throws IOException {
+        int one = FreePorts.next();
+        int two = FreePorts.next();
+        Path file = pair(one, two);
+        for (String line : List.of("PING", "SET order paid")) {
+            Process group = start(file);
+            try {
+                awaitLink(two);
+                call(one, line);
+                await(() -> call(two, "DBSIZE").equals(call(one, "DBSIZE")));
+            } finally {
+                end(group);
+            }
+            Files.delete(folder.resolve(one + "/dump.rdb"));
+        }
+
+        Process refused = start(file);
+        try {
+            await(() -> !refused.isAlive());
+        } finally {
+            refused.destroy();
+        }
+        assertThat(folder.resolve("log")).content().containsOnlyOnce("overwrite the data stored by " + two);
+    }
+
+    private Path pair(int master, int replica) throws IOException {
+        return Files.writeString(folder.resolve("pair.yaml"), """
+                dir: %s
+                repl-diskless-sync-delay: 0
+                requirepass: "two words"
+                nodes: [{port: %s}, {port: %s, role: replica}]
+                """.formatted(folder, master, replica));
+    }
+
     private void kill(Process group, int port) {
         List<String> info = ((Reply.Bulk) call(port, "INFO server")).value().toString().lines().toList();
         ProcessHandle node = group.children().filter(child -> info.contains("process_id:" + child.pid())).findFirst()

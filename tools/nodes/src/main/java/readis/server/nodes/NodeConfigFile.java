@@ -74,10 +74,6 @@ final class NodeConfigFile {
         return master;
     }
 
-    List<String> declaredAddress() {
-        return declared;
-    }
-
     boolean isAt(List<String> address) {
         return memberAt(address).filter(node::equals).isPresent();
     }

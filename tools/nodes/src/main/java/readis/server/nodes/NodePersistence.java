@@ -1,8 +1,13 @@
 package readis.server.nodes;
 
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
+import readis.persistence.rdb.EmptySnapshot;
 import readis.server.config.NodeSettings;
 
 /// What a stopped node has on disk, judged by its settings and by which files exist.
@@ -18,26 +23,56 @@ record NodePersistence(NodeSettings last, NodeSettings next) {
         return persists(next);
     }
 
-    /// Whether it has a file that it kept up to date.
+    /// Whether it has a file that it kept up to date, and that may hold keys.
     boolean hasStoredData() {
-        return restoresData() || (usesAof(last) && hasAof()) || hasOwnSnapshot();
+        boolean keptAof = (usesAof(last) || usesAof(next)) && persists(last) && hasAof();
+        return (keptAof && aofFiles().stream().anyMatch(NodePersistence::mayHoldData))
+                || (hasOwnSnapshot() && mayHoldData(snapshot()));
     }
 
-    /// Whether the next start loads such a file.
+    /// Any command in an AOF counts as data, and so does a file that cannot be read.
+    private static boolean mayHoldData(Path file) {
+        try (InputStream bytes = new BufferedInputStream(Files.newInputStream(file))) {
+            return Files.size(file) > 0 && !EmptySnapshot.matches(bytes);
+        } catch (IOException unreadable) {
+            return true;
+        }
+    }
+
+    /// Whether the next start loads a file that it kept up to date.
     boolean restoresData() {
-        // CONFIG SET may have turned the AOF on during the last run.
-        return usesAof(next) ? persists(last) && hasAof() : hasOwnSnapshot();
+        // CONFIG SET may have turned the AOF on during the last run. Without an AOF, the snapshot is loaded.
+        return usesAof(next) && hasAof() ? persists(last) : hasOwnSnapshot();
     }
 
     /// A single file, such as a restored backup, is loaded too.
     private boolean hasAof() {
-        String name = next.value("appendfilename").orElse("appendonly.aof");
-        Path directory = next.folder().resolve(next.value("appenddirname").orElse("appendonlydir"));
-        return Files.exists(directory.resolve(name + ".manifest")) || Files.exists(next.folder().resolve(name));
+        return Files.exists(manifest()) || Files.exists(next.folder().resolve(aofName()));
+    }
+
+    /// The bases and increments, or else the single file.
+    private List<Path> aofFiles() {
+        try (Stream<Path> files = Files.list(manifest().getParent())) {
+            return files.filter(file -> file.toString().endsWith(".aof") || file.toString().endsWith(".rdb")).toList();
+        } catch (IOException noDirectory) {
+            return List.of(next.folder().resolve(aofName()));
+        }
+    }
+
+    private Path manifest() {
+        return next.folder().resolve(next.value("appenddirname").orElse("appendonlydir")).resolve(aofName() + ".manifest");
+    }
+
+    private String aofName() {
+        return next.value("appendfilename").orElse("appendonly.aof");
+    }
+
+    private Path snapshot() {
+        return next.folder().resolve(next.value("dbfilename").orElse("dump.rdb"));
     }
 
     private boolean hasOwnSnapshot() {
-        return savesSnapshots(last) && Files.exists(next.folder().resolve(next.value("dbfilename").orElse("dump.rdb")));
+        return savesSnapshots(last) && Files.exists(snapshot());
     }
 
     private static boolean persists(NodeSettings node) {

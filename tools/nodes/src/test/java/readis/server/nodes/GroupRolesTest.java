@@ -37,13 +37,17 @@ class GroupRolesTest {
 
     @ParameterizedTest
     @MethodSource("mixes")
-    void aMasterWithoutPersistenceIsReportedIfDeclaredAndRefusedIfSaved(List<String> mix) throws IOException {
+    void aMasterWithoutPersistenceIsReportedAtFirstAndRefusedOnceAReplicaHasData(List<String> mix) throws IOException {
         String nodes = nodes(mix.toArray(String[]::new));
         boolean storesData = !mix.stream().allMatch(NOTHING::equals);
         int expectedWarnings = storesData && mix.getFirst().equals(NOTHING) ? 1 : 0;
-        assertThat(check(nodes)).hasSize(expectedWarnings);
-        run(nodes);
         assertThat(check(nodes)).hasSize(expectedWarnings).allMatch(text -> text.startsWith("master 7000 persists nothing"));
+        run(nodes);
+        if (expectedWarnings > 0) {
+            assertThatThrownBy(() -> check(nodes)).hasMessageContaining("node 7000 is the master");
+        } else {
+            assertThat(check(nodes)).isEmpty();
+        }
 
         failOver();
         if (storesData && mix.get(1).equals(NOTHING)) {
@@ -62,10 +66,24 @@ class GroupRolesTest {
     }
 
     @Test
-    void theAdviceCoversASnapshotThatWouldNoLongerBeLoaded() throws IOException {
-        run(nodes(SNAPSHOTS, SNAPSHOTS));
+    void theAdviceCoversAnAofThatWouldNoLongerBeLoaded() throws IOException {
+        run(nodes(AOF, AOF));
         failOver();
-        assertThatThrownBy(() -> check(nodes(AOF, AOF))).hasMessageContaining("the same 'appendonly' as in its last run");
+        assertThatThrownBy(() -> check(nodes(SNAPSHOTS, SNAPSHOTS)))
+                .hasMessageContaining("the same 'appendonly' as in its last run");
+    }
+
+    @Test
+    void aFirstStartWithTheAofLoadsTheSnapshot() throws IOException {
+        run(nodes(SNAPSHOTS, SNAPSHOTS));
+        assertThat(check(nodes(AOF, AOF))).isEmpty();
+    }
+
+    @Test
+    void anEmptyAofIsNoData() throws IOException {
+        run(nodes(NOTHING, AOF));
+        Files.writeString(folder.resolve("7001/appendonlydir/appendonly.aof.1.incr.aof"), "");
+        assertThat(check(nodes(AOF, AOF))).isEmpty();
     }
 
     @Test
@@ -75,8 +93,8 @@ class GroupRolesTest {
         failOver();
         Files.delete(folder.resolve("7001/dump.rdb"));
         assertRefused(nodes);
-        assertThat(check("{port: 7000, role: replica}, {port: 7001}")).singleElement().asString()
-                .startsWith("master 7001 may lack");
+        assertThatThrownBy(() -> check("{port: 7000, role: replica}, {port: 7001}"))
+                .hasMessageContaining("node 7001 is the master");
         Files.delete(folder.resolve("7000/dump.rdb"));
         assertThat(check(nodes)).as("nothing is left to overwrite").isEmpty();
     }
@@ -137,10 +155,11 @@ class GroupRolesTest {
     private void run(String nodes) throws IOException {
         for (NodeConfigFile file : read(nodes)) {
             file.write();
-            Files.createFile(file.path().resolveSibling("dump.rdb"));
+            Files.writeString(file.path().resolveSibling("dump.rdb"), "keys");
             if (file.node().value("appendonly").orElse("no").equals("yes")) {
                 Path log = Files.createDirectory(file.path().resolveSibling("appendonlydir"));
                 Files.createFile(log.resolve("appendonly.aof.manifest"));
+                Files.writeString(log.resolve("appendonly.aof.1.incr.aof"), "writes");
             }
         }
     }
