@@ -14,6 +14,8 @@ public final class Errors {
     public static final Reply.Error TIMEOUT_OUT_OF_RANGE = Reply.error("ERR timeout is out of range");
     public static final Reply.Error OUT_OF_MEMORY =
             Reply.error("OOM command not allowed when used memory > 'maxmemory'.");
+    public static final Reply.Error HEAP_FULL =
+            Reply.error("OOM command not allowed when it could fill the Java heap. Delete keys, or raise -Xmx.");
     public static final Reply.Error NOT_POSITIVE = Reply.error("ERR value is out of range, must be positive");
     public static final Reply.Error WRONG_TYPE =
             Reply.error("WRONGTYPE Operation against a key holding the wrong kind of value");

@@ -4,7 +4,7 @@ import java.util.function.LongSupplier;
 import readis.protocol.command.Subsystem;
 import readis.server.process.Log;
 
-/// Warns when `maxmemory` is so high that the heap may fill before anything is evicted or refused.
+/// Warns when `maxmemory` is so high that the heap may fill before anything is evicted.
 ///
 /// `maxmemory` counts the sizes of objects. G1 gives an array of more than half a region whole regions of its own, so a
 /// value can occupy twice its size, whatever the size of a region. Data of a third of the heap can thus fill two thirds. The
@@ -38,7 +38,7 @@ public final class MaxmemoryWarning implements Subsystem {
         long advised = highestAdvised(heapLimit);
         if (limit != lastChecked && limit > advised) {
             LOG.warning("maxmemory is more than a third of the Java heap of {} MB. Large values can fill the heap first, "
-                    + "and the server then exits without saving. Lower maxmemory to {}mb, or provide the memory for "
+                    + "and writes then fail instead of evicting. Lower maxmemory to {}mb, or provide the memory for "
                     + "READIS_JAVA_OPTS=-Xmx{}m.", heapLimit / MB, advised / MB,
                     Math.ceilDiv(limit, MB) * HEAP_PER_MAXMEMORY);
         }

@@ -71,9 +71,10 @@ final class BitCommands {
         Database database = keyspace.of(session);
         Bytes key = request.word(1);
         Optional<StringValue> present = database.find(key, StringValue.class);
-        RawString raw = present.map(RawString::from).orElseGet(RawString::empty);
+        int end = (int) (offset >>> 3) + 1;
+        RawString raw = RawString.toChange(present, end, keyspace, session);
         int length = raw.length();
-        raw.growTo((int) (offset >>> 3) + 1);
+        raw.growTo(end);
         int before = (int) Bits.of(raw).word(offset, 1);
         Bits.write(raw, offset, 1, bit);
         database.update(key, raw);

@@ -74,7 +74,7 @@ final class BitfieldCommand {
     private Reply run(Session session, Request request) {
         List<BitfieldOperation> operations = BitfieldOperation.parse(request, longest);
         return operations.stream().allMatch(BitfieldOperation::reads) ? read(session, request, operations)
-                : write(keyspace.of(session), request.word(1), operations);
+                : write(session, request.word(1), operations);
     }
 
     private Reply runReading(Session session, Request request) {
@@ -94,11 +94,13 @@ final class BitfieldCommand {
         return new Reply.Array(replies);
     }
 
-    private static Reply write(Database database, Bytes key, List<BitfieldOperation> operations) {
+    private Reply write(Session session, Bytes key, List<BitfieldOperation> operations) {
+        Database database = keyspace.of(session);
         Optional<StringValue> present = database.find(key, StringValue.class);
-        RawString raw = present.map(RawString::from).orElseGet(RawString::empty);
+        int end = (int) operations.stream().mapToLong(BitfieldOperation::lastByteWritten).max().orElseThrow() + 1;
+        RawString raw = RawString.toChange(present, end, keyspace, session);
         int length = raw.length();
-        raw.growTo((int) operations.stream().mapToLong(BitfieldOperation::lastByteWritten).max().orElseThrow() + 1);
+        raw.growTo(end);
         database.update(key, raw);
         boolean grown = raw.length() > length;
         int changes = 0;

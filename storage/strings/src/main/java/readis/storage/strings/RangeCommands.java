@@ -74,15 +74,16 @@ final class RangeCommands {
         Bytes key = request.word(1);
         Optional<StringValue> present = database.find(key, StringValue.class);
         StringValue after = present.isEmpty() ? StringValue.of(request.word(2))
-                : appended(present.get(), request.word(2));
+                : appended(session, present.get(), request.word(2));
         database.update(key, after);
         database.changed(Kind.STRING, "append", key);
         return Reply.integer(after.length());
     }
 
-    private StringValue appended(StringValue before, Bytes more) {
-        requireLength((long) before.length() + more.length());
-        RawString raw = RawString.from(before);
+    private StringValue appended(Session session, StringValue before, Bytes more) {
+        long end = (long) before.length() + more.length();
+        requireLength(end);
+        RawString raw = RawString.toChange(Optional.of(before), end, keyspace, session);
         raw.append(more);
         return raw;
     }
@@ -118,7 +119,7 @@ final class RangeCommands {
             return Reply.integer(present.map(StringValue::length).orElse(0));
         }
         requireLength(Math.addExact(Math.min(offset, Integer.MAX_VALUE), bytes.length()));
-        RawString raw = present.map(RawString::from).orElseGet(RawString::empty);
+        RawString raw = RawString.toChange(present, offset + bytes.length(), keyspace, session);
         raw.overwrite((int) offset, bytes);
         database.update(key, raw);
         database.changed(Kind.STRING, "setrange", key);

@@ -1,11 +1,14 @@
 package readis.storage.strings;
 
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.OptionalLong;
 import readis.protocol.Bytes;
 import readis.protocol.Integers;
+import readis.protocol.command.Session;
 import readis.storage.Elastic;
 import readis.storage.JavaHeap;
+import readis.storage.Keyspace;
 
 /// A string that is changed in place: by APPEND, SETRANGE, SETBIT, PFADD.
 ///
@@ -18,6 +21,8 @@ public final class RawString extends StringValue implements Elastic {
     /// How many bytes one can have: the Java platform's longest array.
     public static final int LONGEST = Integer.MAX_VALUE - 8;
 
+    /// Smaller strings are left to the gate, so that a transaction which has passed it is not refused halfway.
+    private static final int SMALLEST_CHECKED = 1 << 20;
     private static final int LARGEST_SPARE = 1 << 20;
     private static final long ITSELF = JavaHeap.object(2 * Integer.BYTES + JavaHeap.REFERENCE + Long.BYTES);
 
@@ -33,6 +38,18 @@ public final class RawString extends StringValue implements Elastic {
     /// A changeable string that begins as `value`, which itself stays as it is.
     public static RawString from(StringValue value) {
         return value instanceof RawString raw ? raw : new RawString(value.bytes().toArray(), value.length());
+    }
+
+    /// The string that a command is about to change up to byte `end`: `present`, or else an empty one.
+    ///
+    /// @throws readis.protocol.command.CommandException if a large new array would not fit twice: reading it takes a copy
+    public static RawString toChange(Optional<StringValue> present, long end, Keyspace keyspace, Session session) {
+        int capacity = present.isPresent() && present.get() instanceof RawString raw ? raw.array.length : 0;
+        long needed = Math.max(end, present.isPresent() ? present.get().length() : 0);
+        if (needed > capacity && needed >= SMALLEST_CHECKED) {
+            keyspace.requireMemory(session, 2 * needed - capacity);
+        }
+        return present.map(RawString::from).orElseGet(RawString::empty);
     }
 
     /// A changeable string of no bytes.
