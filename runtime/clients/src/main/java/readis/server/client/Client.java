@@ -3,6 +3,7 @@ package readis.server.client;
 import readis.observability.Observability;
 import readis.protocol.RespVersion;
 import readis.protocol.command.Command;
+import readis.protocol.command.CommandFlag;
 import readis.protocol.command.Session;
 import readis.pubsub.PubSub;
 import readis.security.User;
@@ -22,6 +23,8 @@ public final class Client {
     private final long since;
     private long lastActive;
     private long bufferBytes;
+    /// The bytes of replies to writes since its output was last small.
+    private long writeReplies;
 
     /// @param transactions tracks the client's queued commands and watched keys
     /// @param messages tracks its subscriptions
@@ -86,6 +89,25 @@ public final class Client {
         long growth = bytes - bufferBytes;
         bufferBytes = bytes;
         return growth;
+    }
+
+    /// Records a reply, by the length of the pending output before and after it.
+    public void countReply(long before, long after) {
+        if (before <= ClientBuffers.OWN) {
+            writeReplies = 0;
+        }
+        if (after > ClientBuffers.OWN && state.lastCommand().filter(Client::mayWrite).isPresent()) {
+            writeReplies += after - before;
+        }
+    }
+
+    private static boolean mayWrite(Command command) {
+        return command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE) || command.name().equals("exec");
+    }
+
+    /// At most how many bytes of its buffers answer commands that may have changed data, such as LPOP.
+    long pendingWriteReplies() {
+        return Math.min(writeReplies, bufferBytes);
     }
 
     /// The size in bytes of the requests queued for EXEC.
