@@ -69,8 +69,19 @@ class NewerReplicationOracleTest {
         }
     }
 
+    @Test
+    void aLostIdempotencyRecordShowsInInfoEvenInsideATransaction() {
+        try (Oracle oracle = NewerServer.REDIS_8_8.start(); WireClient master = oracle.connect()) {
+            follow(readis, oracle.port());
+            List.of("MULTI", "XADD x IDMP p i * f v", "XADD x * f v", "EXEC").forEach(master::call);
+            catchUp(readis, master);
+            assertThat(ask(readis, "INFO")).contains("unexpected_error_replies:1", "last_unexpected_error_command:xadd");
+            assertThat(readis.call("XRANGE x - +")).isEqualTo(master.call("XRANGE x - +"));
+        }
+    }
+
     @ParameterizedTest
-    @CsvSource({"REDIS_8_8, ARSET a 0 v, arset", "REDIS_8_8, XADD x IDMP p i * f v, xadd",
+    @CsvSource({"REDIS_8_8, ARSET a 0 v, arset",
         "VALKEY_9_1, GEOSEARCHSTORE d geo BYPOLYGON 3 0 0 3 0 0 3, geosearchstore"})
     void theReplicaStopsInsteadOfConfirmingAnUnknownWrite(NewerServer kind, String line, String name, @TempDir Path folder) {
         try (Oracle oracle = kind.start(); WireClient master = oracle.connect();
