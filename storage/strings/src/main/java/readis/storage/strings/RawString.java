@@ -21,8 +21,8 @@ public final class RawString extends StringValue implements Elastic {
     /// How many bytes one can have: the Java platform's longest array.
     public static final int LONGEST = Integer.MAX_VALUE - 8;
 
-    /// Smaller strings are left to the gate, so that a transaction which has passed it is not refused halfway.
-    private static final int SMALLEST_CHECKED = 1 << 20;
+    /// Smaller strings are left to the memory gate, so that a transaction which has passed it is rarely refused halfway.
+    private static final int SMALLEST_CHECKED = 16 * 1024;
     private static final int LARGEST_SPARE = 1 << 20;
     private static final long ITSELF = JavaHeap.object(2 * Integer.BYTES + JavaHeap.REFERENCE + Long.BYTES);
 
