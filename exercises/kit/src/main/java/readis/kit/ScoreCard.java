@@ -97,8 +97,8 @@ public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileE
 
         private TaskResult withoutDetails() {
             return isPassed() || !stub().isEmpty() ? new TaskResult(task, outcomes, trouble)
-                    : new TaskResult(task, List.of(),
-                            "failed. Task %s uses hidden tests, so ask your instructor for details".formatted(task.number()));
+                    : new TaskResult(task, List.of(), "failed. Task %s uses hidden tests, so ask your instructor for details"
+                            .formatted(task.number()));
         }
 
         long millis() {

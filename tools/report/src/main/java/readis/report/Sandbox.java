@@ -23,8 +23,9 @@ public record Sandbox(boolean isOn, Map<Path, Long> rights, Map<String, String> 
 
     private static final String JAVA_OPTIONS = "_JAVA_OPTIONS";
     /// The instructor's variables that choose a toolchain or a language.
-    private static final String ALLOWED_VARIABLES = "PATH|LANG|LANGUAGE|LC_[A-Z]+|TZ|READIS_GRADE_PATIENCE|JAVA_HOME|CLASSPATH"
-            + "|CC|CXX|CPATH|(LD_)?LIBRARY_PATH|PYTHON(HOME|PATH)|PYENV_(ROOT|VERSION)|NODE_PATH|GOROOT|RUSTUP_(HOME|TOOLCHAIN)";
+    private static final String ALLOWED_VARIABLES = "PATH|LANG|LANGUAGE|LC_[A-Z]+|TZ|READIS_GRADE_PATIENCE"
+            + "|JAVA_HOME|CLASSPATH|CC|CXX|CPATH|(LD_)?LIBRARY_PATH|PYTHON(HOME|PATH)"
+            + "|PYENV_(ROOT|VERSION)|NODE_PATH|GOROOT|RUSTUP_(HOME|TOOLCHAIN)";
     /// Where programs keep the user's data. As a secret, it also protects `~/.local` and the home folder around it.
     private static final String DATA_IN_HOME = ".local/share";
     private static final List<String> DEVICES = List.of("null", "zero", "full", "random", "urandom");

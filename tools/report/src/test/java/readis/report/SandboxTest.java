@@ -33,7 +33,8 @@ class SandboxTest {
 
     @Test
     void aProcessUsesItsOwnFolders() throws IOException {
-        assertThat(run(sandbox(), "echo a >\"$HOME/a\" && echo b >\"$TMPDIR/b\" && cat a b 2>/dev/null")).isEqualTo("a\nb\n");
+        assertThat(run(sandbox(), "echo a >\"$HOME/a\" && echo b >\"$TMPDIR/b\" && cat a b 2>/dev/null"))
+                .isEqualTo("a\nb\n");
     }
 
     @Test

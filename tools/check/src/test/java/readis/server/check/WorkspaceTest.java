@@ -97,7 +97,8 @@ class WorkspaceTest {
         Files.createSymbolicLink(submission.resolve("chained"), Path.of("here/../secret"));
         Workspace workspace = workspace("sh", "run.sh");
         assertThat(workspace.folder().resolve("inside")).hasContent("mine");
-        assertThat(List.of("absolute", "relative", "chained")).noneMatch(name -> Files.exists(workspace.folder().resolve(name)));
+        assertThat(List.of("absolute", "relative", "chained"))
+                .noneMatch(name -> Files.exists(workspace.folder().resolve(name)));
         assertThat(workspace.notes()).singleElement().asString().startsWith("Ignored absolute, relative");
     }
 
