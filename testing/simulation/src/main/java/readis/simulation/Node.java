@@ -23,6 +23,7 @@ import readis.simulation.FaultyDisk.Failing;
 final class Node implements Machine {
 
     static final String CLIENT_IP = "192.0.2.200";
+    private static final String USE_THE_AOF = "start with: --appendonly yes";
 
     final String name;
     final InetAddress address;
@@ -154,10 +155,22 @@ final class Node implements Machine {
             throw new RejectedSetting(rejected);
         } else if (isUp && hadFullDisk && thrown instanceof UnrecoverableException) {
             world.record(Run.Kind.REPLY, name, "exits: " + thrown.getMessage());
+        } else if (isUp && thrown instanceof UnrecoverableException && thrown.getMessage().contains(USE_THE_AOF)) {
+            restartWithAof();
+            return;
         } else if (isUp) {
             world.violate("exception: %s threw %s".formatted(name, StackTraces.of(thrown)));
         }
         stop(false);
+    }
+
+    /// The start was refused, because the AOF that CONFIG SET had turned on has newer data. An operator follows the advice.
+    private void restartWithAof() {
+        world.record(Run.Kind.REPLY, name, "refuses to start without its AOF, and is started with appendonly yes");
+        stop(false);
+        Bytes file = disk.contents().getOrDefault(InMemoryServer.CONFIGURATION, Bytes.of(String.join("\n", settings)));
+        disk.put(InMemoryServer.CONFIGURATION, Bytes.of(file + "\nappendonly yes\n").toArray());
+        start();
     }
 
     /// Runs `action` right after this many more changes to the disk or writes to a socket.
