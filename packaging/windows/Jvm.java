@@ -7,7 +7,8 @@ final class Jvm {
     }
 
     static ProcessBuilder command(List<String> arguments) {
-        Stream<String> quoted = File.separatorChar == '\\' ? arguments.stream().map(Jvm::quoted) : arguments.stream();
+        boolean isWindows = System.getProperty("os.name").startsWith("Windows");
+        Stream<String> quoted = isWindows ? arguments.stream().map(Jvm::quoted) : arguments.stream();
         return new ProcessBuilder(words(Path.of(System.getProperty("java.home"), "bin", "java"), quoted.toList()));
     }
 

@@ -1,6 +1,5 @@
 package readis.site;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
@@ -12,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
+import readis.protocol.OperatingSystem;
 
 /// `./readis book`: writes the book as a site, or the program that its listings build.
 @CommandLine.Command(name = "readis book", sortOptions = false,
@@ -102,9 +102,9 @@ public final class BookCommand implements Callable<Integer> {
     /// Windows cannot run the script. Its double quotes suit both cmd and PowerShell.
     private List<String> commands(Path script) {
         Path classes = folder.resolve("classes");
-        return File.separatorChar == '/'
-                ? List.of("javac -d %s %s/*.java".formatted(forShell(classes), forShell(folder)), forShell(script))
-                : List.of("cd \"" + folder + "\"", "javac -d classes *.java", "java -cp classes TinyRedis");
+        return OperatingSystem.IS_WINDOWS
+                ? List.of("cd \"" + folder + "\"", "javac -d classes *.java", "java -cp classes TinyRedis")
+                : List.of("javac -d %s %s/*.java".formatted(forShell(classes), forShell(folder)), forShell(script));
     }
 
     private static String forShell(Path path) {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import readis.protocol.OperatingSystem;
 
 /// `../grade 16b --serve`: three processes on the student's protocol. One that is killed starts again a little later.
 public final class LocalCluster {
@@ -89,6 +90,6 @@ public final class LocalCluster {
 
     /// On Windows, the program that kills a process chooses its exit status.
     private static boolean wasKilled(int status) {
-        return System.getProperty("os.name").startsWith("Windows") ? status != FAILED : status > SIGNALLED;
+        return OperatingSystem.IS_WINDOWS ? status != FAILED : status > SIGNALLED;
     }
 }

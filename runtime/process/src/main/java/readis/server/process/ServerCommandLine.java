@@ -5,6 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import readis.protocol.OperatingSystem;
 
 /// The command line that starts another Readis process.
 public final class ServerCommandLine {
@@ -26,7 +27,7 @@ public final class ServerCommandLine {
 
     private static List<String> with(List<String> options) {
         List<String> command = new ArrayList<>();
-        if (File.separatorChar == '/' && VARIABLES.stream().anyMatch(System.getenv()::containsKey)) {
+        if (!OperatingSystem.IS_WINDOWS && VARIABLES.stream().anyMatch(System.getenv()::containsKey)) {
             command.add("env");
             VARIABLES.forEach(variable -> command.addAll(List.of("-u", variable)));
         }

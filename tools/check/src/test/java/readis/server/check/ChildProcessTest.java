@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import readis.protocol.OperatingSystem;
 import readis.report.Sandbox;
 
 class ChildProcessTest {
@@ -27,7 +28,7 @@ class ChildProcessTest {
     @Test
     void onlyAPathNamesAProgramInTheFolder() throws IOException {
         // The PATH may have no java. Only Windows also looks in the folder of the running JVM.
-        String name = ChildProcess.IS_WINDOWS ? "java" : "true";
+        String name = OperatingSystem.IS_WINDOWS ? "java" : "true";
         Files.writeString(folder.resolve(name), "no program");
         Files.writeString(folder.resolve(name + ".exe"), "no program");
         assertThat(statusOf(name, "--version")).isZero();

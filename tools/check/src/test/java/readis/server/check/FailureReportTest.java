@@ -11,12 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.protocol.OperatingSystem;
 
 /// What a report shows of a stage, for servers that send fixed bytes.
 class FailureReportTest {
 
     private static final List<String> EXITS =
-            ChildProcess.IS_WINDOWS ? List.of("cmd", "/c", "exit 3 & rem") : List.of("sh", "-c", "exit 3");
+            OperatingSystem.IS_WINDOWS ? List.of("cmd", "/c", "exit 3 & rem") : List.of("sh", "-c", "exit 3");
     private static final Duration GENEROUS = Duration.ofSeconds(30);
     private static final String OK = "+OK\r\n";
     private static final String ERROR = "-ERR unknown command\r\n";
