@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import readis.protocol.ByteOrderMark;
 import readis.protocol.Bytes;
 import readis.protocol.InlineWords;
 
@@ -34,7 +35,7 @@ final class ScriptParser {
     private List<String> second = List.of();
 
     Script parse(String text) {
-        List<String> lines = text.replace("\uFEFF", "").lines().map(String::strip).toList();
+        List<String> lines = ByteOrderMark.strip(text).lines().map(String::strip).toList();
         for (int i = 0; i < lines.size(); i++) {
             try {
                 accept(withoutComment(lines.get(i)));

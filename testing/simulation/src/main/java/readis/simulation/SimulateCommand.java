@@ -1,7 +1,6 @@
 package readis.simulation;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -10,6 +9,8 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
+import readis.protocol.ByteOrderMark;
+import readis.protocol.Bytes;
 
 /// `./readis simulate`. Exits with 1 on a violation and 2 on bad input.
 @CommandLine.Command(name = "readis simulate", description = "Runs servers on a simulated clock, network and disk.",
@@ -88,8 +89,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
     /// Windows PowerShell writes UTF-16 with a byte order mark.
     public static String decode(byte[] file) {
-        boolean isUtf16 = new String(file, StandardCharsets.ISO_8859_1).matches("(?s)(\\xFF\\xFE|\\xFE\\xFF).*");
-        return new String(file, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+        return ByteOrderMark.strip(Bytes.owning(file)).toString();
     }
 
     /// Returns the first run with a violation, or else the last one, with all its events.

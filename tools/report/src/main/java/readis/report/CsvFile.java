@@ -53,6 +53,8 @@ final class CsvFile {
     }
 
     /// Excel writes Windows-1252 unless told otherwise, and Blackboard UTF-16.
+    ///
+    /// The grader's test JVM calls this, and cannot see the protocol module with its `ByteOrderMark`.
     static Charset charset(byte[] bytes) {
         String start = new String(bytes, 0, Math.min(bytes.length, 2), StandardCharsets.ISO_8859_1);
         return switch (start) {

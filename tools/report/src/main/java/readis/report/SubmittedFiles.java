@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -160,13 +161,13 @@ public final class SubmittedFiles implements Closeable {
         return entry.getName().replace('\\', '/').replaceAll("(?<![^/])\\.?/", "");
     }
 
-    /// Windows writes entry names in a local code page. Latin-1 accepts any bytes.
+    /// Windows writes entry names in its console's code page. Western Europe's, 850, also has the US one's Latin letters.
     static ZipFile open(Path file, String name) throws IOException {
         try {
             return new ZipFile(file.toFile(), StandardCharsets.UTF_8);
         } catch (ZipException notUtf8) {
             try {
-                return new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1);
+                return new ZipFile(file.toFile(), Charset.forName("IBM850"));
             } catch (ZipException damaged) {
                 throw new IOException("%s cannot be unpacked: %s".formatted(name, damaged.getMessage()), damaged);
             }

@@ -47,6 +47,18 @@ class UnpackedExportTest {
     }
 
     @Test
+    void namesInTheCodePageOfWindowsAreDecoded() throws IOException {
+        Path file = root.resolve("explorer.zip");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file), ISO_8859_1)) {
+            zip.putNextEntry(new ZipEntry("J\u0094rg M\u0081ller/A.java"));
+        }
+        try (UnpackedExport export = UnpackedExport.of(file)) {
+            assertThat(FileNames.decode(ClassEntry.list(export.folder()).getFirst().encodedStudent()))
+                    .isEqualTo("Jörg Müller");
+        }
+    }
+
+    @Test
     void closingDeletesOnlyWhatWasUnpacked() throws IOException {
         UnpackedExport export = UnpackedExport.of(zip(0, "ada/A.java"));
         export.close();

@@ -1,6 +1,7 @@
 package readis.server.admin;
 
-import java.io.ByteArrayOutputStream;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import readis.protocol.Integers;
 /// @param values by name
 record Query(Map<String, Bytes> values) {
 
-    /// @param raw the undecoded query string, or null
+    /// @param raw the undecoded query string of a valid URI, or null
     static Query parse(String raw) {
         Map<String, Bytes> values = new HashMap<>();
         for (String pair : Optional.ofNullable(raw).orElse("").split("&", -1)) {
@@ -25,19 +26,7 @@ record Query(Map<String, Bytes> values) {
     }
 
     private static Bytes unescaped(String text) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        for (int i = 0; i < text.length(); i++) {
-            char letter = text.charAt(i);
-            int high = letter == '%' && i + 2 < text.length() ? Character.digit(text.charAt(i + 1), 16) : -1;
-            int low = high < 0 ? -1 : Character.digit(text.charAt(i + 2), 16);
-            if (low >= 0) {
-                bytes.write(high << 4 | low);
-                i += 2;
-            } else {
-                bytes.writeBytes(Bytes.of(String.valueOf(letter == '+' ? ' ' : letter)).toArray());
-            }
-        }
-        return Bytes.owning(bytes.toByteArray());
+        return Bytes.ofLatin1(URLDecoder.decode(text, StandardCharsets.ISO_8859_1));
     }
 
     /// The value of a parameter that may be missing or empty.
