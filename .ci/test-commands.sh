@@ -43,6 +43,13 @@ check_the_verb() (
     [ $status != 0 ] && said 'No test ran for GlobTest or readis.protocol.GlobTest\. ' ||
         refute 'each named class must run, or fail the run; a pattern is left to Surefire'
 
+    skipped=$clone/protocol/workload/src/test/java/readis/workload/SkippedTest.java
+    echo 'package readis.workload; import org.junit.jupiter.api.*;
+        class SkippedTest { @Test @Disabled("it needs Lua") void a() { } @Test void b() { Assumptions.abort("no sh"); } }' >"$skipped"
+    try "${verb[@]}" SkippedTest
+    said 'skipped: it needs Lua' && said 'skipped: no sh' && ! said spelling || refute 'skipped tests must give their reasons'
+    rm "$skipped"
+
     broken=$clone/protocol/workload/src/test/java/readis/workload/BrokenProperties.java
     cat >"$broken" <<'END'
 package readis.workload;

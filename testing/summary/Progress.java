@@ -112,6 +112,9 @@ final class Progress {
             finished++;
             String share = tested.size() == 1 ? "" : " (" + finished + " of " + tested.size() + " modules)";
             print(verdict(module, hasSucceeded) + " " + root.relativize(module) + share);
+            if (counts.executed(List.of(module)).isEmpty()) {
+                counts.skipReasons(List.of(module)).forEach(reason -> print("skipped: " + reason));
+            }
         }
     }
 

@@ -18,6 +18,9 @@ final class TestCounts {
     private static final Pattern ELEMENT = Pattern.compile(" +<(testcase|failure|error|skipped)\\b");
     /// A test's own `classname` will not do, because jqwik omits the package.
     private static final Pattern CLASS = Pattern.compile("<testsuite .*? name=\"([^\"]*)");
+    /// The reason is an attribute, or the first line of a failed assumption's stack trace. JUnit puts its own words first.
+    private static final Pattern SKIPPED =
+            Pattern.compile("    <skipped.*?(?:message=\"|CDATA\\[)(?:[^\"]*(?:==&gt;|Assumption failed:) )?([^\"]*)");
 
     private final List<Path> modules;
     /// When each report of an earlier build was written.
@@ -52,6 +55,12 @@ final class TestCounts {
             }
         }
         return tests;
+    }
+
+    /// The distinct reasons for which tests were skipped.
+    List<String> skipReasons(List<Path> selected) {
+        return newLines(selected).map(SKIPPED::matcher).filter(Matcher::lookingAt)
+                .map(found -> found.group(1).replace("&apos;", "'")).distinct().collect(Collectors.toList());
     }
 
     /// The totals of all modules, in Surefire's words.
