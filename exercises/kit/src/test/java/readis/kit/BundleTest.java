@@ -12,6 +12,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.NotOnWindows;
 import readis.build.Processes;
 
 /// What is packed works where it is unpacked, with nothing but a JDK.
@@ -60,6 +62,7 @@ class BundleTest {
     }
 
     @Test
+    @NotOnWindows("it runs the launcher for sh")
     void aHandoutGradesWhatAStudentWrites() throws Exception {
         toy.handIn("", "");
         toy.write("mutants/bug.md", MUTANT);
@@ -150,6 +153,7 @@ class BundleTest {
     }
 
     @Test
+    @NotOnWindows("an autograder runs in sh")
     void anAutograderGradesWhatWasHandedInWhereverItLies() throws Exception {
         Bundle.autograder(toy.grading(), root.resolve("autograder.zip"));
         Path there = unpacked("autograder.zip");
@@ -166,6 +170,7 @@ class BundleTest {
     }
 
     @Test
+    @NotOnWindows("an autograder runs in sh")
     void anAutograderGradesOnlyTheChosenTasks() throws Exception {
         assertThat(toy.run("--gradescope", root.resolve("autograder.zip"), "--task", "2-3")).endsWith("exit 0");
         Files.move(unpacked("autograder.zip"), Files.createDirectories(root.resolve("autograder")).resolve("source"));
@@ -193,7 +198,8 @@ class BundleTest {
                     Path target = there.resolve(top.relativize(file).toString());
                     Files.createDirectories(target.getParent());
                     Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
-                    Files.setPosixFilePermissions(target, Files.getPosixFilePermissions(file));
+                    target.toFile().setExecutable(
+                            Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_EXECUTE));
                 }
             }
         }

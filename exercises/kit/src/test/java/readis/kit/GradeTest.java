@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import readis.build.Await;
+import readis.build.NotOnWindows;
 
 /// The command line, as students and instructors use it.
 @Tag("ci")
@@ -56,6 +57,7 @@ class GradeTest {
     }
 
     @Test
+    @NotOnWindows("it needs a symbolic link, and quotes in a file's name")
     void aClassGetsACardEachAndOneSheet() throws IOException {
         String litters = "return new java.io.File(\"litter\").mkdir() ? 1 : 0;";
         Sources.write(outside.resolve("007/Counter.java"), ANSWER.replace("return 1;", litters));
