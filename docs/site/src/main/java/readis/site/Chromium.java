@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import readis.persistence.FileDisk;
+import readis.persistence.FileTrees;
 
 /// An installed Chromium or Chrome, which prints a page to PDF without opening a window.
 record Chromium(Path program) {
@@ -49,9 +49,9 @@ record Chromium(Path program) {
             if (!succeeded || !Files.exists(draft)) {
                 throw new IOException("%s wrote no PDF. Its output:%n%s".formatted(program, Files.readString(log).strip()));
             }
-            Files.move(draft, pdf, StandardCopyOption.ATOMIC_MOVE);
+            new FileDisk().rename(draft, pdf);
         } finally {
-            delete(work);
+            FileTrees.cleanUp(work);
         }
     }
 
@@ -78,13 +78,6 @@ record Chromium(Path program) {
         } finally {
             browser.descendants().forEach(ProcessHandle::destroyForcibly);
             browser.destroyForcibly();
-        }
-    }
-
-    /// A helper process of the browser may still be writing to the profile, so what cannot be deleted is left.
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
         }
     }
 }

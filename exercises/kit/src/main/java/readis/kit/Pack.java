@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
+import readis.persistence.FileTrees;
 import readis.report.FileNames;
 import readis.report.OutputFiles;
 import readis.report.Report;
@@ -50,7 +51,7 @@ record Pack(Grading grading, PrintStream out) {
         } catch (Intake.Rejected rejected) {
             throw new KitException("nothing was written, because " + rejected.getMessage());
         } finally {
-            Sources.delete(work);
+            FileTrees.cleanUp(work);
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
+import readis.persistence.FileTrees;
 import readis.report.OutputFiles;
 import readis.simulation.SimulateCommand;
 
@@ -68,7 +69,7 @@ public final class Simulate implements Callable<Integer> {
             Runtime.getRuntime().addShutdownHook(new Thread(simulator::destroy));
             return simulator.waitFor();
         } finally {
-            Sources.delete(folder);
+            FileTrees.cleanUp(folder);
         }
     }
 

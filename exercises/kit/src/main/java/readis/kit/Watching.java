@@ -12,6 +12,7 @@ import java.util.Locale;
 import readis.kit.Exercise.ExerciseTask;
 import readis.kit.Order.Thoroughness;
 import readis.kit.ScoreCard.TaskResult;
+import readis.persistence.FileTrees;
 import readis.report.Report;
 import readis.report.Sandbox;
 import readis.report.Student;
@@ -51,7 +52,7 @@ final class Watching {
                 Path folder = work.resolve("try-" + number);
                 out.printf("%n%s, try %s%n", exercise.heading(), number);
                 grade(grader, folder);
-                Sources.delete(folder);
+                FileTrees.cleanUp(folder);
                 out.println("Waiting for you to save a file. Ctrl-C stops.");
             }
         }

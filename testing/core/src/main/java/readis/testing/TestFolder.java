@@ -1,12 +1,9 @@
 package readis.testing;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
+import readis.persistence.FileTrees;
 
 /// A test server's temporary folder, deleted when the server stops.
 record TestFolder(Path path) {
@@ -17,13 +14,6 @@ record TestFolder(Path path) {
 
     /// Deletes the folder recursively.
     void delete() {
-        try (Stream<Path> found = Files.walk(path)) {
-            List<Path> deepestFirst = found.sorted(Comparator.reverseOrder()).toList();
-            for (Path file : deepestFirst) {
-                Files.delete(file);
-            }
-        } catch (IOException kept) {
-            throw new UncheckedIOException("The files of a closed TestRedis are still in " + path, kept);
-        }
+        FileTrees.cleanUp(path);
     }
 }

@@ -49,16 +49,4 @@ final class Folders {
     static IOException notOwn(Path file) {
         return new IOException(file + " was not written by the grader. Choose another folder with --results");
     }
-
-    static void deleteIfEmpty(Path folder) throws IOException {
-        if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS) && children(folder).isEmpty()) {
-            Files.delete(folder);
-        }
-    }
-
-    static void delete(Path folder) throws IOException {
-        for (Path file : walk(folder).reversed()) {
-            Files.delete(file);
-        }
-    }
 }

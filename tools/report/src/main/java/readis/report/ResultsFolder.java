@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import readis.persistence.FileTrees;
 
 /// Where the results of a class are:
 ///
@@ -76,17 +77,17 @@ record ResultsFolder(Path path) {
                 Files.delete(file);
             }
         }
-        Folders.deleteIfEmpty(card);
+        FileTrees.deleteIfEmpty(card);
     }
 
     /// Older releases also left a sheet there. Other files are the instructor's.
     void deletePending() throws IOException {
         ResultsFolder pending = pending();
-        Folders.delete(pending.cards());
+        FileTrees.delete(pending.cards());
         Files.deleteIfExists(pending.sheet());
         Files.deleteIfExists(pending.returnedCards());
-        Folders.deleteIfEmpty(pending.returnedCards().getParent());
-        Folders.deleteIfEmpty(pending.path());
+        FileTrees.deleteIfEmpty(pending.returnedCards().getParent());
+        FileTrees.deleteIfEmpty(pending.path());
     }
 
     /// Replaces a student's card as a whole by the pending one, or by none.

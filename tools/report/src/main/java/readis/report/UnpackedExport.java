@@ -15,6 +15,7 @@ import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import readis.persistence.FileTrees;
 
 /// The submissions of a class as a folder. A course platform's zip is unpacked into a temporary one, which closing deletes.
 ///
@@ -44,7 +45,7 @@ public final class UnpackedExport implements Closeable {
             unpack(export, folder);
             return new UnpackedExport(withoutWrapper(folder), Optional.of(temporary));
         } catch (IOException | RuntimeException failed) {
-            Folders.delete(temporary);
+            FileTrees.cleanUp(temporary);
             throw new IOException(Report.printable("cannot use %s: %s. --class takes the course platform's zip, or a folder"
                     .formatted(export, OutputFiles.message(failed))), failed);
         }
@@ -120,9 +121,7 @@ public final class UnpackedExport implements Closeable {
     }
 
     @Override
-    public void close() throws IOException {
-        if (temporary.isPresent()) {
-            Folders.delete(temporary.get());
-        }
+    public void close() {
+        temporary.ifPresent(FileTrees::cleanUp);
     }
 }

@@ -28,6 +28,7 @@ import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
 import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.BeforeTry;
+import readis.persistence.FileTrees;
 import readis.report.ClassRun.Marks;
 import readis.report.Course.Person;
 import readis.report.Rounds.Result;
@@ -52,7 +53,7 @@ class ClassProperties {
 
     @AfterTry
     void deleteFolder() throws IOException {
-        Folders.delete(root);
+        FileTrees.delete(root);
     }
 
     @Provide

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.persistence.FileTrees;
 import readis.report.ClassRun.Marks;
 import readis.report.RegradeTable.Cell;
 import readis.report.RegradeTable.Roster;
@@ -133,7 +134,7 @@ class EverySequenceTest {
         Run run = input.run();
         Instructor instructor = new Instructor(root);
         Path results = instructor.sheet().getParent();
-        Folders.delete(results);
+        FileTrees.delete(results);
         for (Map.Entry<String, String> file : input.files().entrySet()) {
             write(results.resolve(file.getKey()), file.getValue());
         }

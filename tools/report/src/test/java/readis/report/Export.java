@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import readis.persistence.FileTrees;
 import readis.report.Course.Attempt;
 import readis.report.Course.Person;
 
@@ -305,7 +306,7 @@ final class Export {
 
     /// The zip `X.zip` holds the file `X`.
     private void write(Path root, Map<String, String> contents) throws IOException {
-        Folders.delete(root.resolve("class"));
+        FileTrees.delete(root.resolve("class"));
         Path folder = Files.createDirectories(root.resolve("class"));
         for (Map.Entry<String, String> entry : contents.entrySet()) {
             Path file = FileNames.resolve(folder, entry.getKey());
