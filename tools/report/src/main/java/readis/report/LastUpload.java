@@ -16,7 +16,7 @@ import readis.report.ClassList.Row;
 /// @param oldMarks by ID, what the roster had in each cell that got a mark
 record LastUpload(String name, Map<String, String> oldMarks) {
 
-    /// A number that is back at its old value may be an adjustment, so it counts only if no mark at all has arrived.
+    /// A number that is back at its old value may be an adjustment, but Moodle also skips single marks of an import.
     ///
     /// @param next the new round's upload
     /// @throws IOException if that would lack a mark which only this upload has
@@ -26,28 +26,21 @@ record LastUpload(String name, Map<String, String> oldMarks) {
             return;
         }
         Gradebook sent = Gradebook.read(file);
-        int column = sent.table().headings().indexOf(next.gradebook().heading(next.column()));
-        List<String> emptyCells = new ArrayList<>();
-        List<String> oldNumbers = new ArrayList<>();
-        boolean anyHasArrived = false;
+        List<String> lacking = new ArrayList<>();
         for (Row row : rows.stream().filter(one -> oldMarks.containsKey(one.idInSheet())).toList()) {
             Optional<Table.Row> before = sent.table().rows().stream().filter(one -> sent.id(one).equals(row.id())).findAny();
             if (before.isEmpty() || row.member().isEmpty()) {
                 continue;
             }
             String mark = MarkCell.markIn(row.member().get().cell(next.column()));
-            if (mark.isEmpty()) {
-                // A student in this export gets a mark anyway.
-                if (row.work().isEmpty() && !isReopened(sent, before.get(), next, row.member().get())) {
-                    emptyCells.add(row.label());
-                }
-            } else if (column >= 0 && Upload.number(mark).equals(Upload.number(before.get().cell(column)))) {
-                anyHasArrived = true;
-            } else if (mark.equals(oldMarks.get(row.idInSheet()))) {
-                oldNumbers.add(row.label());
+            // An empty cell gets a mark anyway if its student is in this export.
+            boolean isLost = mark.isEmpty()
+                    ? row.work().isEmpty() && !isReopened(sent, before.get(), next, row.member().get())
+                    : mark.equals(oldMarks.get(row.idInSheet()));
+            if (isLost) {
+                lacking.add(row.label());
             }
         }
-        List<String> lacking = emptyCells.isEmpty() && !anyHasArrived ? oldNumbers : emptyCells;
         if (!lacking.isEmpty()) {
             throw new IOException(("the roster has changed, but lacks the marks that %s has for %s. Import that file and "
                     + "export the roster again. If you have imported it and then undone those marks, delete the file")

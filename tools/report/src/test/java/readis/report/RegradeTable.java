@@ -46,9 +46,8 @@ record RegradeTable(List<Run> runs) {
         Map<String, String> now = run.roster().cells();
         List<String> changed = old.keySet().stream()
                 .filter(one -> !before.uploaded(one).text().equals(old.get(one))).toList();
-        boolean isImported = changed.stream().anyMatch(one -> now.get(one).equals(before.uploaded(one).text()));
         return changed.stream().anyMatch(one -> now.get(one).isEmpty() ? !run.scores().containsKey(one)
-                : !isImported && now.get(one).equals(old.get(one)));
+                : now.get(one).equals(old.get(one)));
     }
 
     Cell uploaded(String student) {

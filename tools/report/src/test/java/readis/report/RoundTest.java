@@ -82,6 +82,15 @@ class RoundTest {
     }
 
     @Test
+    void aMarkThatTheImportSkippedIsNoAdjustment() throws IOException {
+        instructor.grade(WORKSHEET.formatted("Graded", 50, 10, ""), Map.of(BENS_FILE, "20", "Participant 3/A.java", "30"));
+        assertThatIOException()
+                .isThrownBy(() -> instructor.grade(WORKSHEET.formatted("Graded", 50, 10, 30), Map.of(ADAS_FILE, "60")))
+                .withMessageContaining("has for Participant 2 Ben Kim.");
+        assertThat(instructor.upload()).hasContent(WORKSHEET.formatted("Graded", 50, 20, 30));
+    }
+
+    @Test
     void aDeletedColumnIsNoSignOfAReopenedAttempt() {
         String edited = FIRST.replaceAll(",(Status|Submitted)", "").replace("Full name", "Full name,Tutor")
                 .replaceAll("(Lee|Kim|Ng),", "$1,Di,");
