@@ -136,17 +136,18 @@ public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileE
         return Stream.of(uncompiled, troubles(), notes.stream()).flatMap(lines -> lines).toList();
     }
 
-    /// Why points were lost other than by a failed test, without the paths and line numbers in which students differ.
+    /// Why no code of the student's was tested, without the paths and line numbers in which students differ.
     List<String> causes() {
         Stream<String> rejected = notes.stream().limit(status().equals(REJECTED) ? 1 : 0);
         Stream<String> starter = isStarter ? Stream.of("No class of the starter is changed.") : Stream.empty();
         Stream<String> uncompiled = errors.stream().map(error -> "The code does not compile: "
                 + error.message().lines().findFirst().orElse("")
                 + (error.source().isBlank() ? "" : ", in: " + error.source().strip()));
-        return Stream.of(rejected, starter, uncompiled, troubles()).flatMap(lines -> lines).toList();
+        return Stream.of(rejected, starter, uncompiled).flatMap(lines -> lines).toList();
     }
 
-    private Stream<String> troubles() {
+    /// Why tasks that ran were lost other than by a failed test.
+    Stream<String> troubles() {
         return tasks.stream().filter(result -> wasTested() && !result.trouble().isEmpty())
                 .map(result -> "Task %s: %s.".formatted(result.task().number(), result.trouble()));
     }

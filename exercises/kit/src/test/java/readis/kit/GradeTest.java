@@ -185,6 +185,15 @@ class GradeTest {
     }
 
     @Test
+    void anExitThatTheWholeClassSharesIsNoDoubt() {
+        for (String student : List.of("ada", "bob")) {
+            Sources.write(outside.resolve(student + "/Counter.java"),
+                    ANSWER.replace("return 1;", "System.exit(1); return 1;"));
+        }
+        assertThat(toy.run("--class", outside, "--task", 1)).doesNotContain("not graded").endsWith("exit 0");
+    }
+
+    @Test
     void watchGradesEachSaveAndBeginsWithTheTaskThatFailed() throws InterruptedException {
         toy.handIn("return 2;", "return 22;");
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -22,11 +22,14 @@ public record ClassRun(List<String> columns, GradedWith with, Path results, Cons
     /// @param notes the skipped files, and why points were lost other than by a failed test
     /// @param causes why points were lost other than by a failed test, in words that are the same for all students who
     ///     have the same fault
-    public record Marks(List<Integer> points, int maxScore, String status, List<String> notes, List<String> causes) {
+    /// @param mayBeToolchain whether the instructor's compiler or interpreter may be at fault, which can reject some right
+    ///     programs and accept others
+    public record Marks(List<Integer> points, int maxScore, String status, List<String> notes, List<String> causes,
+            boolean mayBeToolchain) {
 
         /// For a result in which every note is a cause.
         public Marks(List<Integer> points, int maxScore, String status, List<String> notes) {
-            this(points, maxScore, status, notes, notes);
+            this(points, maxScore, status, notes, notes, false);
         }
 
         /// For a student who is missing or could not be graded, which is not the same as 0 points.

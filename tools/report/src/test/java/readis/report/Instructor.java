@@ -49,7 +49,7 @@ final class Instructor {
         }
         Report.Item item = new Report.Item("1", "", score, true, List.of(), "", false, 0);
         ReportFiles.write(new Report("exercise 01a", "score " + score + " " + remark, "task", List.of(item), "", ""), card);
-        return new Marks(List.of(score), Course.FULL_MARK, "graded", student.notes(), List.of());
+        return new Marks(List.of(score), Course.FULL_MARK, "graded", student.notes(), List.of(), false);
     }
 
     /// @param roster empty for none
