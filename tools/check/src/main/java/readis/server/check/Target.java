@@ -20,13 +20,17 @@ final class Target implements Closeable {
     static final String HOST = "127.0.0.1";
     static final InetAddress ADDRESS = InetAddress.ofLiteral(HOST);
     private static final int SIGNAL_BASE = 128;
-    /// What [#exit] says after SIGKILL.
-    static final String KILLED = explain(SIGNAL_BASE + 9);
+    private static final int AFTER_SIGKILL = SIGNAL_BASE + 9;
+    /// What [#exit] says after SIGKILL, which the kernel may send to any process when memory runs out.
+    static final String KILLED = explain(AFTER_SIGKILL);
+    /// What [#exit] says after SIGTERM.
+    static final String TERMINATED = explain(SIGNAL_BASE + 15);
 
     private final Program program;
     private final Duration startTimeout;
     private final Map<Integer, Link> clients = new HashMap<>();
     private boolean hasListened;
+    private boolean wasKilledHere;
     private Optional<NoStart> noStart = Optional.empty();
 
     Target(Program program, Duration startTimeout) {
@@ -91,9 +95,10 @@ final class Target implements Closeable {
         return program.exitStatus().isEmpty();
     }
 
-    /// How the program ended, if it has.
+    /// How the program ended, if it has, and not because a step killed it.
     Optional<String> exit() {
-        return program.exitStatus().stream().mapToObj(Target::explain).findFirst();
+        return program.exitStatus().stream().filter(status -> !wasKilledHere || status != AFTER_SIGKILL)
+                .mapToObj(Target::explain).findFirst();
     }
 
     private static String explain(int status) {
@@ -123,6 +128,7 @@ final class Target implements Closeable {
     }
 
     void kill() throws IOException {
+        wasKilledHere = true;
         program.close();
     }
 

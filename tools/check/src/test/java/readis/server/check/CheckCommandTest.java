@@ -306,6 +306,16 @@ class CheckCommandTest {
         assertThat(folder.resolve("cards/ada/card.txt")).content().contains("exited with status 40");
     }
 
+    @ParameterizedTest
+    @CsvSource({"KILL", "TERM"})
+    @NotOnWindows("the student's program is a shell script")
+    void aProgramThatIsAlwaysKilledGetsNoMark(String signal) throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("class/ada")).resolve("run.sh"),
+                "kill -s " + signal + " $$");
+        assertThat(runClass(1, "true", "--stage=jm1", "--", "sh", "run.sh")).contains("ada: the program was killed");
+        assertThat(folder.resolve("upload/roster.csv")).hasContent("ID,Lab\nada,\n");
+    }
+
     private String runClass(int status, String build, String... rest) throws IOException {
         Path roster = Files.writeString(folder.resolve("roster.csv"), "ID,Lab\nada,\n");
         return run(status, Stream.concat(Stream.of("--class=" + folder.resolve("class"), "--roster=" + roster,
