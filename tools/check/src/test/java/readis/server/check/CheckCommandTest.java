@@ -316,6 +316,15 @@ class CheckCommandTest {
         assertThat(folder.resolve("upload/roster.csv")).hasContent("ID,Lab\nada,\n");
     }
 
+    @Test
+    @NotOnWindows("looks for programs in another way")
+    void aMissingInterpreterRefusesTheRun() throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("class/ada")).resolve("server.py"), "");
+        assertThat(runClass(2, "true", "--stage=jm1", "--", "no-such-python", "server.py"))
+                .contains("the command no-such-python was not found");
+        assertThat(folder.resolve("upload")).doesNotExist();
+    }
+
     private String runClass(int status, String build, String... rest) throws IOException {
         Path roster = Files.writeString(folder.resolve("roster.csv"), "ID,Lab\nada,\n");
         return run(status, Stream.concat(Stream.of("--class=" + folder.resolve("class"), "--roster=" + roster,
