@@ -2,6 +2,7 @@ package readis.kit;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import readis.kit.Exercise.ExerciseTask;
 
@@ -150,6 +151,14 @@ public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileE
     Stream<String> troubles() {
         return tasks.stream().filter(result -> wasTested() && !result.trouble().isEmpty())
                 .map(result -> "Task %s: %s.".formatted(result.task().number(), result.trouble()));
+    }
+
+    /// What the tests of the lost tasks have reported, and what the student's code has printed in them.
+    String failureMessages() {
+        return tasks.stream().filter(result -> !result.isPassed())
+                .flatMap(result -> Stream.concat(result.failures().stream().map(Outcome::message),
+                        result.printed().stream()))
+                .collect(Collectors.joining("\n"));
     }
 
     /// Whether anything is written yet: a starter as it came fails of nothing but blanked methods.

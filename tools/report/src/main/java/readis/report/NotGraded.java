@@ -17,6 +17,8 @@ public final class NotGraded extends IOException {
         UNOPENED("Put the student's unpacked files into a folder that is named after the student's ID, and regrade it."),
         /// It is not clear which files the student meant.
         VERSIONS("Put the files that count into a folder that is named after the student's ID, and regrade it."),
+        /// The sandbox forbids something that a right program may do.
+        SANDBOX("Read the submission's code, and regrade it alone with --no-sandbox."),
         /// Any failure that is not a [NotGraded].
         OTHER("Fix that, and regrade.");
 

@@ -8,8 +8,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Limits the files and the variables that a submission's processes see, because what they print is sent to the student.
@@ -17,9 +19,10 @@ import java.util.stream.Stream;
 ///
 /// @param isOn if not, a process has the grader's permissions, and `variables` are added to the grader's
 /// @param rights what a process may do below each path, as [Landlock] counts it
-public record Sandbox(boolean isOn, Map<Path, Long> rights, Map<String, String> variables) {
+/// @param secrets the course's files, as for a [Toolchain]
+public record Sandbox(boolean isOn, Map<Path, Long> rights, Map<String, String> variables, List<Path> secrets) {
 
-    public static final Sandbox NONE = new Sandbox(false, Map.of(), Map.of());
+    public static final Sandbox NONE = new Sandbox(false, Map.of(), Map.of(), List.of());
 
     private static final String JAVA_OPTIONS = "_JAVA_OPTIONS";
     /// The instructor's variables that choose a toolchain or a language.
@@ -29,6 +32,12 @@ public record Sandbox(boolean isOn, Map<Path, Long> rights, Map<String, String> 
     /// Where programs keep the user's data. As a secret, it also protects `~/.local` and the home folder around it.
     private static final String DATA_IN_HOME = ".local/share";
     private static final List<String> DEVICES = List.of("null", "zero", "full", "random", "urandom");
+    /// How programs report the error `EXDEV`.
+    private static final Pattern REFUSED_MOVE = Pattern.compile("EXDEV|cross-device|CrossesDevices|AtomicMoveNotSupported");
+    /// How programs report the error `EACCES`.
+    private static final Pattern DENIAL = Pattern.compile("(?i)EACCES|permission ?denied|AccessDenied");
+    /// A name directly in a temporary folder that all users share.
+    private static final Pattern FIXED_PATH = Pattern.compile("(?<![\\w./])(/var)?/tmp/[\\w.-]+");
 
     public static boolean isAvailable() {
         return Landlock.version() >= 1;
@@ -55,7 +64,7 @@ public record Sandbox(boolean isOn, Map<Path, Long> rights, Map<String, String> 
         variables.values().forEach(value -> places.addAll(List.of(value.split(":", -1))));
         Toolchain.IN_HOME.forEach(name -> places.add(realHome().resolve(name).toString()));
 
-        return new Sandbox(true, Map.of(), variables).reading(toolchain.paths(places))
+        return new Sandbox(true, Map.of(), variables, toolchain.secrets()).reading(toolchain.paths(places))
                 .allowing(DEVICES.stream().map(Path.of("/dev")::resolve).toList(), Landlock.USE_FILE)
                 // POSIX semaphores, which Python's multiprocessing uses, are files there. The folder cannot be listed.
                 .allowing(Stream.of(Path.of("/dev/shm")).filter(toolchain::hasNoSecret).toList(),
@@ -77,13 +86,13 @@ public record Sandbox(boolean isOn, Map<Path, Long> rights, Map<String, String> 
     private Sandbox allowing(List<Path> paths, long added) {
         Map<Path, Long> more = new HashMap<>(rights);
         paths.forEach(path -> more.merge(path, added, (first, second) -> first | second));
-        return new Sandbox(isOn, more, variables);
+        return new Sandbox(isOn, more, variables, secrets);
     }
 
     public Sandbox with(String variable, String value) {
         Map<String, String> more = new HashMap<>(variables);
         more.put(variable, value);
-        return new Sandbox(isOn, rights, more);
+        return new Sandbox(isOn, rights, more, secrets);
     }
 
     /// Makes the empty `folder` one submission's home and temporary folder. Java ignores the usual variables for those.
@@ -102,9 +111,21 @@ public record Sandbox(boolean isOn, Map<Path, Long> rights, Map<String, String> 
                 .with(JAVA_OPTIONS, "-Duser.home=" + quoted + " -Djava.io.tmpdir=" + quoted);
     }
 
-    /// Landlock's first version forbids moving a file to another folder, even where both can be written.
-    public boolean forbidsMoves() {
-        return isOn && Landlock.version() == 1;
+    /// Why this sandbox may have failed a right program, which has printed `output`. Only the program sees what the kernel
+    /// refuses, so there is no other sign.
+    public Optional<NotGraded> fault(String output) {
+        if (!isOn) {
+            return Optional.empty();
+        }
+        if (Landlock.version() == 1 && REFUSED_MOVE.matcher(output).find()) {
+            return Optional.of(new NotGraded(NotGraded.Cause.SANDBOX,
+                    "the program moves a file to another folder, which the sandbox forbids before Linux 5.19"));
+        }
+        return output.lines().filter(DENIAL.asPredicate()).flatMap(line -> FIXED_PATH.matcher(line).results())
+                .map(found -> Path.of(found.group()))
+                .filter(path -> !rights.containsKey(path) && new Toolchain(secrets).hasNoSecret(path)).findFirst()
+                .map(path -> new NotGraded(NotGraded.Cause.SANDBOX,
+                        "the program uses %s, which is outside the sandbox".formatted(path)));
     }
 
     /// The line that every JVM prints first in this sandbox, which does not belong on a card. May be empty.

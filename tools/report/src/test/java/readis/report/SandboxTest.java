@@ -46,6 +46,14 @@ class SandboxTest {
     }
 
     @Test
+    void aFixedTemporaryPathIsADoubtButTheRosterIsNot() throws IOException {
+        Sandbox sandbox = sandbox().with("LC_ALL", "C");
+        assertThat(sandbox.fault(run(sandbox, "mkdir /tmp/data-of-a-submission")).orElseThrow())
+                .hasMessageContaining("uses /tmp/data-of-a-submission,");
+        assertThat(sandbox.fault(run(sandbox, "cat \"$1\"", roster))).isEmpty();
+    }
+
+    @Test
     void theGradersVariablesAreHidden() throws IOException {
         Sandbox sandbox = sandbox();
         assertThat(run(sandbox, "env")).contains("PATH=").doesNotContain("TOKEN");
