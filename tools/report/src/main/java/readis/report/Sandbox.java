@@ -121,8 +121,12 @@ public record Sandbox(boolean isOn, Map<Path, Long> rights, Map<String, String> 
             return Optional.of(new NotGraded(NotGraded.Cause.SANDBOX,
                     "the program moves a file to another folder, which the sandbox forbids before Linux 5.19"));
         }
-        return output.lines().filter(DENIAL.asPredicate()).flatMap(line -> FIXED_PATH.matcher(line).results())
-                .map(found -> Path.of(found.group()))
+        List<String> denials = output.lines().filter(DENIAL.asPredicate()).toList();
+        // C's `perror` names no file, and its `tmpfile` ignores TMPDIR.
+        if (denials.stream().anyMatch(line -> line.matches("[^/':]*: Permission denied"))) {
+            return Optional.of(new NotGraded(NotGraded.Cause.SANDBOX, "the program may use a file outside the sandbox"));
+        }
+        return denials.stream().flatMap(line -> FIXED_PATH.matcher(line).results()).map(found -> Path.of(found.group()))
                 .filter(path -> !rights.containsKey(path) && new Toolchain(secrets).hasNoSecret(path)).findFirst()
                 .map(path -> new NotGraded(NotGraded.Cause.SANDBOX,
                         "the program uses %s, which is outside the sandbox".formatted(path)));

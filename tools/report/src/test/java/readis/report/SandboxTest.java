@@ -50,6 +50,7 @@ class SandboxTest {
         Sandbox sandbox = sandbox().with("LC_ALL", "C");
         assertThat(sandbox.fault(run(sandbox, "mkdir /tmp/data-of-a-submission")).orElseThrow())
                 .hasMessageContaining("uses /tmp/data-of-a-submission,");
+        assertThat(sandbox.fault("  tmpfile: Permission denied\n")).isPresent();
         assertThat(sandbox.fault(run(sandbox, "cat \"$1\"", roster))).isEmpty();
     }
 
