@@ -49,11 +49,14 @@ record ProjectFolder(String name, List<Entry> files, List<String> notes, List<St
         return new ProjectFolder(top(all, "", words), all, List.of(), missing);
     }
 
-    /// Present if no program was found, and it may be in an archive that was not opened.
+    /// Present if no program was found, and it may be in an archive that was not opened, or in `server.py.txt`.
     Optional<NotGraded> unopenedWork() {
         List<String> work = work(files, "").toList();
         boolean lacksProgram = !missing.isEmpty() || work.stream().allMatch(FileNames::isOtherArchive);
-        return NotGraded.ifAnyUnopened(work.stream().filter(FileNames::isOtherArchive).toList()).filter(_ -> lacksProgram);
+        Stream<String> texts = files.stream().map(Entry::name)
+                .filter(file -> missing.stream().anyMatch(path -> ("/" + file).endsWith("/" + path + ".txt")));
+        return NotGraded.ifAnyUnopened(Stream.concat(work.stream().filter(FileNames::isOtherArchive), texts).toList())
+                .filter(_ -> lacksProgram);
     }
 
     /// On macOS and Windows, a name in the wrong case works, so the student has no other way to notice it.

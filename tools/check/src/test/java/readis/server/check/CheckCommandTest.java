@@ -141,12 +141,13 @@ class CheckCommandTest {
         assertThat(runClass(1, "true", "--stage=jm1", "--", "sh", "run.sh")).contains("./server --port N", "same reason");
     }
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"work.7z", "run.sh.txt"})
     @NotOnWindows("the student's program is a shell script")
-    void aProgramThatMayBeInAnArchiveGetsNoMark() throws IOException {
-        Files.writeString(Files.createDirectories(folder.resolve("class/ada")).resolve("work.7z"), "");
+    void aProgramThatMayBeInAnUnopenedFileGetsNoMark(String file) throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("class/ada")).resolve(file), "");
         assertThat(runClass(1, "true", "--stage=jm1", "--", "sh", "run.sh"))
-                .contains("not graded ada: the work may be in work.7z");
+                .contains("not graded ada: the work may be in " + file);
         assertThat(folder.resolve("upload/roster.csv")).hasContent("ID,Lab\nada,\n");
     }
 
