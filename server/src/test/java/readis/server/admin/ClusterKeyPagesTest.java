@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import readis.protocol.Reply;
 import readis.server.nodes.FreePorts;
 
-/// A node that imports a slot holds keys that SCAN returns, but for which it redirects clients to the slot's owner.
-class MigratingSlotPagesTest {
+/// A replica, and a node that imports a slot, hold keys that SCAN returns, but for which they redirect clients.
+class ClusterKeyPagesTest {
 
     @Test
     void anImportingNodeListsTheKeysThatItServes(@TempDir Path sourceFolder, @TempDir Path targetFolder) {
@@ -38,19 +38,48 @@ class MigratingSlotPagesTest {
             assertThat(keys(target, "/memory", "largest")).containsExactly("a");
             assertThat(target.send(target.request("/key?key=b")).body()).contains("MOVED 3300");
             assertThat(source.send(source.request("/key?key=b")).body()).contains("ASK 3300");
+
+            assertOk(target, "ACL SETUSER default -readonly");
+            assertThat(keys(target, "/keys", "keys")).containsExactly("a");
+        }
+    }
+
+    @Test
+    void aReplicaListsItsKeysOrNamesTheMissingPermission(@TempDir Path masterFolder, @TempDir Path replicaFolder) {
+        int replicaBus = FreePorts.next();
+        try (AdminHarness master = node(masterFolder, FreePorts.next());
+                AdminHarness replica = node(replicaFolder, replicaBus)) {
+            assertOk(master, "CLUSTER ADDSLOTSRANGE 0 16383");
+            assertOk(master, "CLUSTER MEET 127.0.0.1 " + replica.server().port() + " " + replicaBus);
+            awaitCluster(List.of(master, replica));
+            assertOk(master, "SET a 1");
+            assertOk(replica, "CLUSTER REPLICATE " + Excerpt.bytes(master.call("CLUSTER MYID")));
+            await(() -> {
+                advance(List.of(master, replica));
+                return replica.call("INFO replication").toString().contains("master_link_status:up");
+            });
+            assertThat(keys(replica, "/keys", "keys")).containsExactly("a");
+
+            assertOk(replica, "ACL SETUSER default -@all +@read");
+            assertThat(replica.send(replica.request("/keys")).body()).contains("NOPERM", "'readonly'");
         }
     }
 
     private static AdminHarness node(Path folder, int busPort) {
         return new AdminHarness("--dir", folder.toString(), "--cluster-enabled", "yes",
-                "--cluster-port", String.valueOf(busPort), "--cluster-node-timeout", "3600000");
+                "--cluster-port", String.valueOf(busPort), "--cluster-node-timeout", "3600000",
+                "--repl-diskless-sync-delay", "0");
     }
 
     private static void awaitCluster(List<AdminHarness> nodes) {
         await(() -> {
-            nodes.forEach(node -> node.server().clock().advance(Duration.ofMillis(100)));
+            advance(nodes);
             return nodes.stream().allMatch(node -> node.call("CLUSTER INFO").toString().contains("cluster_state:ok"));
         });
+    }
+
+    private static void advance(List<AdminHarness> nodes) {
+        nodes.forEach(node -> node.server().clock().advance(Duration.ofMillis(100)));
     }
 
     private static void assertOk(AdminHarness node, String line) {
