@@ -52,7 +52,7 @@ class DeathProperties {
         assertThat(withTheDead.ask(call)).as("%s", call).isEqualTo(without.ask(call));
         assertThat(withTheDead.living(withTheDead.contents())).as("after %s", call).isEqualTo(without.contents());
         List<String> effects = new ArrayList<>(withTheDead.heardReplay());
-        if (!effects.isEmpty() && effects.getFirst().equals("DEL a")) {
+        if (!effects.isEmpty() && effects.getFirst().equalsIgnoreCase("DEL a")) {
             effects.removeFirst();
         }
         assertThat(effects).as("effects of %s", call).isEqualTo(without.heardReplay());
