@@ -106,7 +106,8 @@ class AcknowledgedWritesTest {
     /// Asks for more than the heap can hold.
     private static void exhaust(ServerProcess server) {
         try {
-            server.call("SETRANGE huge 400000000 x");
+            server.call("SETRANGE large 500000 x");
+            server.call("MGET" + " large".repeat(1000));
         } catch (UncheckedIOException | IllegalStateException gone) {
             // the server has exited, as expected
         }
