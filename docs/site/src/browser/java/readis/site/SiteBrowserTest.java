@@ -142,6 +142,20 @@ class SiteBrowserTest {
     }
 
     @Test
+    void resultsThatArriveAfterTheReaderHasLeftStayClosed() {
+        open("index.html");
+        page.locator("#search").evaluate("""
+                field => {
+                  field.focus();
+                  field.value = 'bucket';
+                  field.dispatchEvent(new Event('input'));
+                  field.blur();
+                }""");
+        assertThat(page.locator("#found a")).hasCount(2);
+        assertThat(page.locator("#found")).isHidden();
+    }
+
+    @Test
     void theFirstLinkSkipsTheContents() {
         open("listings.html");
         page.keyboard().press("Tab");

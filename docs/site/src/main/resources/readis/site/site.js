@@ -115,7 +115,8 @@ async function search() {
   found.replaceChildren(...best.map(resultItem));
   if (!areMembersFirst && members.length > 0) found.append(membersRow(members));
   if (query && best.length === 0) found.append(Object.assign(document.createElement("li"), { textContent: "Nothing found." }));
-  found.hidden = !query;
+  // The first results take a moment, in which the reader may have clicked elsewhere.
+  found.hidden = !query || !field.parentNode.contains(document.activeElement);
   document.getElementById("found-count").textContent = query && `Results: ${best.length}`;
 }
 
