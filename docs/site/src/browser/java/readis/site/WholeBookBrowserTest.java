@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WholeBookBrowserTest {
 
     private static final int PHONE_WIDTH = 390;
-    /// Lists the elements that cut their content off without a sign, after the page's scripts have seen its size.
+    /// Lists the elements that cut their content off without a sign, after the page's scripts have seen its size. A row of
+    /// the viewer ends in an ellipsis, and shows its whole text when it is selected.
     private static final String HIDDEN_WITHOUT_A_SIGN = """
             async () => {
               document.querySelectorAll('main details').forEach(fold => fold.open = true);
@@ -94,16 +95,17 @@ class WholeBookBrowserTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"RESP, glossary.html#term-resp", "RDB, glossary.html#term-rdb", "ACL, glossary.html#term-acl",
-        "snapshot, glossary.html#term-snapshot", "skip list, 02-storage-sorted-sets.html#the-idea",
-        "rehashing, 02-storage.html#the-idea", "event loop, 13-server.html#the-idea",
+    @CsvSource({"RESP, 01-protocol.html#the-idea", "RDB, 07-persistence.html#snapshots", "ACL, 10-security.html",
+        "snapshot, 07-persistence.html#snapshots", "skip list, 02-storage-sorted-sets.html#the-idea",
+        "rehashing, 02-storage.html#the-obvious-way", "event loop, 13-server.html#the-idea", "hash table, 02-storage.html",
+        "hash function, 02-storage.html#the-obvious-way", "distributed lock, 17-building-on-redis.html#a-lock",
         "GET, commands.html#get", "SENTINEL MASTERS, commands.html#sentinel-masters",
         "ONE_IN, SkipList.java.html#SkipList.ONE_IN", "the replica resumes reconnects, replication/core-idea.html#moment-2"})
     void theFirstHitExplainsTheQuery(String query, String address) {
         open("index.html");
         page.locator("#search").fill(query);
         // Unlike an assertion, getAttribute waits for 30 seconds, which is enough to build the index.
-        assertThat(page.locator("#found a").first().getAttribute("href")).contains(address);
+        assertThat(page.locator("#found a").first().getAttribute("href")).endsWith(address);
     }
 
     @Test

@@ -36,9 +36,8 @@ public final class SearchIndex {
     }
 
     private static String row(String link, String page, BookPage.Section section, boolean isChapter) {
-        return "[%s,%s,%s,%s,%s,%s,%s],\n".formatted(quoted(link), quoted(page),
-                quoted(section.level() == 1 ? "" : section.title()), quoted(section.text()), quoted(section.listings()),
-                array(section.terms()), isChapter);
+        return "[%s,%s,%s,%s,%s,%s,%s],\n".formatted(quoted(link), quoted(page), quoted(section.title()),
+                quoted(section.text()), quoted(section.listings()), array(section.terms()), isChapter);
     }
 
     private static String row(BookPage glossary, Glossary.Entry entry) {

@@ -7,16 +7,21 @@ const SEPARATOR = /[^\p{L}\p{N}]+/u;
 const STOP_WORDS = new Set(("a an and are at be by can do does for from happen happens how i in is it my of on or the to " +
   "what when where which why with work works").split(" "));
 // Sections that use a concept without explaining it: quizzes, tasks and lists of links.
-const PRACTICE = /^(Check your understanding|Predict|Your turn|Design problems|Break it|Exercises|Further reading)/;
-const PRACTICE_PAGES = /^(exercises|stages)\//;
-const PRACTICE_WEIGHT = 0.4;
+const PRACTICE = /^(Check your understanding|Predict|Your turn|Task |Design problems|Break it|Exercises|Further reading)/;
+const PRACTICE_PAGES = /^(exercises|stages|codecrafters|syllabuses|weeks)\b/;
+// A chapter's closing sections, which assume that its concepts are known.
+const REVIEW = /^(Walk through the code|The laws|How Redis does it|Design note|In other systems)/;
+const PRACTICE_WEIGHT = 0.3;
+// The entry of a command that the query does not name.
+const COMMAND_WEIGHT = 0.5;
 const LISTING_WEIGHT = 0.1;
 const CHAPTER_BOOST = 2;
-// Factors for a section that has the query's words in a row, defines them, has them in its heading, or is in a chapter
-// that the glossary names for them.
+// Factors for a section that has the query's words in a row, defines them, has them in its heading, is the first of its
+// chapter to use them, or is in a chapter that the glossary names for them.
 const PHRASE_BOOST = 2;
 const DEFINITION_BOOST = 2;
 const HEADING_BOOST = 1.5;
+const FIRST_USE_BOOST = 1.5;
 const TOPIC_BOOST = 2;
 
 const wordsOf = text => text.toLowerCase().split(SEPARATOR).filter(Boolean);
@@ -64,24 +69,68 @@ const chapterOf = link => link.match(/^\d+/)?.[0] ?? link;
 
 function weightOf({ link, heading, isChapter }) {
   if (PRACTICE.test(heading) || PRACTICE_PAGES.test(link)) return PRACTICE_WEIGHT;
-  return isChapter ? CHAPTER_BOOST : 1;
+  if (link.startsWith("commands.html#")) return COMMAND_WEIGHT;
+  return isChapter && !REVIEW.test(heading) ? CHAPTER_BOOST : 1;
 }
 
-// Returns a function from a phrase to the glossary's entries for it. An entry also stands for a name with one more word, if
-// none has the name itself: "incremental rehashing" for "rehashing", and "backlog" for "replication backlog".
+// Besides italics, prose defines a term as in "called RESP", "a list (ACL)", "RESP, the protocol" or "A lease is a right".
+const DEFINITIONS = [
+  /\bcalled ([\w/ -]+)/g, /\(([A-Z]+)\)/g, /(?:^|\. )([A-Z]+), (?:an?|the) /g, /(?:^|\. )((?:[\w/-]+ ){1,3})is an? /g,
+];
+const definedIn = text => DEFINITIONS.flatMap(pattern => [...text.matchAll(pattern)].map(match => match[1]));
+
+// Returns a function from a phrase to the glossary's entries for it. If no name is the phrase, a name also matches without
+// its first word ("rehashing"), or after a word of its definition ("SCAN cursor", but not "hash function").
 function glossarySearcher(rows) {
   const entries = rows.map(([link, heading, text, chapters]) =>
     ({ link, page: "Glossary", heading, text, names: heading.split(",").map(phraseOf), chapters: chapters.map(chapterOf) }));
   const withoutFirstWord = phrase => phrase.replace(/^ \S+/, "");
-  return phrase => [name => name === phrase, name => withoutFirstWord(name) === phrase, name => name === withoutFirstWord(phrase)]
-    .map(matches => entries.filter(({ names }) => names.some(matches))).find(found => found.length > 0) ?? [];
+  const rules = [
+    ({ names }, phrase) => names.includes(phrase),
+    ({ names }, phrase) => names.map(withoutFirstWord).includes(phrase),
+    ({ names, text }, phrase) => names.includes(withoutFirstWord(phrase)) && termsOf(text).includes(phrase.split(" ")[1]),
+  ];
+  return phrase => rules.map(rule => entries.filter(entry => rule(entry, phrase))).find(found => found.length > 0) ?? [];
+}
+
+// Sorts the sections that match `phrase`, and adds its glossary entries, so that an explanation comes first.
+function explanationFirst(matches, phrase, entries) {
+  const isVariant = name => name.includes(phrase) || phrase.includes(name);
+  const names = [phrase, ...entries.flatMap(entry => entry.names).filter(isVariant)];
+  const hasPhrase = section => section.phrase.includes(phrase);
+  const defines = section => names.some(name => section.defined.includes(name));
+  const teaches = section => weightOf(section) === CHAPTER_BOOST;
+  const isOnTopic = ({ link, isChapter }) => isChapter && entries.some(entry => entry.chapters.includes(chapterOf(link)));
+  // A chapter's opening mentions what earlier chapters have explained.
+  const uses = matches.filter(section => teaches(section) && section.heading && hasPhrase(section))
+    .sort((a, b) => a.id - b.id);
+  const isFirstUse = section => section === uses.find(({ page }) => page === section.page);
+  const factors = [
+    [hasPhrase, PHRASE_BOOST], [defines, DEFINITION_BOOST], [section => section.title.includes(phrase), HEADING_BOOST],
+    [isFirstUse, FIRST_USE_BOOST], [isOnTopic, TOPIC_BOOST],
+  ];
+  const scoreOf = section => factors.filter(([applies]) => applies(section))
+    .reduce((score, [, factor]) => score * factor, section.score * weightOf(section));
+  const ranked = matches.map(section => ({ ...section, score: scoreOf(section) })).sort((a, b) => b.score - a.score);
+
+  const opensItsChapter = section => !section.heading && section.title.includes(phrase);
+  const mayExplain = section => entries.length === 0 || isOnTopic(section);
+  const isNamedAfterIt = section => mayExplain(section) && section.title === phrase;
+  const definesIt = section => mayExplain(section) && defines(section);
+  // The book may not have the words in a row: "distributed lock" leads to the heading "A lock" on the best page.
+  const namesItsKind = ({ page, title }) => !hasPhrase(ranked[0]) && page === ranked[0].page && phrase.endsWith(title);
+  const best = [opensItsChapter, isNamedAfterIt, definesIt, namesItsKind]
+    .flatMap(rule => ranked.filter(teaches).filter(rule)).slice(0, 1);
+  return [...best, ...entries, ...ranked.filter(section => !best.includes(section))];
 }
 
 // Takes the rows of search.js, and returns a function from a query to its best twenty sections.
 function searcher(rows, glossary) {
-  const sections = rows.map(([link, page, heading, text, listings, terms, isChapter]) => ({
-    link, page, heading, text, listings, isChapter, defined: terms.map(phraseOf), title: phraseOf(heading || page),
-    phrase: phraseOf(page + " " + heading + " " + text),
+  // A page's opening has the page's whole title, and no heading.
+  const sections = rows.map(([link, page, title, text, listings, terms, isChapter], id) => ({
+    id, link, page, heading: link.includes("#") ? title : "", text, listings, isChapter,
+    defined: [...terms, ...definedIn(text)].map(phraseOf), title: phraseOf(title.replace(/^[\d.]+ · /, "")),
+    phrase: phraseOf(page + " " + title + " " + text),
   }));
   const index = lunr(builder => {
     builder.pipeline.reset();
@@ -91,7 +140,7 @@ function searcher(rows, glossary) {
     builder.field("heading", { boost: 2 });
     builder.field("text");
     builder.field("listings", { boost: LISTING_WEIGHT });
-    sections.forEach(({ page, heading, text, listings }, id) =>
+    sections.forEach(({ id, page, heading, text, listings }) =>
       builder.add({ id, page: termsOf(page), heading: termsOf(heading), text: termsOf(text), listings: termsOf(listings) }));
   });
   const vocabulary = [...stems.keys()];
@@ -107,18 +156,10 @@ function searcher(rows, glossary) {
     if (terms.length === 0) return [];
     const phrase = phraseOf(query);
     const entries = entriesFor(phrase);
-    const names = [phrase, ...entries.flatMap(entry => entry.names.filter(name => name.includes(phrase) || phrase.includes(name)))];
-    const defines = section => names.some(name => section.defined.includes(name));
-    const isOnTopic = ({ link, isChapter }) => isChapter && entries.some(entry => entry.chapters.includes(chapterOf(link)));
-    const boostOf = section => weightOf(section) * (section.phrase.includes(phrase) ? PHRASE_BOOST : 1)
-      * (defines(section) ? DEFINITION_BOOST : 1) * (section.title.includes(phrase) ? HEADING_BOOST : 1)
-      * (isOnTopic(section) ? TOPIC_BOOST : 1);
-    const ranked = index.query(clauses => clauses.term(terms))
-      .map(({ ref, score }) => ({ ...sections[ref], score: score * boostOf(sections[ref]) }))
-      .filter(section => !namesCommand(query, section)).sort((a, b) => b.score - a.score);
-    // The glossary's short definition follows the best section if that explains the term, and otherwise precedes it.
-    const explains = section => section && isOnTopic(section) && (defines(section) || section.title === phrase);
-    ranked.splice(explains(ranked[0]) ? 1 : 0, 0, ...entries);
+    // A section counts once for each of the query's words that it has.
+    const matches = index.query(clauses => clauses.term(terms)).map(({ ref, score, matchData }) =>
+      ({ ...sections[ref], score: score * Object.keys(matchData.metadata).length }));
+    const ranked = explanationFirst(matches.filter(section => !namesCommand(query, section)), phrase, entries);
     // In small letters, "failover" is the concept, and the command follows its explanation.
     const isConcept = query === query.toLowerCase() && entries.some(entry => entry.heading.split(", ").includes(query));
     ranked.splice(isConcept ? 1 : 0, 0, ...sections.filter(section => namesCommand(query, section)));
