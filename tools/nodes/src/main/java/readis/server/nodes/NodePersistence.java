@@ -41,8 +41,12 @@ record NodePersistence(NodeSettings last, NodeSettings next) {
 
     /// Whether the next start loads a file that it kept up to date.
     boolean restoresData() {
-        // CONFIG SET may have turned the AOF on during the last run. Without an AOF, the snapshot is loaded.
-        return usesAof(next) && hasAof() ? persists(last) : hasOwnSnapshot();
+        if (!usesAof(next)) {
+            return hasOwnSnapshot();
+        }
+        // CONFIG SET may have turned the AOF on during the last run. Without an AOF the snapshot is loaded, which may be
+        // far older than an AOF that was lost.
+        return hasAof() ? persists(last) : !usesAof(last) && hasOwnSnapshot();
     }
 
     /// A single file, such as a restored backup, is loaded too.

@@ -80,6 +80,14 @@ class GroupRolesTest {
     }
 
     @Test
+    void aSnapshotDoesNotMakeUpForALostAof() throws IOException {
+        String nodes = nodes("appendonly: yes", "appendonly: yes");
+        run(nodes);
+        Files.move(folder.resolve("7000/appendonlydir"), folder.resolve("lost"));
+        assertThatThrownBy(() -> check(nodes)).hasMessageContainingAll("node 7000 is the master", "stored by 7001");
+    }
+
+    @Test
     void anEmptyAofIsNoData() throws IOException {
         run(nodes(NOTHING, AOF));
         Files.writeString(folder.resolve("7001/appendonlydir/appendonly.aof.1.incr.aof"), "");
