@@ -9,11 +9,13 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.protocol.Reply;
 import readis.protocol.command.Gate;
 import readis.server.EmbeddedServer;
+import readis.server.ServerProcess;
 import readis.server.config.ConfigurationLine;
 
 /// Two servers with the same `dir`.
@@ -46,6 +48,17 @@ class SharedFolderTest {
         first.close();
         assertThat(folder.resolve("dump.rdb.lock")).exists();
         assertThat(start().ask("GET", "k")).isEqualTo(Reply.bulk("v"));
+    }
+
+    @Test
+    @Tag("ci")
+    void aRefusalInThisProcessLeavesTheClaimInForceForOthers(@TempDir Path scratch) throws IOException {
+        start();
+        assertThatThrownBy(this::start).hasMessageContaining("another server");
+
+        try (ServerProcess other = new ServerProcess(ServerProcess.Kind.READIS, scratch, "--dir", folder.toString())) {
+            assertThat(other.call("CONFIG SET save \"60 1\"").toString()).contains("another server");
+        }
     }
 
     @Test
