@@ -70,6 +70,21 @@ class SavedModuleDataTest {
         assertThat(SteppedServer.on(disk.kill(), setting).run("GET k")).isEqualTo("v");
     }
 
+    @Test
+    void aMissingModulesCommandInTheAofStopsTheStartAndTheAdviceWorks() throws IOException {
+        SteppedServer first = withModule(new LosingDisk(), "appendonly yes");
+        first.run("SET k v", "SETMOTTO precious");
+        LosingDisk disk = first.machine.kill();
+
+        assertThatThrownBy(() -> SteppedServer.on(disk, "appendonly yes")).hasMessageContaining("SETMOTTO");
+
+        SteppedServer second = withModule(disk, "appendonly yes", "enable-module-command yes");
+        assertThat(second.run("MODULE UNLOAD notes")).isEqualTo("OK");
+        second.run("BGREWRITEAOF");
+        second.runFor(500);
+        assertThat(SteppedServer.on(disk.kill(), "appendonly yes").run("GET k")).isEqualTo("v");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"SETMOTTO bad", "SET bad v"})
     void aModuleThatThrowsFailsTheSaveAndTheOldFileStays(String write) throws IOException {

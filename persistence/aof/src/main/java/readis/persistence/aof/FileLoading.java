@@ -141,8 +141,9 @@ final class FileLoading {
     private void run(Request request) {
         if (!door.replay(session, request)) {
             String key = request.size() > 1 ? ". Its first argument is " + LogWalk.typed(request.word(1)) : "";
-            notices.warning(("If '%s' is a module's command, start with --loadmodule. To discard that module's data, then "
-                    + "send MODULE UNLOAD and BGREWRITEAOF.").formatted(request.name()));
+            notices.warning(("If '%s' is a module's command, start with --loadmodule. To discard that module's data, add "
+                    + "--enable-module-command local, and send MODULE UNLOAD with its name and then BGREWRITEAOF.")
+                    .formatted(request.name()));
             throw hopeless("Unknown command '%s' reading the append only file %s%s"
                     .formatted(request.name(), file.name(), key));
         }
