@@ -62,6 +62,7 @@ class ServeCommandTest {
         Process server = startAs("--port", "0", "--dir", gone.toString(), "--save", "3600 1");
         try (BufferedReader output = server.inputReader(); WireClient client = WireClient.to(portIn(output))) {
             client.call("SET k v");
+            Files.delete(gone.resolve("dump.rdb.lock"));
             Files.delete(gone);
             server.toHandle().destroy();
             assertThat(upTo("Errors trying to shut down", output)).contains("Received SIGTERM scheduling shutdown...",

@@ -41,8 +41,10 @@ class TestClusterTest {
     @Test
     void twoNodesCannotShareAFile(@TempDir Path folder) {
         TestRedisBuilder sharing = TestRedis.builder().config("dir", folder.toString());
-        assertThatThrownBy(() -> sharing.startCluster(2)).hasMessageContaining("already used by a different");
-        sharing.startCluster(1).close();
+        try (TestCluster _ = sharing.startCluster(2)) {
+            assertThatThrownBy(() -> sharing.startCluster(1)).hasMessageContaining("already used by a different");
+        }
+        sharing.config("cluster-enabled yes").start().close();
     }
 
     @Test
