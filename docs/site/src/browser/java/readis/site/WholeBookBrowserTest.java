@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class WholeBookBrowserTest {
 
-    private static final int PHONE_WIDTH = 390;
+    private static final List<Integer> PHONE_WIDTHS = List.of(320, 390);
+    private static final int PHONE_HEIGHT = 844;
     /// Lists the elements that cut their content off without a sign, after the page's scripts have seen its size. A row of
     /// the viewer ends in an ellipsis, and shows its whole text when it is selected.
     private static final String HIDDEN_WITHOUT_A_SIGN = """
@@ -41,7 +42,7 @@ class WholeBookBrowserTest {
                 && (box === document.documentElement || getComputedStyle(box).overflowX !== 'visible');
               return [document.documentElement, ...document.querySelectorAll('main *:not(.unseen, .skip-listing)')]
                 .filter(box => cuts(box) && !getComputedStyle(box, '::before').content.includes('Scroll'))
-                .map(box => `${location.pathname}: ${box.tagName} ${box.textContent.slice(0, 40)}`);
+                .map(box => `${location.pathname} at ${innerWidth}: ${box.tagName} ${box.textContent.slice(0, 40)}`);
             }""";
 
     @TempDir
@@ -80,7 +81,7 @@ class WholeBookBrowserTest {
     /// Leaves out the thousands of source files, whose lines wrap.
     @Test
     void onAPhoneNoPageHidesAnythingWithoutASign() throws IOException {
-        page.setViewportSize(PHONE_WIDTH, 844);
+        page.setViewportSize(PHONE_WIDTHS.getLast(), PHONE_HEIGHT);
         open("storage/sortedsets/README.html");
         assertThat(page.locator("pre.scrolls").first()).containsText("level 0");
         List<Object> hidden = new ArrayList<>();
@@ -88,7 +89,10 @@ class WholeBookBrowserTest {
             for (Path file : files.filter(found -> found.toString().endsWith(".html"))
                     .filter(found -> !found.startsWith(site.resolve("source"))).toList()) {
                 page.navigate(file.toUri().toString());
-                hidden.addAll((List<?>) page.evaluate(HIDDEN_WITHOUT_A_SIGN));
+                for (int width : PHONE_WIDTHS) {
+                    page.setViewportSize(width, PHONE_HEIGHT);
+                    hidden.addAll((List<?>) page.evaluate(HIDDEN_WITHOUT_A_SIGN));
+                }
             }
         }
         assertThat(hidden).isEmpty();
