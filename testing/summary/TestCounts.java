@@ -19,8 +19,8 @@ final class TestCounts {
     /// A test's own `classname` will not do, because jqwik omits the package.
     private static final Pattern CLASS = Pattern.compile("<testsuite .*? name=\"([^\"]*)");
     /// The reason is an attribute, or the first line of a failed assumption's stack trace. JUnit puts its own words first.
-    private static final Pattern SKIPPED =
-            Pattern.compile("    <skipped.*?(?:message=\"|CDATA\\[)(?:[^\"]*(?:==&gt;|Assumption failed:) )?([^\"]*)");
+    private static final Pattern SKIPPED = Pattern.compile("    <skipped.*?(?:message=\"|CDATA\\[)"
+            + "(?:[^\"]*(?:==&gt;|TestAbortedException:|Assumption failed:) )?([^\"]*)");
 
     private final List<Path> modules;
     /// When each report of an earlier build was written.
