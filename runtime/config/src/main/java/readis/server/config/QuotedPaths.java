@@ -10,7 +10,8 @@ final class QuotedPaths {
     static final String ADVICE =
             "In double quotes, a backslash begins an escape. Write a path with slashes, or use single quotes.";
 
-    private static final Pattern PATH_DIRECTIVE = Pattern.compile("(?i)dir|include|loadmodule|unixsocket|.*(file|-dir)");
+    private static final Pattern PATH_DIRECTIVE =
+            Pattern.compile("(?i)dir|include|loadmodule|unixsocket|[\\w-]*(file|-dir)");
     private static final Pattern DRIVE = Pattern.compile("\"[a-zA-Z]:");
     /// CONFIG REWRITE doubles each backslash, and writes a byte outside of ASCII as `\xc3`. Any other escape is a mistake.
     private static final Pattern MISTAKEN_ESCAPE = Pattern.compile("\"([^\"\\\\]|\\\\\\\\|(?<!:)\\\\x[89a-fA-F])*+\\\\");

@@ -45,4 +45,17 @@ class QuotedPathsTest {
         assertThatThrownBy(() -> YamlConfiguration.lines(YAML, "port: 1\ndir: \"C:\\Users\\ann\""))
                 .hasMessageContaining("at line 2").hasMessageContaining(QuotedPaths.ADVICE);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dir: \"D:\\\"", "dir: \"C:\\temp\\\"\nport: 1\n", "dir: \"D:\\\"\nlogfile: \"a.log\"\n"})
+    void yamlNamesTheLineOfAPathThatEndsInABackslash(String text) {
+        assertThatThrownBy(() -> YamlConfiguration.lines(YAML, text))
+                .hasMessageContaining("at line 1").hasMessageContaining(QuotedPaths.ADVICE);
+    }
+
+    @Test
+    void aPathInAYamlCommentIsNotBlamed() {
+        assertThatThrownBy(() -> YamlConfiguration.lines(YAML, "# logfile: \"C:\\a.log\"\nport: [1"))
+                .hasMessageContaining("at line 2").hasMessageNotContaining(QuotedPaths.ADVICE);
+    }
 }
