@@ -4,7 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +16,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
+import readis.persistence.FileDisk;
+import readis.persistence.FileReplacement;
+import readis.protocol.Bytes;
 
 /// The zip that returns a [Round]'s cards through Moodle or Canvas. The platform delivers each file by the numbers in its
 /// name, and those come from the submission's own name, never from the roster.
@@ -62,7 +64,7 @@ record ReturnedCards(ClassList list, ResultsFolder results, Consumer<String> out
             return;
         }
         Files.createDirectories(results.returnedCards().getParent());
-        Files.move(unfinished, results.returnedCards(), StandardCopyOption.REPLACE_EXISTING);
+        FileReplacement.write(new FileDisk(), results.returnedCards(), Bytes.owning(Files.readAllBytes(unfinished)));
         out.accept("written: %s, with the cards of %s of %s graded submissions%s%s".formatted(results.returnedCards(),
                 returned.size(), graded.size(), kept == 0 ? "" : " and %s from earlier in this round".formatted(kept),
                 platform.flatMap(Platform::feedbackPage).map(page -> ", for " + page).orElse("")));
