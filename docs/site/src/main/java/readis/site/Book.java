@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
+import readis.persistence.FileTrees;
 import readis.site.source.SourceBrowser;
 
 /// Writes the site: the pages first, then the source browser, and the other files and folders that they link.
@@ -130,8 +131,8 @@ public final class Book {
             browser.print(page, draft);
             browser.print(Files.writeString(page, PageNumbers.fill(html, draft)), pdf);
         } finally {
-            Files.delete(page);
-            Files.deleteIfExists(draft);
+            FileTrees.cleanUp(page);
+            FileTrees.cleanUp(draft);
         }
         linkPdf(pdf);
     }

@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import readis.persistence.FileTrees;
 import readis.report.OutputFiles;
 import readis.report.Student;
 import readis.report.Student.Part;
@@ -100,7 +100,7 @@ final class UploadReader implements Closeable {
             }
             return open(new Part(copy, zip.name()));
         } finally {
-            Files.delete(copy);
+            FileTrees.cleanUp(copy);
         }
     }
 

@@ -1,6 +1,7 @@
 package readis.persistence;
 
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -27,7 +28,7 @@ public final class FileTrees {
         }
     }
 
-    /// For a temporary folder. What cannot be deleted stays, because that is no reason to lose the work's result.
+    /// For a temporary file or folder. What cannot be deleted stays, because that is no reason to lose the work's result.
     public static void cleanUp(Path tree) {
         delete(tree, new ArrayList<>());
     }
@@ -45,6 +46,8 @@ public final class FileTrees {
             }
         } catch (IOException failure) {
             failures.add(failure);
+        } catch (DirectoryIteratorException failure) {
+            failures.add(failure.getCause());
         }
     }
 

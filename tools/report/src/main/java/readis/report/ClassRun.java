@@ -126,7 +126,11 @@ public record ClassRun(List<String> columns, GradedWith with, Path results, Cons
             round.with(list.upload.get().write(outcomes, this::println)).write(folder.round());
         }
         new ReturnedCards(list, folder, this::println).write(outcomes);
-        folder.deletePending();
+        try {
+            folder.deletePending();
+        } catch (IOException stays) {
+            // The results are complete, and the next run begins by deleting what is pending.
+        }
     }
 
     private static void replaceCards(ClassList list, List<Outcome> outcomes, ResultsFolder folder) throws IOException {

@@ -3,6 +3,7 @@ package readis.report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import readis.persistence.FileTrees;
 
 /// Tells a full disk from a student's mistake, after a compiler or a test has failed. Their messages cannot: those depend on
 /// the toolchain and its language.
@@ -21,7 +22,7 @@ public final class FreeSpace {
             try {
                 OutputFiles.write(probe, new byte[PROBE_BYTES]);
             } finally {
-                Files.delete(probe);
+                FileTrees.cleanUp(probe);
             }
         } catch (IOException failed) {
             throw new NotGraded(NotGraded.Cause.MACHINE, "the grader cannot write " + OutputFiles.message(failed));

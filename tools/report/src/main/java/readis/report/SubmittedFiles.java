@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import readis.persistence.FileTrees;
 import readis.report.Student.Part;
 
 /// The files of one [Student] as a single tree, whatever mix of folders, zips and loose files was handed in.
@@ -144,7 +145,7 @@ public final class SubmittedFiles implements Closeable {
 
     private void addZip(Entry file) throws IOException {
         Path copy = OutputFiles.temporaryZip();
-        resources.add(() -> Files.delete(copy));
+        resources.add(() -> FileTrees.cleanUp(copy));
         try (OutputStream output = OutputFiles.open(copy)) {
             copy(file, output);
         }
