@@ -104,8 +104,8 @@ class ReplicaWriteProperties {
     void aCommandThatFailsIsFatalOnlyOnAReadOnlyReplica(@ForAll boolean isReadOnly, @ForAll boolean isKnown) {
         Deployment servers = new Deployment("replica-read-only " + (isReadOnly ? "yes" : "no"));
         servers.replica.set("propagation-error-behavior", "panic-on-replicas");
-        servers.master.replication.replicateAlone(Request.of(isKnown ? "INCR" : "NOSUCH"));
+        servers.master.replication.replicateAlone(isKnown ? Request.of("INCRBY", "k", "x") : Request.of("NO.SUCH"));
         assertThat(catchThrowable(servers::step) instanceof UnrecoverableException).isEqualTo(isReadOnly);
-        assertThat(servers.replica.statistics.lastUnexpectedError).contains(isKnown ? "incr" : "nosuch");
+        assertThat(servers.replica.statistics.lastUnexpectedError).contains(isKnown ? "incrby" : "no.such");
     }
 }
