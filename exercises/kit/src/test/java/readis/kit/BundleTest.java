@@ -123,6 +123,7 @@ class BundleTest {
     }
 
     @Test
+    @NotOnWindows("it runs the launcher for sh")
     void aHandoutHasWhatItsPagesMentionButNoSolution() throws Exception {
         toy.write("mutants/bug.md", MUTANT);
         toy.write("mutants/given.md", MUTANT.replace("Counter", "Given"));
@@ -227,6 +228,7 @@ class BundleTest {
 
     /// Each handout overwrites the jars of the one before.
     @Test
+    @NotOnWindows("the compiler keeps the jars open, so the test's folder cannot be deleted")
     void anExerciseStillCompilesUnderTheNextHandout() throws Exception {
         Course course = Course.here();
         for (String id : List.of("02a", "09a")) {

@@ -222,7 +222,8 @@ class GradeTest {
     }
 
     private static String nextTry(ByteArrayOutputStream bytes) {
-        Await.await(() -> bytes.toString(UTF_8), () -> bytes.toString(UTF_8).contains("Ctrl-C stops.\n"));
+        Await.await(() -> bytes.toString(UTF_8),
+                () -> bytes.toString(UTF_8).contains("Ctrl-C stops." + System.lineSeparator()));
         String text = bytes.toString(UTF_8);
         bytes.reset();
         return text;

@@ -148,7 +148,7 @@ record ToyCourse(Path root) {
         }
         int status = new Grade(course(), out).commandLine().setErr(new PrintWriter(out, true))
                 .execute(words.toArray(String[]::new));
-        return bytes.toString(StandardCharsets.UTF_8) + "exit " + status;
+        return bytes.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n") + "exit " + status;
     }
 
     /// The card of what stands there, as a student sees it.

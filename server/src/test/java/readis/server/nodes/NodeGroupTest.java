@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.NotOnWindows;
 import readis.cluster.Cluster;
 import readis.protocol.Reply;
 import readis.server.WireClient;
@@ -24,6 +25,7 @@ import readis.server.config.NodeSettings;
 /// One file, one command, two servers.
 @Tag("ci")
 @Tag("slow")
+@NotOnWindows("it stops a group with SIGTERM")
 class NodeGroupTest {
 
     @TempDir
