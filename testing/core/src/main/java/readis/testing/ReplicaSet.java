@@ -28,7 +28,7 @@ final class ReplicaSet {
     /// Starts the replicas and waits until they have the data.
     void startReplicas(int count, TestSettings settings) throws IOException {
         for (int i = 0; i < count; i++) {
-            replicas.add(new TestRedis(settings.forPeer()
+            replicas.add(new TestRedis(settings.forReplica()
                     .with("replicaof", List.of(master.host(), String.valueOf(master.port()))), master.group()));
             await("a replica has no link to its master", () -> allFollow(master.port()));
         }

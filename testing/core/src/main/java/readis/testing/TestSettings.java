@@ -45,10 +45,18 @@ record TestSettings(List<ConfigurationLine> wanted, boolean usesTls) {
         return usesTls ? "tls-port" : "port";
     }
 
-    /// A copy for a further server, which can neither listen on the same ports nor write the same files.
+    /// A copy for a further server, which cannot listen on the same ports.
     TestSettings forPeer() {
-        return new TestSettings(wanted.stream().filter(line -> !line.name().matches("(?i)(admin-|tls-)?port|dir")).toList(),
-                usesTls);
+        return without("(admin-|tls-)?port");
+    }
+
+    /// A replica cannot write its master's files either.
+    TestSettings forReplica() {
+        return forPeer().without("dir");
+    }
+
+    private TestSettings without(String names) {
+        return new TestSettings(wanted.stream().filter(line -> !line.name().matches("(?i)" + names)).toList(), usesTls);
     }
 
     private static ConfigurationLine line(String name, List<String> values) {

@@ -41,10 +41,8 @@ class TestClusterTest {
     @Test
     void twoNodesCannotShareAFile(@TempDir Path folder) {
         TestRedisBuilder sharing = TestRedis.builder().config("dir", folder.toString());
-        try (TestCluster _ = sharing.startCluster(2)) {
-            assertThatThrownBy(() -> sharing.startCluster(1)).hasMessageContaining("already used by a different");
-        }
-        sharing.config("cluster-enabled yes").start().close();
+        assertThatThrownBy(() -> sharing.startCluster(2)).hasMessageContaining("already used by a different");
+        sharing.startCluster(1).close();
     }
 
     @Test
