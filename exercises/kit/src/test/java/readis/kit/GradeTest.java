@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -194,7 +195,7 @@ class GradeTest {
     }
 
     @Test
-    void watchGradesEachSaveAndBeginsWithTheTaskThatFailed() throws InterruptedException {
+    void watchGradesEachSaveAndBeginsWithTheTaskThatFailed() throws IOException, InterruptedException {
         toy.handIn("return 2;", "return 22;");
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Watching watching = new Watching(toy.grading(), new PrintStream(bytes, true, UTF_8));
@@ -215,10 +216,10 @@ class GradeTest {
     }
 
     /// Atomically, so that one save is one try.
-    private void save(String source) {
+    private void save(String source) throws IOException {
         Sources.write(outside.resolve("draft"), source);
-        assertThat(outside.resolve("draft").toFile().renameTo(toy.exercise().sources().resolve("toy/Counter.java").toFile()))
-                .isTrue();
+        Files.move(outside.resolve("draft"), toy.exercise().sources().resolve("toy/Counter.java"),
+                StandardCopyOption.ATOMIC_MOVE);
     }
 
     private static String nextTry(ByteArrayOutputStream bytes) {
