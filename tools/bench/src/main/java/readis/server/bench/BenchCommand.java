@@ -64,6 +64,11 @@ public final class BenchCommand implements Callable<Integer> {
                     + "two seconds of each of the --tests, and " + USUAL_REQUESTS + " for --replica and --cluster.")
     private Optional<Integer> fixedRequests = Optional.empty();
 
+    @CommandLine.Option(names = "--wide",
+            description = "Instead of throughput, compare CPU time for every family of commands, on small and large values "
+                    + "(Linux only). Then --tests selects commands or families, such as zrange or hash.")
+    private boolean wide;
+
     @CommandLine.Option(names = "--memory",
             description = "Also measure resident memory with the same data, after MEMORY PURGE.")
     private boolean memory;
@@ -112,6 +117,9 @@ public final class BenchCommand implements Callable<Integer> {
     @CommandLine.Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     private boolean help;
 
+    @CommandLine.Spec
+    private CommandLine.Model.CommandSpec spec;
+
     @Override
     public Integer call() {
         try (Interruption interruption = new Interruption()) {
@@ -131,7 +139,11 @@ public final class BenchCommand implements Callable<Integer> {
 
     private void measure() throws IOException, InterruptedException {
         try (TemporaryFolder folder = TemporaryFolder.create()) {
-            speed(folder.path().resolve("speed"));
+            if (wide) {
+                wide(folder.path().resolve("wide"));
+            } else {
+                speed(folder.path().resolve("speed"));
+            }
             if (memory) {
                 footprints(folder.path());
             }
@@ -175,6 +187,19 @@ public final class BenchCommand implements Callable<Integer> {
         try (LocalServer redis = redis(folder, settings); LocalServer readis = readis(folder, settings)) {
             new SpeedTrial(workloads(), rounds, fixedRequests,
                     tls ? Optional.of(LocalCertificates.generate(folder)) : Optional.empty()).run(redis, readis);
+        }
+    }
+
+    private void wide(Path folder) throws IOException {
+        CommandLine.ParseResult given = spec.commandLine().getParseResult();
+        if (Stream.of("--tls", "--pipelines", "--requests").anyMatch(given::hasMatchedOption)) {
+            throw new IOException("--wide has its own client: omit --tls, --pipelines and --requests");
+        }
+        WideTrial trial = given.hasMatchedOption("--tests") ? WideTrial.of(tests, rounds)
+                : new WideTrial(Dataset::cases, rounds);
+        List<String> settings = appendonly ? LOG_KEPT : NOTHING_KEPT;
+        try (LocalServer redis = redis(folder, settings); LocalServer readis = readis(folder, settings)) {
+            System.out.print(trial.run(redis, readis));
         }
     }
 

@@ -1,0 +1,144 @@
+package readis.server.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import readis.protocol.Bytes;
+import readis.protocol.Reply;
+import readis.protocol.Request;
+import readis.server.nodes.BlockingClient;
+import readis.server.nodes.LocalServer;
+
+/// `--wide`: compares the CPU time of two servers for the cases of each [Dataset], to find commands that are far slower
+/// than in Redis.
+///
+/// CPU time leaves out the client, which would limit the throughput of a long reply. The rounds are averaged, because a
+/// median would drop the round that a garbage collection falls into.
+///
+/// @param selection the cases to time on a dataset
+record WideTrial(Function<Dataset, List<String>> selection, int rounds) {
+
+    private static final long ROUND_NANOS = Duration.ofMillis(40).toNanos();
+    private static final long WARM_UP_STEP_NANOS = Duration.ofMillis(200).toNanos();
+    private static final int MAX_WARM_UP_STEPS = 15;
+    /// A slow case gets a shorter pipeline, which redis-server finishes in about this time.
+    private static final long PIPELINE_NANOS = Duration.ofMillis(5).toNanos();
+    private static final int MAX_DEPTH = 100;
+
+    /// A server under measurement.
+    ///
+    /// @param process its folder in `/proc`
+    private record Side(Path process, BlockingClient client) implements AutoCloseable {
+
+        Side(LocalServer server) throws IOException {
+            this(Path.of("/proc", String.valueOf(server.process().pid())), new BlockingClient(server.port()));
+        }
+
+        /// Repeats `pipeline` for at least `nanos`, and returns the CPU time per case, in nanoseconds.
+        double time(Pipeline pipeline, long nanos) throws IOException {
+            ThreadTimes before = ThreadTimes.read(process);
+            long start = System.nanoTime();
+            long cases = 0;
+            do {
+                pipeline.run(client);
+                cases += pipeline.depth();
+            } while (System.nanoTime() - start < nanos);
+            return ThreadTimes.read(process).workSince(before) / (double) cases;
+        }
+
+        /// Repeats `pipeline` until the JIT compiler is nearly idle.
+        void warmUp(Pipeline pipeline) throws IOException {
+            for (int step = 0; step < MAX_WARM_UP_STEPS; step++) {
+                ThreadTimes before = ThreadTimes.read(process);
+                time(pipeline, WARM_UP_STEP_NANOS);
+                ThreadTimes after = ThreadTimes.read(process);
+                if (after.compilationSince(before) < after.workSince(before) / 10) {
+                    return;
+                }
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            client.close();
+        }
+    }
+
+    /// The trial of the commands and sections that `tests` names.
+    ///
+    /// @throws IOException if a name selects no case
+    static WideTrial of(List<String> tests, int rounds) throws IOException {
+        List<String> names = tests.stream().map(test -> test.toLowerCase(Locale.ROOT)).toList();
+        List<Dataset> datasets = Dataset.all();
+        for (String name : names) {
+            if (datasets.stream().allMatch(dataset -> dataset.cases(List.of(name)).isEmpty())) {
+                throw new IOException("--wide has no case for '%s': expected a command, or one of %s".formatted(name,
+                        String.join(", ", datasets.stream().map(Dataset::name).distinct().toList())));
+            }
+        }
+        return new WideTrial(dataset -> dataset.cases(names), rounds);
+    }
+
+    /// Returns the results as a table. Deletes all data of both servers.
+    String run(LocalServer redisServer, LocalServer readisServer) throws IOException {
+        if (!Files.exists(Path.of("/proc/self/schedstat"))) {
+            throw new IOException("--wide reads CPU times from /proc/PID/schedstat, which this system lacks: run it on Linux");
+        }
+        List<Dataset> datasets = Dataset.all().stream().filter(dataset -> !selection.apply(dataset).isEmpty()).toList();
+        RemainingTime rest = new RemainingTime(datasets.stream().map(selection).mapToInt(List::size).sum(), System::nanoTime);
+        List<WideResult> results = new ArrayList<>();
+        for (Dataset dataset : datasets) {
+            try (Side redis = new Side(redisServer); Side readis = new Side(readisServer)) {
+                dataset.into(redis.client());
+                dataset.into(readis.client());
+                for (String line : selection.apply(dataset)) {
+                    System.err.printf("%s %s: %s; %s%n", dataset.name(), dataset.size(), line, rest);
+                    if (hasCommands(redis.client(), line)) {
+                        results.add(compare(dataset, line, redis, readis));
+                    } else {
+                        System.err.println("skipped: redis-server lacks a command; select a newer one with --against");
+                    }
+                    rest.finishRound();
+                }
+            }
+        }
+        if (results.isEmpty()) {
+            throw new IOException("every case was skipped");
+        }
+        return WideResult.table(results);
+    }
+
+    private static boolean hasCommands(BlockingClient client, String line) throws IOException {
+        for (String command : Dataset.commands(line)) {
+            if (client.ask("COMMAND", "INFO", command).equals(Reply.array(Reply.NULL))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private WideResult compare(Dataset dataset, String line, Side redis, Side readis) throws IOException {
+        Bytes dump = line.contains("<dump>") ? ((Reply.Bulk) redis.client().ask("DUMP", "k")).value() : Bytes.EMPTY;
+        List<Request> requests = dataset.requests(line, dump);
+        Pipeline size = new Pipeline(dataset.sizeRequests(), 1);
+        List<Reply> sizeBefore = size.run(redis.client());
+        double estimate = redis.time(new Pipeline(requests, 1), ROUND_NANOS);
+        Pipeline pipeline = new Pipeline(requests, Math.clamp((long) (PIPELINE_NANOS / estimate), 1, MAX_DEPTH));
+        readis.warmUp(pipeline);
+        double redisNanos = 0;
+        double readisNanos = 0;
+        for (int round = 0; round < rounds; round++) {
+            redisNanos += redis.time(pipeline, ROUND_NANOS) / rounds;
+            readisNanos += readis.time(pipeline, ROUND_NANOS) / rounds;
+        }
+        if (!size.run(redis.client()).equals(sizeBefore) || !size.run(readis.client()).equals(sizeBefore)) {
+            throw new IOException("'%s' must leave the size of its data unchanged: correct it in cases.txt".formatted(line));
+        }
+        return new WideResult(dataset, line, redisNanos, readisNanos);
+    }
+}
