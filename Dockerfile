@@ -7,8 +7,8 @@ ARG BASE_IMAGE=debian:bookworm-slim
 FROM ${BUILD_IMAGE} AS build
 WORKDIR /source
 COPY . .
-# The launcher builds the jars on its first run.
-RUN ./readis --version && JAVA_HOME=$(./readis jdk) packaging/image /opt/readis && chmod -R go+rX /opt/readis
+# The launcher builds all the jars when it first runs a tool.
+RUN ./readis check --help >/dev/null && JAVA_HOME=$(./readis jdk) packaging/image /opt/readis && chmod -R go+rX /opt/readis
 
 FROM ${BASE_IMAGE}
 COPY --from=build /opt/readis /opt/readis

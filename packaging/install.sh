@@ -24,14 +24,14 @@ install() {
     installed=$prefix/bin/readis
     require_free_places
     # Under sudo, build as the calling user, who could not overwrite root's build output later.
-    [ "${SUDO_USER:-root}" = root ] || sudo -H -u "$SUDO_USER" sh "$home/readis" --version >/dev/null
-    prepare
+    [ "${SUDO_USER:-root}" = root ] || sudo -H -u "$SUDO_USER" sh "$home/readis" check --help >/dev/null
+    prepare tools
     folder=$prefix/lib/readis/$(date +%Y%m%d-%H%M%S)
     mkdir "$folder" || fail 'another installation is in progress: try again'
     trap 'rm -rf "$folder"' EXIT
     trap 'exit 130' HUP INT TERM
     say "installing into $folder ..."
-    sh "$home/packaging/image" "$folder" "$server_jar" "$client_jar"
+    sh "$home/packaging/image" "$folder" "$server_jar" "$client_jar" "$tools_jar"
     (cd "$folder" && find . -depth >installed-files)
     place_links "$prefix" "$folder"
     trap - EXIT

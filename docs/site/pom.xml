@@ -51,6 +51,11 @@
     </dependency>
     <!-- The source browser resolves names in all modules and in tests, so javac needs their libraries. -->
     <dependency>
+      <groupId>readis</groupId>
+      <artifactId>tools-report</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jline</groupId>
       <artifactId>jline</artifactId>
       <scope>test</scope>
@@ -104,17 +109,12 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <?m2e ignore?>
             <id>put-the-libraries-beside-the-jar</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
             <configuration>
               <!-- With the libraries of tests, for the source browser. -->
+              <includeScope>test</includeScope>
               <excludeGroupIds>com.microsoft.playwright,com.deque.html.axe-core</excludeGroupIds>
               <prependGroupId>true</prependGroupId>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
         </executions>

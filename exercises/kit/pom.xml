@@ -133,7 +133,13 @@
     </dependency>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>tools-report</artifactId>
+      <artifactId>tools-main</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>tools-main</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.google.code.gson</groupId>
@@ -209,21 +215,9 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <?m2e ignore?>
-            <id>put-what-grades-beside-the-jar</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <prependGroupId>true</prependGroupId>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration>
+          <prependGroupId>true</prependGroupId>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -4,10 +4,11 @@ import module java.base;
 /// time. Inside Maven, testing/summary/StaleOutput.java decides by content what is compiled again.
 final class Builds {
 
-    /// The sources outside the modules' `src` folders. The checker's jar holds the last three. StaleOutput writes
-    /// `target/disturbed` if an IDE has changed a class during a build, which then counts as an edit.
-    private static final List<String> OTHER_SOURCES = List.of("pom.xml", ".mvn", "testing/summary", "target/disturbed",
-            "docs/codecrafters.md", "docs/stages", "tools/check/starter");
+    /// The sources outside the modules' `src` folders. StaleOutput writes `target/disturbed` if an IDE has changed a class
+    /// during a build, which then counts as an edit.
+    private static final List<String> OTHER_SOURCES = List.of("pom.xml", ".mvn", "testing/summary", "target/disturbed");
+    /// The checker's jar holds these.
+    private static final List<String> STAGES = List.of("docs/codecrafters.md", "docs/stages", "tools/check/starter");
 
     private Builds() {
     }
@@ -21,7 +22,7 @@ final class Builds {
             // Another launcher may have built it meanwhile.
             if (!isCurrent(program, record)) {
                 // Listed first, so that an edit during the build causes another one.
-                String sources = sources();
+                String sources = sources(program);
                 build(program);
                 Files.writeString(record, sources + listing(program.output()));
             }
@@ -29,7 +30,7 @@ final class Builds {
     }
 
     private static boolean isCurrent(Program program, Path record) throws IOException {
-        return Files.exists(record) && Files.readString(record).equals(sources() + listing(program.output()));
+        return Files.exists(record) && Files.readString(record).equals(sources(program) + listing(program.output()));
     }
 
     private static void build(Program program) throws IOException, InterruptedException {
@@ -75,9 +76,10 @@ final class Builds {
         Stream.ofNullable(file.listFiles()).flatMap(Stream::of).map(File::toPath).forEach(Builds::delete);
     }
 
-    private static String sources() throws IOException {
+    private static String sources(Program program) throws IOException {
         Stream<String> ofModules = Maven.modules("").stream().flatMap(name -> Stream.of(name + "/pom.xml", name + "/src"));
-        return listing(Stream.concat(OTHER_SOURCES.stream(), ofModules).map(Launcher.HOME::resolve));
+        List<String> stages = program == Program.TOOLS || program == Program.KIT ? STAGES : List.of();
+        return listing(Jvm.words(OTHER_SOURCES, stages, ofModules.toList()).stream().map(Launcher.HOME::resolve));
     }
 
     private static String listing(Stream<Path> paths) {

@@ -45,7 +45,9 @@ final class Launcher {
             throw new IllegalStateException("'%s' needs a clone of the Readis repository".formatted(verb));
         }
         return switch (verb) {
-            case "server", "sentinel", "failover-demo", "cluster", "bench", "rdb", "aof", "check" -> server(words);
+            case "server", "sentinel" -> server(words);
+            case "failover-demo", "cluster", "bench", "rdb", "aof", "check" ->
+                    Program.TOOLS.run("readis.server.tools.ToolsMain", words);
             case "--version", "-v" -> server(List.of("--version"));
             case "cli" -> Program.CLIENT.run("readis.client.Main", rest);
             case "test" -> asksForHelp(rest) ? help(verb) : Tests.run(rest);

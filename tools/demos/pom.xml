@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>readis</groupId>
-      <artifactId>tools-nodes</artifactId>
+      <artifactId>runtime-nodes</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -49,7 +49,7 @@ class GradeAWeekTest {
     private static final String LAUNCHER = """
             #!/bin/sh
             exec "$JDK/bin/java" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -Djava.io.tmpdir=. \\
-                -cp "$READIS_CLASSES" readis.server.Main "$@"
+                -cp "$READIS_CLASSES" readis.server.tools.ToolsMain "$@"
             """;
 
     @TempDir

@@ -92,7 +92,7 @@ class TinyRedisTest {
     private static void check(TinyProgram program, String options) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(TinyProgram.JAVA);
         command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"),
-                "readis.server.Main", "check", "--timeout=60", "--seed=1"));
+                "readis.server.tools.ToolsMain", "check", "--timeout=60", "--seed=1"));
         command.addAll(List.of(options.split(" ", -1)));
         command.add("--");
         command.addAll(program.command());

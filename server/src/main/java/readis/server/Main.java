@@ -10,25 +10,22 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
-import readis.server.aof.AofCommand;
-import readis.server.bench.BenchCommand;
-import readis.server.check.CheckCommand;
-import readis.server.demo.ClusterCommand;
-import readis.server.demo.FailoverDemo;
 import readis.server.process.Version;
-import readis.server.rdb.RdbCommand;
 import readis.tls.LenientHandshakes;
 
-/// The entry point of `./readis`, with one subcommand per tool.
+/// The entry point of a server or a sentinel.
 @CommandLine.Command(name = "readis", mixinStandardHelpOptions = true,
         description = "Redis, rebuilt in Java so that it can be read.",
-        subcommands = {ServeCommand.class, SentinelCommand.class, BenchCommand.class, RdbCommand.class, AofCommand.class,
-            FailoverDemo.class, ClusterCommand.class, CheckCommand.class})
+        footer = "The other commands need the launcher: see ./readis help.",
+        subcommands = {ServeCommand.class, SentinelCommand.class})
 public final class Main implements Callable<Integer> {
+
+    @CommandLine.Spec
+    private CommandLine.Model.CommandSpec spec;
 
     @Override
     public Integer call() {
-        CommandLine.usage(this, System.out);
+        spec.commandLine().usage(spec.commandLine().getErr());
         return CommandLine.ExitCode.USAGE;
     }
 
@@ -51,14 +48,19 @@ public final class Main implements Callable<Integer> {
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
     }
 
-    /// Test helpers look for redis-server's field `v=` in the version.
+    /// Unknown arguments lead to [#call]. picocli's own error would quote them, and they may include a password.
     static CommandLine commandLine() {
-        CommandLine commandLine = new CommandLine(new Main()).setExpandAtFiles(false);
+        return commandLine(new Main()).setUnmatchedArgumentsAllowed(true);
+    }
+
+    /// Gives `program` and its subcommands Readis's version. Test helpers look for redis-server's field `v=` in it.
+    public static CommandLine commandLine(Object program) {
+        CommandLine commandLine = new CommandLine(program).setExpandAtFiles(false);
         String version = "Readis %s (speaks as Redis %s) v=%2$s commit=%3$s"
                 .formatted(Version.READIS, Version.REDIS, commit());
         commandLine.getCommandSpec().version(version);
         commandLine.getSubcommands().values().forEach(command -> command.getCommandSpec().version(version));
-        return ArgumentErrors.hideValuesIn(commandLine);
+        return commandLine;
     }
 
     /// The commit that this jar was built from.

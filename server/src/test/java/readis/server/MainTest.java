@@ -4,43 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/// Behaviour common to all subcommands, with or without a terminal.
 class MainTest {
-
-    /// What picocli shows for a value that has no label.
-    private static final String FIELD_NAME = "<\\w+>";
 
     private final StringWriter output = new StringWriter();
     private final CommandLine readis = Main.commandLine().setOut(new PrintWriter(output));
 
     @ParameterizedTest
-    @ValueSource(strings = {"server", "sentinel", "bench", "rdb", "aof", "cluster", "failover-demo", "check"})
-    void everySubcommandHasHelp(String name) {
-        for (String option : List.of("--help", "-h")) {
-            output.getBuffer().setLength(0);
-            assertThat(readis.execute(name, option)).as(option).isZero();
-            assertThat(output.toString()).contains("Usage: readis " + name).doesNotContainPattern(FIELD_NAME);
-        }
-    }
-
-    @Test
-    void theNumberOfMastersIsShownAsOptional() {
-        assertThat(readis.execute("cluster", "--help")).isZero();
-        assertThat(output.toString()).contains("[MASTERS]");
+    @ValueSource(strings = {"server --help", "server -h", "sentinel --help", "sentinel -h"})
+    void everySubcommandHasHelp(String arguments) {
+        String[] words = arguments.split(" ");
+        assertThat(readis.execute(words)).isZero();
+        assertThat(output.toString()).contains("Usage: readis " + words[0]);
     }
 
     @ParameterizedTest
-    @CsvSource({"bench -a Q7v, -a", "bench -aQ7v, -a", "bench --password=Q7v, --password", "bench redis://:Q7v@h, redis"})
-    void anUnknownArgumentIsNamedWithoutItsValue(String arguments, String name) {
+    @ValueSource(strings = {"", "rdb Q7v", "bench -a Q7v", "--password=Q7v"})
+    void otherArgumentsLeadToTheLauncherAndAreNotQuoted(String arguments) {
         assertThat(readis.setErr(new PrintWriter(output)).execute(arguments.split(" "))).isEqualTo(2);
-        assertThat(output.toString()).contains("'" + name + "'").doesNotContain("Q7v");
+        assertThat(output.toString()).contains("./readis help").doesNotContain("Q7v");
     }
 
     /// The version itself is in the jars, which not every test has.

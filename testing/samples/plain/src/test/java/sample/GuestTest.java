@@ -131,7 +131,7 @@ class GuestTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"picocli.CommandLine", "org.jline.reader.LineReader", "org.slf4j.Logger",
-        "org.snakeyaml.engine.v2.api.Load", "readis.server.Main", "io.prometheus.metrics.model.snapshots.Labels",
+        "org.snakeyaml.engine.v2.api.Load", "io.prometheus.metrics.model.snapshots.Labels",
         "org.bouncycastle.openssl.PEMParser", "readis.server.check.CheckCommand"})
     void noLibraryComesAlong(String name) {
         assertThrows(ClassNotFoundException.class, () -> Class.forName(name));

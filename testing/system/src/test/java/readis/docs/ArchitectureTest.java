@@ -7,11 +7,15 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.EvaluationResult;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import readis.docs.samples.Breaks;
 import readis.storage.Keyspace;
 
@@ -20,6 +24,8 @@ class ArchitectureTest {
 
     private static final JavaClasses SAMPLES =
             new ClassFileImporter().importPackages(Breaks.class.getPackageName());
+
+    private static final Pattern DEPENDENCY = Pattern.compile("(?s)<dependency>.*?(<artifactId>.*?</artifactId>)");
 
     private final Repository repository = Repository.here();
 
@@ -64,6 +70,27 @@ class ArchitectureTest {
         JavaClasses upsideDown = new ClassFileImporter().importClasses(Keyspace.class);
         ArchRule protocolOnly = Architecture.rule(new Architecture.Floor("storage", "readis.storage", false));
         assertThat(complaints(protocolOnly, upsideDown)).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"server, false", "client-cli, false", "testing/core, false", "testing/junit, false",
+        "testing/spring-boot, false", "exercises/kit, true"})
+    void theServerTheClientAndTheTestLibraryNeedNoTool(String module, boolean needsTool) {
+        List<String> needed = pomsNeededBy(module).stream().map(repository::name).toList();
+        assertThat(needed.stream().anyMatch(pom -> pom.startsWith("tools/"))).as("a tool in %s", needed)
+                .isEqualTo(needsTool);
+    }
+
+    /// Follows dependencies of every scope, as Maven's `-am` does. A pom's own artifact is the one indented by two spaces.
+    private List<Path> pomsNeededBy(String module) {
+        List<Path> poms = Repository.filesUnder(repository.root(), "pom.xml");
+        List<Path> needed = new ArrayList<>(List.of(repository.root().resolve(module).resolve("pom.xml")));
+        for (int i = 0; i < needed.size(); i++) {
+            DEPENDENCY.matcher(Repository.read(needed.get(i))).results()
+                    .flatMap(found -> poms.stream().filter(pom -> Repository.read(pom).contains("\n  " + found.group(1))))
+                    .filter(pom -> !needed.contains(pom)).forEach(needed::add);
+        }
+        return needed;
     }
 
     private static ArchRule ruleNamed(String description) {

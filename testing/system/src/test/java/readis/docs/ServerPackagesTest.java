@@ -2,11 +2,8 @@ package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.library.dependencies.SliceAssignment;
-import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -17,24 +14,8 @@ import readis.docs.cycle.caller.Caller;
 /// The packages of `server` have no dependency cycles, so they can be read in order.
 class ServerPackagesTest {
 
-    /// The entry point refers to the tools, which depend on the server.
-    private static final String ENTRY = "readis.server.Main";
-
     /// The checkout itself may be in a folder called "test".
     private static final Pattern TEST_CLASSES = Pattern.compile(".*(/test(-classes)?/readis/|-tests\\.jar!).*");
-
-    /// Each package is a slice of its own.
-    private static final SliceAssignment PACKAGES = new SliceAssignment() {
-        @Override
-        public String getDescription() {
-            return "packages";
-        }
-
-        @Override
-        public SliceIdentifier getIdentifierOf(JavaClass type) {
-            return type.getName().equals(ENTRY) ? SliceIdentifier.ignore() : SliceIdentifier.of(type.getPackageName());
-        }
-    };
 
     @Test
     void noPackageOfServerNeedsALaterOne() {
@@ -51,7 +32,7 @@ class ServerPackagesTest {
     }
 
     private static List<String> cycles(JavaClasses classes) {
-        return SlicesRuleDefinition.slices().assignedFrom(PACKAGES).should().beFreeOfCycles()
+        return SlicesRuleDefinition.slices().matching("(**)").should().beFreeOfCycles()
                 .evaluate(classes).getFailureReport().getDetails();
     }
 }

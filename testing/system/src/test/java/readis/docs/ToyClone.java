@@ -25,7 +25,8 @@ record ToyClone(Path root, Path tools) {
 
     private static final List<String> MODULES = List.of("storage/lists", "storage", "server", "client-cli");
     private static final List<String> PROGRAMS = List.of("readis.server.Main", "readis.client.Main", "readis.kit.Grade",
-            "readis.kit.Simulate", "readis.simulation.SimulateCommand", "readis.site.BookCommand");
+            "readis.kit.Simulate", "readis.simulation.SimulateCommand", "readis.site.BookCommand",
+            "readis.server.tools.ToolsMain");
 
     private static final String PROGRAM = """
             package %s;
@@ -64,6 +65,7 @@ record ToyClone(Path root, Path tools) {
                         String module = words.get(words.indexOf("-pl") + 1);
                         Path jar = Files.createDirectories(Path.of(module, "target")).resolve(Map.of(
                                 "server", "readis-server.jar", "client-cli", "readis-cli.jar",
+                                "tools/main", "readis-tools.jar",
                                 "exercises/kit", "readis-kit.jar", "docs/site", "readis-book.jar",
                                 "testing/simulation", "readis-simulation.jar", "testing/core", "unused.jar").get(module));
                         Files.copy(Path.of(System.getProperty("maven.home"), "boot/tools.jar"), jar);

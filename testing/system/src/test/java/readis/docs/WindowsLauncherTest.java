@@ -75,7 +75,7 @@ class WindowsLauncherTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --port 7                   | readis.server.Main [server, --port, 7]
-            check -- java Mine         | readis.server.Main [check, --, java, Mine]
+            check -- java Mine         | readis.server.tools.ToolsMain [check, --, java, Mine]
             grade 01a                  | readis.kit.Grade [01a]
             simulate cluster           | readis.simulation.SimulateCommand [cluster]
             simulate a --exercise=16a  | readis.kit.Simulate [a, --exercise=16a]

@@ -129,7 +129,7 @@ class CheckProcessTest {
     private Process start(String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(JAVA, "-Xmx64m", "-XX:TieredStopAtLevel=1",
                 "-Djava.io.tmpdir=" + folder, "--enable-native-access=ALL-UNNAMED",
-                "-cp", System.getProperty("java.class.path"), "readis.server.Main", "check"));
+                "-cp", System.getProperty("java.class.path"), "readis.server.tools.ToolsMain", "check"));
         command.addAll(List.of(arguments));
         return Processes.start(new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)
                 .redirectOutput(folder.resolve("output").toFile()));

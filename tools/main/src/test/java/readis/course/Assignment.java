@@ -31,7 +31,7 @@ public record Assignment(String syllabus, int week, String program, String selec
             program=$1
             shift
             case $program in
-                check) set -- -Djava.io.tmpdir=. readis.server.Main check --timeout 30 "$@" ;;
+                check) set -- -Djava.io.tmpdir=. readis.server.tools.ToolsMain check --timeout 30 "$@" ;;
                 grade) set -- readis.kit.Grade "$@" ;;
             esac
             exec "$JDK/bin/java" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -cp "$READIS_CLASSES" "$@"

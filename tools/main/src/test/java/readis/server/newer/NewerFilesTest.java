@@ -28,7 +28,7 @@ import readis.server.rdb.RdbCommand;
 /// Files that Redis 8.8.0 and Valkey 9.1.0 saved. Each is named after its server and its content.
 class NewerFilesTest {
 
-    private static final Path SAMPLES = Path.of("src/test/resources/newer");
+    private static final Path SAMPLES = Path.of("../../server/src/test/resources/newer");
 
     @TempDir
     private Path directory;

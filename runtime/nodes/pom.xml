@@ -8,8 +8,8 @@
     <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>tools-nodes</artifactId>
-  <name>tools/nodes</name>
+  <artifactId>runtime-nodes</artifactId>
+  <name>runtime/nodes</name>
   <description>How are several servers started together?</description>
 
   <dependencies>

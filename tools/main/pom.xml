@@ -1,0 +1,79 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>readis</groupId>
+    <artifactId>readis</artifactId>
+    <version>0.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>tools-main</artifactId>
+  <name>tools/main</name>
+  <description>The entry point of the tools.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>tools-files</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>tools-check</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>tools-demos</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>tools-bench</artifactId>
+    </dependency>
+    <!-- The launchers put the server's jar first on the class path. -->
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>server</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>protocol</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>server</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>readis</groupId>
+      <artifactId>storage-fixtures</artifactId>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <finalName>readis-tools</finalName>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifest>
+              <addClasspath>true</addClasspath>
+              <classpathPrefix>lib/</classpathPrefix>
+            </manifest>
+          </archive>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,2 @@
+/// Starts the tool that the command line names.
+package readis.server.tools;
