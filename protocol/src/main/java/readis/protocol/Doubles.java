@@ -23,9 +23,10 @@ public final class Doubles {
     private static final Pattern INFINITE = Pattern.compile("[+-]?inf(inity)?", Pattern.CASE_INSENSITIVE);
 
     private static final double LARGEST_WHOLE = 0x1p62;
-    private static final int EXACT_DIGITS = 15;
+    /// A `long` below this has room for one more digit.
+    private static final long FULL = 100_000_000_000_000_000L;
     private static final double[] POWERS_OF_TEN =
-            {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15};
+            {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17, 1e18, 1e19};
 
     private Doubles() {
     }
@@ -51,7 +52,8 @@ public final class Doubles {
     /// The text of `number` with 17 significant digits, those that are 0 at the end left out: C's `%.17g`, which Redis
     /// still uses in a few places.
     public static String format17(double number) {
-        if (number == 0 || Double.isNaN(number) || Double.isInfinite(number)) {
+        boolean isShortWhole = number == (long) number && Math.abs(number) < 1e17;
+        if (isShortWhole || !Double.isFinite(number)) {
             return format(number);
         }
         BigDecimal rounded = new BigDecimal(number).round(new MathContext(17, RoundingMode.HALF_EVEN));
@@ -97,6 +99,10 @@ public final class Doubles {
     /// The number that `spelled` begins to be when no limit is set: infinite when it is too large, 0 when it is too small;
     /// otherwise as [#typed(Bytes)].
     public static OptionalDouble unlimited(String spelled) {
+        OptionalDouble simple = simple(Bytes.ofLatin1(spelled));
+        if (simple.isPresent()) {
+            return simple;
+        }
         if (TYPED.matcher(spelled).matches()) {
             return OptionalDouble.of(Double.parseDouble(spelled));
         }
@@ -113,8 +119,7 @@ public final class Doubles {
         return !significand.matches(".*[1-9a-fA-F].*");
     }
 
-    /// The number that `text` spells with a few digits and perhaps a point, which is what nearly everybody types: the
-    /// digits as a whole number and the power of ten are exact doubles, so one division rounds as it should.
+    /// The number that `text` spells with up to 18 significant digits and perhaps a point, as most scores are written.
     private static OptionalDouble simple(Bytes text) {
         int length = text.length();
         boolean signed = length > 0 && (text.at(0) == '-' || text.at(0) == '+');
@@ -123,7 +128,7 @@ public final class Doubles {
         long sum = 0;
         for (int i = signed ? 1 : 0; i < length; i++) {
             int digit = text.at(i) - '0';
-            if (digit >= 0 && digit <= 9 && digits < EXACT_DIGITS) {
+            if (digit >= 0 && digit <= 9 && sum < FULL) {
                 sum = sum * 10 + digit;
                 digits++;
             } else if (text.at(i) == '.' && point < 0) {
@@ -132,16 +137,27 @@ public final class Doubles {
                 return OptionalDouble.empty();
             }
         }
-        if (digits == 0) {
+        int decimals = point < 0 ? 0 : digits - point;
+        if (digits == 0 || decimals >= POWERS_OF_TEN.length) {
             return OptionalDouble.empty();
         }
-        double number = sum / POWERS_OF_TEN[point < 0 ? 0 : digits - point];
+        double number = quotient(sum, POWERS_OF_TEN[decimals]);
         return OptionalDouble.of(signed && text.at(0) == '-' ? -number : number);
+    }
+
+    /// The double nearest to `digits / powerOfTen`. Above 2^53 the conversion of `digits` rounds too, so the first estimate
+    /// is corrected by its remainder, which `fma` computes exactly. The correction errs by less than 2^-50 of the last
+    /// bit, and a quotient that is not a tie is at least 5^-19 / 2 of that bit away from one: the sum rounds correctly.
+    private static double quotient(long digits, double powerOfTen) {
+        double rounded = (double) digits;
+        double estimate = rounded / powerOfTen;
+        double remainder = Math.fma(-estimate, powerOfTen, rounded) + (double) (digits - (long) rounded);
+        return estimate + remainder / powerOfTen;
     }
 
     private static String formatPositive(double number) {
         BigDecimal shortest = shortest(number);
-        String digits = shortest.unscaledValue().toString();
+        String digits = Long.toString(shortest.unscaledValue().longValue());
         int power = -shortest.scale();
         int exponent = power + digits.length() - 1;
         if (power >= 0 && exponent < digits.length() + 7) {
@@ -154,9 +170,13 @@ public final class Doubles {
         return digits.charAt(0) + fraction + (exponent < 0 ? "e-" : "e+") + Math.abs(exponent);
     }
 
-    /// Java writes at least two digits, and so `4.9e-324` where `5e-324` would do.
+    /// Java writes at least two digits, and so `4.9e-324` where `5e-324` would do. Only a subnormal number is so
+    /// imprecise that it makes a difference.
     private static BigDecimal shortest(double number) {
-        BigDecimal decimal = new BigDecimal(Double.toString(number)).stripTrailingZeros();
+        BigDecimal decimal = BigDecimal.valueOf(number).stripTrailingZeros();
+        if (number >= Double.MIN_NORMAL) {
+            return decimal;
+        }
         BigDecimal oneDigit = decimal.round(new MathContext(1));
         return oneDigit.doubleValue() == number ? oneDigit.stripTrailingZeros() : decimal;
     }

@@ -3,6 +3,8 @@ package readis.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.OptionalDouble;
 import net.jqwik.api.Arbitraries;
@@ -12,6 +14,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.LongRange;
 
 class DoublesProperties {
 
@@ -27,7 +30,7 @@ class DoublesProperties {
         assertThat(Doubles.typed(Bytes.of(digits.toPlainString()))).hasValue(digits.doubleValue());
     }
 
-    /// Up to 15 digits are read on a fast path, and the exponent decides how a number is laid out.
+    /// Up to 18 digits are read on a fast path, and the exponent decides how a number is laid out.
     @Property
     void readsBackNumbersOfEveryLength(@ForAll @IntRange(min = 1, max = 20) int digits,
             @ForAll @IntRange(min = -24, max = 24) int exponent) {
@@ -39,6 +42,18 @@ class DoublesProperties {
         }
         assertThat(new BigDecimal(Doubles.formatShortest(number)).stripTrailingZeros().precision())
                 .as("the digits of %s", Doubles.formatShortest(number)).isLessThanOrEqualTo(digits);
+    }
+
+    /// The decimals next to the midpoint of two doubles are the hardest to round.
+    @Property
+    void roundsDecimalsNearATieAsJavaDoes(@ForAll @LongRange(min = 0, max = (1L << 52) - 1) long fraction,
+            @ForAll @IntRange(min = -10, max = 60) int exponent, @ForAll @IntRange(min = 15, max = 19) int digits) {
+        double below = Math.scalb((double) (1L << 52 | fraction), exponent - 52);
+        BigDecimal midpoint = new BigDecimal(below).add(new BigDecimal(Math.ulp(below) / 2));
+        for (RoundingMode mode : List.of(RoundingMode.DOWN, RoundingMode.UP)) {
+            String text = midpoint.round(new MathContext(digits, mode)).toPlainString();
+            assertThat(Doubles.typed(Bytes.of(text))).as(text).hasValue(Double.parseDouble(text));
+        }
     }
 
     /// The longest have a sign, 17 digits and 7 zeros: those with more zeros have an exponent.

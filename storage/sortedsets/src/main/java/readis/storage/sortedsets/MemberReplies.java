@@ -38,6 +38,11 @@ final class MemberReplies implements MemberVisitor {
         }
     }
 
+    @Override
+    public boolean needsScores() {
+        return withScores;
+    }
+
     Reply reply() {
         return new Reply.Array(items.end());
     }

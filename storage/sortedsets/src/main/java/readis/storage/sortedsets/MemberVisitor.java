@@ -7,4 +7,9 @@ import readis.protocol.Bytes;
 public interface MemberVisitor {
 
     void visit(Bytes member, double score);
+
+    /// Whether it uses the scores. If not, it may be passed NaN instead, which saves parsing the scores of a listpack.
+    default boolean needsScores() {
+        return true;
+    }
 }

@@ -189,7 +189,7 @@ final class PackedRanking implements Ranking {
         int entry = ranks.count() == 0 ? Listpack.NONE
                 : pack.entry((long) PAIR * (reverse ? ranks.to() - 1 : ranks.from()));
         for (int left = ranks.count(); left > 0; left--) {
-            visitor.visit(pack.bytes(entry), score(entry));
+            visitor.visit(pack.bytes(entry), visitor.needsScores() ? score(entry) : Double.NaN);
             if (left > 1) {
                 entry = reverse ? before(entry) : after(entry);
             }

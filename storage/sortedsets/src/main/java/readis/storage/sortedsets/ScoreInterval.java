@@ -15,6 +15,7 @@ import readis.protocol.command.CommandException;
 public record ScoreInterval(double min, boolean minExclusive, double max, boolean maxExclusive) implements Interval {
 
     private static final Reply.Error NOT_A_FLOAT = Reply.error("ERR min or max is not a float");
+    private static final String BLANKS = " \t\n\013\f\r";
 
     /// One end of an interval.
     private record Bound(double score, boolean exclusive) {
@@ -24,9 +25,13 @@ public record ScoreInterval(double min, boolean minExclusive, double max, boolea
         static Bound parse(Bytes word) {
             String typed = word.toLatin1();
             boolean exclusive = typed.startsWith("(");
-            String text = typed.substring(exclusive ? 1 : 0).split("\0", 2)[0];
-            String number = text.replaceFirst("^[ \\t\\n\\x0B\\f\\r]+", "");
-            OptionalDouble score = text.isEmpty() ? OptionalDouble.of(0) : Doubles.unlimited(number);
+            int end = typed.indexOf('\0');
+            String text = typed.substring(exclusive ? 1 : 0, end < 0 ? typed.length() : end);
+            int start = 0;
+            while (start < text.length() && BLANKS.indexOf(text.charAt(start)) >= 0) {
+                start++;
+            }
+            OptionalDouble score = text.isEmpty() ? OptionalDouble.of(0) : Doubles.unlimited(text.substring(start));
             return new Bound(score.orElseThrow(() -> new CommandException(NOT_A_FLOAT)), exclusive);
         }
     }
