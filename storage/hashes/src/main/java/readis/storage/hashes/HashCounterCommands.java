@@ -5,7 +5,6 @@ import static readis.protocol.command.CommandFlag.DENYOOM;
 import static readis.protocol.command.CommandFlag.FAST;
 import static readis.protocol.command.CommandFlag.WRITE;
 
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import readis.protocol.Bytes;
@@ -80,11 +79,11 @@ final class HashCounterCommands {
     /// Is replayed as an HSET of the sum, so that no other machine has to round in the same way; or as an HSETEX, when the
     /// field has a deadline, which an HSET would take away.
     private Reply addFloat(Session session, Request request) {
-        BigDecimal increment = increment(request.word(3));
+        LongDouble increment = increment(request.word(3));
         Database database = keyspace.of(session);
         Optional<HashValue> hash = hash(database, request);
         Bytes before = before(hash, request.word(2));
-        Optional<BigDecimal> number = LongDouble.parse(before);
+        Optional<LongDouble> number = LongDouble.parse(before);
         if (number.isEmpty() && !LongDouble.isInfinite(before)) {
             throw new CommandException(NO_FLOAT);
         }
@@ -103,7 +102,7 @@ final class HashCounterCommands {
                 database, request.word(1), database.find(request.word(1), HashValue.class), request, 2, 2);
     }
 
-    private static BigDecimal increment(Bytes word) {
+    private static LongDouble increment(Bytes word) {
         return LongDouble.parse(word).orElseThrow(() -> new CommandException(
                 LongDouble.isInfinite(word) ? INFINITE_INCREMENT : BAD_INCREMENT));
     }

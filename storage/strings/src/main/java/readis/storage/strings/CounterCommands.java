@@ -5,7 +5,6 @@ import static readis.protocol.command.CommandFlag.DENYOOM;
 import static readis.protocol.command.CommandFlag.FAST;
 import static readis.protocol.command.CommandFlag.WRITE;
 
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import readis.protocol.Bytes;
@@ -100,9 +99,9 @@ final class CounterCommands {
         return Reply.bulk(after);
     }
 
-    private static BigDecimal sum(Bytes before, Bytes increment) {
-        Optional<BigDecimal> one = LongDouble.parse(before);
-        Optional<BigDecimal> other = LongDouble.parse(increment);
+    private static LongDouble sum(Bytes before, Bytes increment) {
+        Optional<LongDouble> one = LongDouble.parse(before);
+        Optional<LongDouble> other = LongDouble.parse(increment);
         if (one.isEmpty() && !LongDouble.isInfinite(before) || other.isEmpty() && !LongDouble.isInfinite(increment)) {
             throw new CommandException(NOT_A_FLOAT);
         }

@@ -2,7 +2,6 @@ package readis.storage.strings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.math.BigDecimal;
 import java.util.function.BinaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -35,7 +34,7 @@ class LongDoubleProperties {
                 LongDouble.parse(Bytes.of(other)).orElseThrow()).orElseThrow());
     }
 
-    private static String shown(BigDecimal number) {
+    private static String shown(LongDouble number) {
         return LongDouble.format(number).toLatin1();
     }
 
