@@ -73,16 +73,25 @@ final class BitfieldCommand {
 
     private Reply run(Session session, Request request) {
         List<BitfieldOperation> operations = BitfieldOperation.parse(request, longest);
-        return operations.stream().allMatch(BitfieldOperation::reads) ? read(session, request, operations)
+        return lastByteWritten(operations) < 0 ? read(session, request, operations)
                 : write(session, request.word(1), operations);
     }
 
     private Reply runReading(Session session, Request request) {
         List<BitfieldOperation> operations = BitfieldOperation.parse(request, longest);
-        if (!operations.stream().allMatch(BitfieldOperation::reads)) {
+        if (lastByteWritten(operations) >= 0) {
             throw new CommandException(ONLY_GET);
         }
         return read(session, request, operations);
+    }
+
+    /// The highest index that any of `operations` writes to, or -1 if they only read.
+    private static long lastByteWritten(List<BitfieldOperation> operations) {
+        long last = -1;
+        for (BitfieldOperation operation : operations) {
+            last = Math.max(last, operation.lastByteWritten());
+        }
+        return last;
     }
 
     private Reply read(Session session, Request request, List<BitfieldOperation> operations) {
@@ -97,7 +106,7 @@ final class BitfieldCommand {
     private Reply write(Session session, Bytes key, List<BitfieldOperation> operations) {
         Database database = keyspace.of(session);
         Optional<StringValue> present = database.find(key, StringValue.class);
-        int end = (int) operations.stream().mapToLong(BitfieldOperation::lastByteWritten).max().orElseThrow() + 1;
+        int end = (int) lastByteWritten(operations) + 1;
         RawString raw = RawString.toChange(present, end, keyspace, session);
         int length = raw.length();
         raw.growTo(end);

@@ -4,10 +4,8 @@ import static readis.protocol.command.AclCategory.BITMAP;
 import static readis.protocol.command.CommandFlag.DENYOOM;
 import static readis.protocol.command.CommandFlag.WRITE;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import readis.protocol.Bytes;
@@ -24,7 +22,7 @@ import readis.storage.KeyspaceEvent.Kind;
 import readis.storage.strings.RawString;
 import readis.storage.strings.StringValue;
 
-/// BITOP: combines whole strings bit by bit, eight bytes at a time.
+/// BITOP: combines whole strings bit by bit, in plain loops over bytes, which the JIT compiler vectorizes.
 ///
 /// The result is as long as the longest string; the shorter ones, and keys that are not there, go on with zeros.
 ///
@@ -37,7 +35,6 @@ final class BitopCommand {
     private static final Set<Operator> FIRST_AGAINST_OTHERS = Set.of(Operator.DIFF, Operator.DIFF1, Operator.ANDOR);
     private static final Reply.Error ONE_SOURCE =
             Reply.error("ERR BITOP NOT must be called with a single source key.");
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final Keyspace keyspace;
 
@@ -101,16 +98,22 @@ final class BitopCommand {
     }
 
     private static byte[] combine(int length, Operator operator, List<Bits> sources) {
+        byte[] first = or(new byte[length], sources.subList(0, 1));
+        List<Bits> others = sources.subList(1, sources.size());
         return switch (operator) {
-            case AND, OR, XOR, NOT -> fold(length, operator, sources);
-            case DIFF, DIFF1, ANDOR -> fold(length, operator,
-                    List.of(sources.getFirst(), bits(fold(length, Operator.OR, sources.subList(1, sources.size())))));
+            case AND -> and(first, others);
+            case OR -> or(first, others);
+            case XOR -> xor(first, others);
+            case NOT -> not(first);
+            case DIFF -> and(first, only(not(or(new byte[length], others))));
+            case DIFF1 -> and(not(first), only(or(new byte[length], others)));
+            case ANDOR -> and(first, only(or(new byte[length], others)));
             case ONE -> exactlyOne(length, sources);
         };
     }
 
-    private static Bits bits(byte[] bytes) {
-        return Bits.of(RawString.owning(bytes));
+    private static List<Bits> only(byte[] bytes) {
+        return List.of(Bits.of(RawString.owning(bytes)));
     }
 
     private static byte[] exactlyOne(int length, List<Bits> sources) {
@@ -127,34 +130,42 @@ final class BitopCommand {
         return result;
     }
 
-    private static byte[] fold(int length, Operator operator, List<Bits> sources) {
-        byte[] result = new byte[length];
-        combine(result, Operator.OR, sources.getFirst());
-        if (operator == Operator.NOT) {
-            combine(result, operator, Bits.NONE);
+    /// Changes `result` and returns it, as the other three operations do.
+    private static byte[] and(byte[] result, List<Bits> sources) {
+        for (Bits source : sources) {
+            byte[] bytes = source.lend();
+            for (int i = 0; i < source.bytes(); i++) {
+                result[i] &= bytes[i];
+            }
+            Arrays.fill(result, source.bytes(), result.length, (byte) 0);
         }
-        sources.stream().skip(1).forEach(source -> combine(result, operator, source));
         return result;
     }
 
-    private static void combine(byte[] result, Operator operator, Bits source) {
-        int whole = result.length & -Long.BYTES;
-        for (int i = 0; i < whole; i += Long.BYTES) {
-            LONGS.set(result, i, combine(operator, (long) LONGS.get(result, i), source.eightBytes(i)));
+    private static byte[] or(byte[] result, List<Bits> sources) {
+        for (Bits source : sources) {
+            byte[] bytes = source.lend();
+            for (int i = 0; i < source.bytes(); i++) {
+                result[i] |= bytes[i];
+            }
         }
-        for (int i = whole; i < result.length; i++) {
-            result[i] = (byte) combine(operator, result[i], source.oneByte(i));
-        }
+        return result;
     }
 
-    private static long combine(Operator operator, long one, long other) {
-        return switch (operator) {
-            case AND, ANDOR -> one & other;
-            case OR -> one | other;
-            case XOR, ONE -> one ^ other;
-            case NOT -> ~one;
-            case DIFF -> one & ~other;
-            case DIFF1 -> ~one & other;
-        };
+    private static byte[] xor(byte[] result, List<Bits> sources) {
+        for (Bits source : sources) {
+            byte[] bytes = source.lend();
+            for (int i = 0; i < source.bytes(); i++) {
+                result[i] ^= bytes[i];
+            }
+        }
+        return result;
+    }
+
+    private static byte[] not(byte[] result) {
+        for (int i = 0; i < result.length; i++) {
+            result[i] = (byte) ~result[i];
+        }
+        return result;
     }
 }

@@ -3,13 +3,14 @@ package readis.storage.bitmaps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import readis.storage.strings.RawString;
 import readis.storage.strings.StringValue;
 
 /// A string seen as a row of bits: bit 0 is the highest bit of the first byte, bit 8 the highest of the second.
 ///
-/// Behind the end the row goes on with zeros, as far as anybody looks. Everything is built on [#word], which reads up to
-/// 64 bits at once: so counting and searching go eight bytes at a time (Redis: `redisPopcount`, `redisBitpos`).
+/// Behind the end the row goes on with zeros, as far as anybody looks. [#word] reads up to 64 bits at once, and
+/// counting and searching go at least eight bytes at a time (Redis: `redisPopcount`, `redisBitpos`).
 final class Bits {
 
     /// Nothing but the endless zeros.
@@ -35,15 +36,29 @@ final class Bits {
         return length;
     }
 
-    /// How many bits are set from `from` (inclusive) to `to` (exclusive).
+    /// The array itself, which must not be changed. Only its first [#bytes()] belong to the string.
+    byte[] lend() {
+        return array;
+    }
+
+    /// How many bits are set from `from` (inclusive) to `to` (exclusive), which must not be beyond the end.
     long count(long from, long to) {
-        long count = 0;
-        int width;
-        for (long position = from; position < to; position += width) {
-            width = step(position, to);
-            count += Long.bitCount(word(position, width));
+        if (from >= to) {
+            return 0;
         }
-        return count;
+        int firstWord = (int) (from / Long.SIZE);
+        int lastWord = (int) (to / Long.SIZE);
+        long count = 0;
+        for (int word = firstWord; word < lastWord; word++) {
+            count += Long.bitCount((long) LONGS.get(array, word * Long.BYTES));
+        }
+        return count - countInWordBefore(from) + countInWordBefore(to);
+    }
+
+    /// How many bits are set between the last multiple of 64 and `position`.
+    private int countInWordBefore(long position) {
+        int width = (int) (position % Long.SIZE);
+        return width == 0 ? 0 : Long.bitCount(word(position - width, width));
     }
 
     /// The place of the first bit that is as `wanted`, from `from` (inclusive) to `to` (exclusive), or -1.
@@ -56,8 +71,23 @@ final class Bits {
             if (found != 0) {
                 return position + Long.numberOfLeadingZeros(found) - (Long.SIZE - width);
             }
+            if (width == Long.SIZE) {
+                position += repeated(position + width, to);
+            }
         }
         return -1;
+    }
+
+    /// How many bits from `position` on, in whole bytes before `to`, only repeat the byte before `position`. It compares
+    /// the string with itself, shifted by one byte, which the JDK does with vector instructions.
+    private long repeated(long position, long to) {
+        int end = (int) Math.min(to / Byte.SIZE, length);
+        if (position / Byte.SIZE >= end) {
+            return 0;
+        }
+        int at = (int) (position / Byte.SIZE);
+        int differing = Arrays.mismatch(array, at - 1, end - 1, array, at, end);
+        return (long) Byte.SIZE * (differing < 0 ? end - at : differing);
     }
 
     /// How many bits to take at `position`, so that the next position is a multiple of 64 or the end.
@@ -77,7 +107,7 @@ final class Bits {
     }
 
     /// Eight bytes at once, the first of them the highest; those behind the end are zeros.
-    long eightBytes(long at) {
+    private long eightBytes(long at) {
         if (at + Long.BYTES <= length) {
             return (long) LONGS.get(array, (int) at);
         }

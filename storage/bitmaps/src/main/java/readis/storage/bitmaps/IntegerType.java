@@ -36,10 +36,11 @@ record IntegerType(boolean signed, int width) {
     static IntegerType parse(Bytes word) {
         String name = Errors.shown(word);
         boolean signed = name.startsWith("i");
-        OptionalLong width = signed || name.startsWith("u") ? Integers.parse(Bytes.ofLatin1(name.substring(1)))
-                : OptionalLong.empty();
-        return new IntegerType(signed, (int) width.stream().filter(bits -> bits >= 1 && bits <= (signed ? 64 : 63))
-                .findFirst().orElseThrow(() -> new CommandException(BAD)));
+        long width = signed || name.startsWith("u") ? Integers.parse(Bytes.ofLatin1(name.substring(1))).orElse(0) : 0;
+        if (width < 1 || width > (signed ? 64 : 63)) {
+            throw new CommandException(BAD);
+        }
+        return new IntegerType(signed, (int) width);
     }
 
     /// The number that the lowest bits of `word` mean; the others count for nothing.

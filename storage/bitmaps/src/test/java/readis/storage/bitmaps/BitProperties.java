@@ -11,6 +11,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
 import readis.laws.Law;
 import readis.protocol.Reply;
 import readis.storage.Conversation;
@@ -49,6 +50,14 @@ class BitProperties {
     @Law("STO-60")
     void bitcountCountsAndBitposFinds(@ForAll("questions") Question question) {
         countsAndFinds(question, Rooms.STORAGE);
+    }
+
+    /// BITPOS skips a run of equal bytes at once, and BITCOUNT takes whole words.
+    @Property
+    void aLongRunEndsWhereItsBitChanges(@ForAll boolean wanted, @ForAll @IntRange(max = 400) int run,
+            @ForAll @IntRange(max = 40) int start, @ForAll @IntRange(max = 500) int end) {
+        String row = (wanted ? "0" : "1").repeat(run) + (wanted ? "1" : "0").repeat(448 - run);
+        countsAndFinds(new Question(row, wanted, List.of(start, end), true), Rooms.STORAGE);
     }
 
     @Property(tries = 200)

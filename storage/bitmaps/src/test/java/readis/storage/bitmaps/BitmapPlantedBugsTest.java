@@ -25,8 +25,8 @@ class BitmapPlantedBugsTest {
 
     @Test
     @Rejects("STO-62")
-    void theBytesAfterTheLastWordAreSkipped() {
-        PlantedBug.in(BitopCommand.class).replace("int i = whole;", "int i = whole + 1;")
+    void andIgnoresTheZerosAfterAShortSource() {
+        PlantedBug.in(BitopCommand.class).replace("Arrays.fill(result, source.bytes(), result.length, (byte) 0);", "")
                 .assertCaughtBy(BitopProperties.class, "combinesRowsBitByBit");
     }
 }
