@@ -55,19 +55,18 @@ final class SetAlgebra {
     SetValue intersection(List<Optional<SetValue>> operands) {
         boolean numbers = operands.stream().flatMap(Optional::stream).min(Comparator.comparingInt(SetValue::size))
                 .filter(NumberSet.class::isInstance).isPresent();
-        Collected result = new Collected(numbers ? encodings.numbers() : encodings.packed());
-        intersect(operands, member -> {
-            result.add(member);
-            return true;
-        });
-        return encodings.tightened(result.set);
+        List<Bytes> members = new ArrayList<>();
+        intersect(operands, members::add);
+        return encodings.tightened(encodings.of(members, numbers ? encodings.numbers() : encodings.packed()));
     }
 
     /// All members of all sets.
     SetValue union(List<Optional<SetValue>> operands) {
-        Collected result = new Collected(encodings.numbers());
-        operands.stream().flatMap(Optional::stream).forEach(set -> set.forEach(result::add));
-        return result.set;
+        List<SetValue> sets = operands.stream().flatMap(Optional::stream).toList();
+        int largest = sets.stream().mapToInt(SetValue::size).max().orElse(0);
+        SetValue[] union = {encodings.emptyFor(largest, encodings.numbers())};
+        sets.forEach(set -> set.forEach(member -> union[0] = encodings.add(union[0], member)));
+        return union[0];
     }
 
     /// Those members of the first set whom none of the others has.
@@ -76,38 +75,34 @@ final class SetAlgebra {
     /// other takes the members of all others out of a copy of the first: O(N) for N members in all sets together. What is
     /// less work is done; the first counts half, since a member that is found is not looked for any further.
     SetValue difference(List<Optional<SetValue>> operands) {
-        Collected result = new Collected(encodings.numbers());
         Optional<SetValue> first = operands.getFirst();
         List<SetValue> others = new ArrayList<>(operands.stream().skip(1).flatMap(Optional::stream).toList());
         if (first.isEmpty() || others.contains(first.get())) {
-            return result.set;
+            return encodings.numbers();
         }
         long asking = (long) first.get().size() * (others.size() + 1) / 2;
         long removing = first.get().size() + others.stream().mapToLong(SetValue::size).sum();
-        if (asking <= removing) {
-            others.sort(Comparator.comparingInt(SetValue::size).reversed());
-            first.get().forEach(member -> {
-                if (others.stream().noneMatch(set -> set.contains(member))) {
-                    result.add(member);
-                }
-            });
-        } else {
-            first.get().forEach(result::add);
-            others.forEach(set -> set.forEach(result.set::remove));
+        if (asking > removing) {
+            SetValue rest = union(List.of(first));
+            others.forEach(set -> set.forEach(rest::remove));
+            return rest;
         }
-        return result.set;
+        others.sort(Comparator.comparingInt(SetValue::size).reversed());
+        List<Bytes> members = new ArrayList<>();
+        first.get().forEach(member -> {
+            if (!inAny(others, member)) {
+                members.add(member);
+            }
+        });
+        return encodings.of(members, encodings.numbers());
     }
 
-    /// A set to which members come one after the other.
-    private final class Collected {
-        private SetValue set;
-
-        Collected(SetValue set) {
-            this.set = set;
+    private static boolean inAny(List<SetValue> sets, Bytes member) {
+        for (SetValue set : sets) {
+            if (set.contains(member)) {
+                return true;
+            }
         }
-
-        void add(Bytes member) {
-            set = encodings.add(set, member);
-        }
+        return false;
     }
 }

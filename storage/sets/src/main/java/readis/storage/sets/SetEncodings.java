@@ -5,6 +5,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Integers;
 import readis.protocol.command.Directive;
 import readis.storage.Dict;
+import readis.storage.Dicts;
 import readis.storage.SipHash;
 import readis.storage.listpack.Listpack;
 
@@ -60,6 +61,20 @@ public final class SetEncodings {
     public SetValue of(Listpack members) {
         SetValue set = new PackedSet(members);
         return allowsPacked(members.size()) ? set : moved(set, table());
+    }
+
+    /// A set of the distinct `members`. It starts as the empty set `small`, unless they are too many for that.
+    SetValue of(List<Bytes> members, SetValue small) {
+        SetValue set = emptyFor(members.size(), small);
+        for (Bytes member : members) {
+            set = add(set, member);
+        }
+        return set;
+    }
+
+    /// The empty set `small`, or a table of the right size if only a table can hold `least` members.
+    SetValue emptyFor(int least, SetValue small) {
+        return allowsNumbers(least) || allowsPacked(least) ? small : new TableSet(Dicts.sizedFor(least, hashing));
     }
 
     /// An empty set for numbers.

@@ -46,7 +46,7 @@ class SetPlantedBugsTest {
 
     @Test
     void theSecondAlgorithmOfSdiffRemovesNothing() {
-        PlantedBug.in(SetAlgebra.class).replace("others.forEach(set -> set.forEach(result.set::remove));", "")
+        PlantedBug.in(SetAlgebra.class).replace("others.forEach(set -> set.forEach(rest::remove));", "")
                 .assertCaughtBy(DifferenceProperties.class, "theDifferenceIsTheSameForFewAndForManySets");
     }
 }

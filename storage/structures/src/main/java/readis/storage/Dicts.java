@@ -1,0 +1,18 @@
+package readis.storage;
+
+/// Creates a [Dict] whose final size is known, so that it need not rehash while it is filled (Redis: `dictExpand`).
+///
+/// That matters most for keys that come from another dict. A scan yields them grouped by the low bits of their hashes, so
+/// the first ones would all share a few buckets of a table that is still small.
+public final class Dicts {
+
+    private Dicts() {
+    }
+
+    /// An empty dict with buckets for about `keys` keys.
+    public static <V> Dict<V> sizedFor(long keys, SipHash hashing) {
+        Dict<V> dict = new Dict<>(hashing);
+        dict.expect(keys);
+        return dict;
+    }
+}
