@@ -23,6 +23,12 @@ public final class Integers {
         return parse(text.lend(), 0, text.length());
     }
 
+    /// The number that `text` spells canonically, or empty: also when it is less than `least`.
+    public static OptionalLong parseAtLeast(Bytes text, long least) {
+        OptionalLong number = parse(text);
+        return number.isPresent() && number.getAsLong() < least ? OptionalLong.empty() : number;
+    }
+
     /// The number that `length` bytes of `source` from `offset` spell canonically, or empty.
     public static OptionalLong parse(byte[] source, int offset, int length) {
         if (length == 1 && source[offset] >= '0' && source[offset] <= '9') {

@@ -8,6 +8,7 @@ import static readis.protocol.command.CommandFlag.WRITE;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
@@ -81,12 +82,20 @@ final class KeyCommands {
 
     private Reply count(Session session, Request request) {
         Database database = keyspace.of(session);
-        return Reply.integer(request.words().stream().skip(1).filter(key -> database.glance(key).isPresent()).count());
+        return countKeys(request, key -> database.glance(key).isPresent());
     }
 
     private Reply touch(Session session, Request request) {
         Database database = keyspace.of(session);
-        return Reply.integer(request.words().stream().skip(1).filter(key -> database.read(key).isPresent()).count());
+        return countKeys(request, key -> database.read(key).isPresent());
+    }
+
+    private static Reply countKeys(Request request, Predicate<Bytes> exists) {
+        int count = 0;
+        for (int i = 1; i < request.size(); i++) {
+            count += exists.test(request.word(i)) ? 1 : 0;
+        }
+        return Reply.integer(count);
     }
 
     private Reply type(Session session, Request request) {

@@ -58,7 +58,10 @@ record Part(int from, int to) {
     private <T> List<Placed<T>> front(List<T> elements, Comparator<Placed<T>> order) {
         PriorityQueue<Placed<T>> best = new PriorityQueue<>(order.reversed());
         for (int place = 0; place < elements.size(); place++) {
-            best.add(new Placed<>(elements.get(place), place));
+            Placed<T> candidate = new Placed<>(elements.get(place), place);
+            if (best.size() < to || to > 0 && order.compare(candidate, best.element()) < 0) {
+                best.add(candidate);
+            }
             if (best.size() > to) {
                 best.remove();
             }

@@ -17,8 +17,8 @@ record Weighed(Bytes element, double number, Optional<Bytes> text) {
     private static final Reply.Error NO_NUMBER = Reply.error("ERR One or more scores can't be converted into double");
 
     /// By number, and elements of the same by their bytes.
-    static final Comparator<Weighed> BY_NUMBER = Comparator.<Weighed>comparingDouble(weighed -> weighed.number() + 0.0)
-            .thenComparing(Weighed::element);
+    static final Comparator<Weighed> BY_NUMBER = (one, other) -> one.number() == other.number()
+            ? one.element().compareTo(other.element()) : Double.compare(one.number(), other.number());
 
     /// By text. Elements of the same text keep their order.
     static final Comparator<Weighed> BY_TEXT = (one, other) -> one.text().isEmpty() || other.text().isEmpty()
@@ -44,8 +44,10 @@ record Weighed(Bytes element, double number, Optional<Bytes> text) {
             start++;
         }
         OptionalDouble number = text.isEmpty() ? OptionalDouble.of(0) : Doubles.typed(text.slice(start, text.length()));
-        return number.stream().filter(value -> value == 0 || Math.abs(value) >= Double.MIN_NORMAL).findFirst()
-                .orElseThrow(() -> new CommandException(NO_NUMBER));
+        if (number.isEmpty() || number.getAsDouble() != 0 && Math.abs(number.getAsDouble()) < Double.MIN_NORMAL) {
+            throw new CommandException(NO_NUMBER);
+        }
+        return number.getAsDouble();
     }
 
     private static boolean isBlank(byte letter) {

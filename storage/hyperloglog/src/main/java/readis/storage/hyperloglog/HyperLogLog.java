@@ -1,5 +1,6 @@
 package readis.storage.hyperloglog;
 
+import java.util.Arrays;
 import java.util.OptionalLong;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
@@ -161,9 +162,13 @@ final class HyperLogLog {
     /// The estimate for registers that hold `ranks`.
     static long estimate(byte[] ranks) {
         int[] histogram = new int[DenseRegisters.HIGHEST + 1];
+        // Small counts leave nearly all registers 0, and each increment of one counter would wait for the one before.
         for (byte rank : ranks) {
-            histogram[rank]++;
+            if (rank != 0) {
+                histogram[rank]++;
+            }
         }
+        histogram[0] = ranks.length - Arrays.stream(histogram).sum();
         return Estimator.estimate(histogram);
     }
 

@@ -87,7 +87,6 @@ final class Lists {
     ///
     /// @throws CommandException with `otherwise` when it spells none, or one below `least`
     static long atLeast(long least, Bytes word, Reply.Error otherwise) {
-        return Integers.parse(word).stream().filter(number -> number >= least).findFirst()
-                .orElseThrow(() -> new CommandException(otherwise));
+        return Integers.parseAtLeast(word, least).orElseThrow(() -> new CommandException(otherwise));
     }
 }

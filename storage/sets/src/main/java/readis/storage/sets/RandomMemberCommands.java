@@ -128,8 +128,7 @@ final class RandomMemberCommands {
     }
 
     private static long positive(Bytes word) {
-        return Integers.parse(word).stream().filter(count -> count >= 0).findFirst()
-                .orElseThrow(() -> new CommandException(Errors.NOT_POSITIVE));
+        return Integers.parseAtLeast(word, 0).orElseThrow(() -> new CommandException(Errors.NOT_POSITIVE));
     }
 
     private static List<Reply> bulks(List<Bytes> members) {

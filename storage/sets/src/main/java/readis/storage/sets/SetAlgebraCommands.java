@@ -142,7 +142,7 @@ final class SetAlgebraCommands {
             if (!request.word(i).equalsIgnoreCase("limit") || i + 1 == request.size()) {
                 throw new CommandException(Errors.SYNTAX);
             }
-            limit = Integers.parse(request.word(i + 1)).stream().filter(number -> number >= 0).findFirst()
+            limit = Integers.parseAtLeast(request.word(i + 1), 0)
                     .orElseThrow(() -> new CommandException(NEGATIVE_LIMIT));
         }
         return limit;

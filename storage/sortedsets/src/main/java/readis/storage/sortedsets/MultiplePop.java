@@ -58,7 +58,6 @@ record MultiplePop(List<Bytes> keys, End end, long count) {
     }
 
     private static long atLeastOne(Bytes word, Reply.Error error) {
-        return Integers.parse(word).stream().filter(number -> number >= 1).findFirst()
-                .orElseThrow(() -> new CommandException(error));
+        return Integers.parseAtLeast(word, 1).orElseThrow(() -> new CommandException(error));
     }
 }

@@ -40,7 +40,8 @@ class SortedSetPlantedBugsTest {
     @Test
     @Rejects("STO-44")
     void aDifferenceNeedsOnlyOneSetWithoutTheMember() {
-        PlantedBug.in(Combination.class).replace("others.stream().allMatch(", "others.stream().anyMatch(")
+        PlantedBug.in(Combination.class)
+                .replace("!inAny(others, member)", "others.stream().anyMatch(other -> other.score(member).isEmpty())")
                 .assertCaughtBy(CombinationProperties.class, "combinesAsSetTheoryDoes");
     }
 

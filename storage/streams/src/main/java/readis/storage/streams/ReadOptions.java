@@ -2,6 +2,7 @@ package readis.storage.streams;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import readis.protocol.Bytes;
 import readis.protocol.Integers;
 import readis.protocol.Reply;
@@ -57,31 +58,31 @@ record ReadOptions(long count, OptionalLong deadline, Optional<Reader> reader, b
 
         ReadOptions parse() {
             while (keysAt == 0) {
-                require(position < request.size(), Errors.SYNTAX);
+                require(position < request.size(), () -> Errors.SYNTAX);
                 readOption(request.word(position++));
             }
-            require(!inGroup || reader.isPresent(), NO_GROUP);
+            require(!inGroup || reader.isPresent(), () -> NO_GROUP);
             return new ReadOptions(count, deadline, reader, unacknowledged, keysAt, (request.size() - keysAt) / 2);
         }
 
         private void readOption(Bytes option) {
             int more = request.size() - position;
             if (more > 0 && option.equalsIgnoreCase("block")) {
-                require(!session.isScript(), Reply.error("ERR " + Errors.shown(request.name())
+                require(!session.isScript(), () -> Reply.error("ERR " + Errors.shown(request.name())
                         + " command is not allowed with BLOCK option from scripts"));
                 deadline = OptionalLong.of(Wait.milliseconds(request.word(position++), now));
             } else if (more > 0 && option.equalsIgnoreCase("count")) {
                 count = Math.max(0, Integers.parse(request.word(position++))
                         .orElseThrow(() -> new CommandException(Errors.NOT_AN_INTEGER)));
             } else if (more > 0 && option.equalsIgnoreCase("streams")) {
-                require(more % 2 == 0, unbalanced());
+                require(more % 2 == 0, this::unbalanced);
                 keysAt = position;
             } else if (more > 1 && option.equalsIgnoreCase("group")) {
-                require(inGroup, onlyInGroup("GROUP"));
+                require(inGroup, () -> onlyInGroup("GROUP"));
                 reader = Optional.of(new Reader(request.word(position), request.word(position + 1)));
                 position += 2;
             } else if (option.equalsIgnoreCase("noack")) {
-                require(inGroup, onlyInGroup("NOACK"));
+                require(inGroup, () -> onlyInGroup("NOACK"));
                 unacknowledged = true;
             } else {
                 throw new CommandException(Errors.SYNTAX);
@@ -98,9 +99,9 @@ record ReadOptions(long count, OptionalLong deadline, Optional<Reader> reader, b
                     .formatted(option));
         }
 
-        private static void require(boolean condition, Reply.Error error) {
+        private static void require(boolean condition, Supplier<Reply.Error> error) {
             if (!condition) {
-                throw new CommandException(error);
+                throw new CommandException(error.get());
             }
         }
     }

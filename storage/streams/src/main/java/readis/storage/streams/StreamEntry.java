@@ -1,5 +1,6 @@
 package readis.storage.streams;
 
+import java.util.Arrays;
 import java.util.List;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
@@ -11,6 +12,8 @@ public record StreamEntry(StreamId id, List<Bytes> words) {
 
     /// The entry as XRANGE and all others show it.
     Reply reply() {
-        return Reply.array(Reply.bulk(id.bytes()), new Reply.Array(words.stream().<Reply>map(Reply::bulk).toList()));
+        Reply[] bulks = new Reply[words.size()];
+        Arrays.setAll(bulks, i -> Reply.bulk(words.get(i)));
+        return Reply.array(Reply.bulk(id.bytes()), Reply.array(bulks));
     }
 }

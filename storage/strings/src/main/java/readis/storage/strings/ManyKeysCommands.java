@@ -6,6 +6,7 @@ import static readis.protocol.command.CommandFlag.FAST;
 import static readis.protocol.command.CommandFlag.READONLY;
 import static readis.protocol.command.CommandFlag.WRITE;
 
+import java.util.Arrays;
 import java.util.List;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
@@ -51,9 +52,10 @@ final class ManyKeysCommands {
     /// A key that holds something else than a string counts as missing: the only place where a wrong type is no error.
     private Reply get(Session session, Request request) {
         Database database = keyspace.of(session);
-        return new Reply.Array(request.words().stream().skip(1).<Reply>map(key -> database.read(key)
-                .filter(StringValue.class::isInstance).<Reply>map(value -> Reply.bulk(((StringValue) value).bytes()))
-                .orElse(Reply.NULL)).toList());
+        Reply[] values = new Reply[request.size() - 1];
+        Arrays.setAll(values, i -> database.read(request.word(i + 1)).orElse(null) instanceof StringValue string
+                ? Reply.bulk(string.bytes()) : Reply.NULL);
+        return Reply.array(values);
     }
 
     private Reply set(Session session, Request request) {
