@@ -307,6 +307,7 @@ public final class Dict<V> {
         }
         Entry<V>[] small = table.length <= newTable.length ? table : newTable;
         Entry<V>[] large = small == table ? newTable : table;
+        seen = Outlook.seen(small, cursor) + Outlook.seen(large, cursor);
         visit(small, cursor, visitor);
         long position = cursor;
         long extraBits = (small.length - 1) ^ (large.length - 1);
