@@ -119,9 +119,11 @@ public final class Doubles {
         return !significand.matches(".*[1-9a-fA-F].*");
     }
 
-    /// The number that `text` spells with up to 18 significant digits and perhaps a point, as most scores are written.
+    /// The number that `text` spells with up to 18 significant digits, perhaps a point and perhaps a short exponent, as
+    /// most scores are written.
     private static OptionalDouble simple(Bytes text) {
-        int length = text.length();
+        int exponent = shortExponent(text);
+        int length = exponent == 0 ? text.length() : text.length() - "e+1".length();
         boolean signed = length > 0 && (text.at(0) == '-' || text.at(0) == '+');
         int digits = 0;
         int point = -1;
@@ -137,12 +139,22 @@ public final class Doubles {
                 return OptionalDouble.empty();
             }
         }
-        int decimals = point < 0 ? 0 : digits - point;
-        if (digits == 0 || decimals >= POWERS_OF_TEN.length) {
+        int decimals = (point < 0 ? 0 : digits - point) - exponent;
+        if (digits == 0 || decimals < 0 || decimals >= POWERS_OF_TEN.length) {
             return OptionalDouble.empty();
         }
         double number = quotient(sum, POWERS_OF_TEN[decimals]);
         return OptionalDouble.of(signed && text.at(0) == '-' ? -number : number);
+    }
+
+    /// The exponent at the end of `text` if it has a sign and one digit, as in `1.23451234567e+4`; otherwise 0.
+    private static int shortExponent(Bytes text) {
+        int last = text.length() - 1;
+        if (last < 2 || text.at(last - 2) != 'e' || text.at(last) < '0' || text.at(last) > '9') {
+            return 0;
+        }
+        int digit = text.at(last) - '0';
+        return text.at(last - 1) == '+' ? digit : text.at(last - 1) == '-' ? -digit : 0;
     }
 
     /// The double nearest to `digits / powerOfTen`. Above 2^53 the conversion of `digits` rounds too, so the first estimate

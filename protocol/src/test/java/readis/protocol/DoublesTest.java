@@ -67,7 +67,8 @@ class DoublesTest {
 
     /// What C's `strtod` makes of them; the last two are a little below and above what a double can hold.
     @ParameterizedTest
-    @CsvSource({"12, 12", "-0, -0", "+1.5, 1.5", ".5, 0.5", "5., 5", "1e3, 1000", "000042.50, 42.5", "-.25, -0.25",
+    @CsvSource({"12, 12", "-0, -0", "+1.5, 1.5", ".5, 0.5", "5., 5", "1e3, 1000", "1.25e+1, 12.5", "1e+0, 1",
+        "5e+3, 5000", "-5e-3, -0.005", "1e11, 1e11", "000042.50, 42.5", "-.25, -0.25",
         "9007199254740993, 9007199254740992", "0.1234567890123456789, 0.12345678901234568",
         "0x1.8p1, 3", "0x1A, 26", "-inf, -Infinity",
         "+Infinity, Infinity", "INF, Infinity", "0e-999, 0", "1e308, 1e308", "5e-324, 4.9e-324"})
@@ -83,7 +84,7 @@ class DoublesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", ".", "+", "1e", "0x", "1d", "1f", "nan", "NaN", " 1", "1 ", "1_0", "--1", "1e309", "1e-400",
-            "0x1p-2000"})
+            "0x1p-2000", "e-1", ".e-1", "1e-1e-1", "1e-x"})
     void typedTextThatIsNoDoubleIsNone(String text) {
         assertThat(Doubles.typed(Bytes.of(text))).isEmpty();
     }

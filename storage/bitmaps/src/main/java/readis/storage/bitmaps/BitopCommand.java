@@ -98,7 +98,8 @@ final class BitopCommand {
     }
 
     private static byte[] combine(int length, Operator operator, List<Bits> sources) {
-        byte[] first = or(new byte[length], sources.subList(0, 1));
+        byte[] first = new byte[length];
+        System.arraycopy(sources.getFirst().lend(), 0, first, 0, sources.getFirst().bytes());
         List<Bits> others = sources.subList(1, sources.size());
         return switch (operator) {
             case AND -> and(first, others);

@@ -2,6 +2,7 @@ package readis.storage.sortedsets;
 
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
 import readis.protocol.Doubles;
@@ -63,8 +64,9 @@ final class LinkedRanking implements Ranking {
     }
 
     @Override
-    public int rank(Bytes member) {
-        return list.rank(nodes.find(member).orElseThrow());
+    public OptionalInt rank(Bytes member) {
+        Optional<Node> node = nodes.find(member);
+        return node.isPresent() ? OptionalInt.of(list.rank(node.get())) : OptionalInt.empty();
     }
 
     @Override

@@ -2,6 +2,8 @@ package readis.storage.sortedsets;
 
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
 import readis.protocol.Doubles;
@@ -101,37 +103,47 @@ final class PackedRanking implements Ranking {
     }
 
     @Override
-    public int rank(Bytes member) {
+    public OptionalInt rank(Bytes member) {
         int rank = 0;
-        int entry = pack.first();
-        while (!pack.holds(entry, member)) {
-            entry = after(entry);
+        for (int entry = pack.first(); entry != Listpack.NONE; entry = after(entry)) {
+            if (pack.holds(entry, member)) {
+                return OptionalInt.of(rank);
+            }
             rank++;
         }
-        return rank;
+        return OptionalInt.empty();
     }
 
     @Override
     public int countBefore(Interval interval) {
-        int count = 0;
-        int entry = pack.first();
-        while (entry != Listpack.NONE && interval.isAfter(pack.bytes(entry), score(entry))) {
-            entry = after(entry);
-            count++;
-        }
-        return count;
+        return count(entry -> interval.isAfter(pack.bytes(entry), score(entry)));
     }
 
-    /// Walks on from where the interval begins.
     @Override
     public int countThrough(Interval interval) {
-        int count = countBefore(interval);
-        int entry = pack.entry((long) PAIR * count);
-        while (entry != Listpack.NONE && !interval.isBefore(pack.bytes(entry), score(entry))) {
-            entry = after(entry);
-            count++;
+        return count(entry -> !interval.isBefore(pack.bytes(entry), score(entry)));
+    }
+
+    /// How many pairs are `early`; those that are must come first. It is a binary search: that still walks over the
+    /// pairs, but skipping one is much cheaper than reading it.
+    private int count(IntPredicate early) {
+        int low = 0;
+        int high = size();
+        int lowEntry = pack.first();
+        while (low < high) {
+            int middle = (low + high) / 2;
+            int entry = lowEntry;
+            for (int rank = low; rank < middle; rank++) {
+                entry = after(entry);
+            }
+            if (early.test(entry)) {
+                low = middle + 1;
+                lowEntry = after(entry);
+            } else {
+                high = middle;
+            }
         }
-        return count;
+        return low;
     }
 
     @Override

@@ -2,6 +2,7 @@ package readis.storage.sortedsets;
 
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
 import readis.storage.Dict;
@@ -21,8 +22,8 @@ sealed interface Ranking permits PackedRanking, LinkedRanking {
 
     OptionalDouble score(Bytes member);
 
-    /// How many come before `member`, which must be one.
-    int rank(Bytes member);
+    /// How many come before `member`, if it is one.
+    OptionalInt rank(Bytes member);
 
     /// How many come before `interval`.
     int countBefore(Interval interval);

@@ -47,7 +47,7 @@ public final class SortedSet extends Value implements Pool<Scored>, Elastic {
 
     /// How many members come before `member`, if it is one.
     OptionalInt rank(Bytes member) {
-        return ranking.score(member).isPresent() ? OptionalInt.of(ranking.rank(member)) : OptionalInt.empty();
+        return ranking.rank(member);
     }
 
     /// The ranks of the members in `interval`.
