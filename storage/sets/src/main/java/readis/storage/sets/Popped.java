@@ -26,10 +26,7 @@ record Popped(List<Bytes> members, SetValue rest) {
         List<Bytes> kept = left > 0 ? set.pop((int) left, random) : List.of();
         List<Bytes> members = new ArrayList<>(set.size());
         set.forEach(members::add);
-        SetValue rest = set instanceof NumberSet ? encodings.numbers() : encodings.packed();
-        for (Bytes member : kept) {
-            rest = encodings.add(rest, member);
-        }
-        return new Popped(members, rest);
+        SetValue small = set instanceof NumberSet ? encodings.numbers() : encodings.packed();
+        return new Popped(members, encodings.of(kept, small));
     }
 }
