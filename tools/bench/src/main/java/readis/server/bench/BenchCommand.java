@@ -195,11 +195,10 @@ public final class BenchCommand implements Callable<Integer> {
         if (Stream.of("--tls", "--pipelines", "--requests").anyMatch(given::hasMatchedOption)) {
             throw new IOException("--wide has its own client: omit --tls, --pipelines and --requests");
         }
-        WideTrial trial = given.hasMatchedOption("--tests") ? WideTrial.of(tests, rounds)
-                : new WideTrial(Dataset::cases, rounds);
+        List<Dataset> datasets = given.hasMatchedOption("--tests") ? Dataset.select(Dataset.all(), tests) : Dataset.all();
         List<String> settings = appendonly ? LOG_KEPT : NOTHING_KEPT;
         try (LocalServer redis = redis(folder, settings); LocalServer readis = readis(folder, settings)) {
-            System.out.print(trial.run(redis, readis));
+            System.out.print(new WideTrial(datasets, rounds).run(redis, readis));
         }
     }
 

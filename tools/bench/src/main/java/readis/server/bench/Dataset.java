@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import readis.protocol.Bytes;
 import readis.protocol.InlineWords;
 import readis.protocol.Request;
@@ -16,7 +19,9 @@ import readis.server.nodes.BlockingClient;
 
 /// A section of `cases.txt` at one of its sizes: the data to store, and the cases to time on it. That file explains its
 /// notation.
-record Dataset(String name, int size, List<String> lines) {
+///
+/// @param setup its `once`, `each` and `size` lines
+record Dataset(String name, int size, List<String> setup, List<String> cases) {
 
     private static final String SEPARATOR = " ; ";
 
@@ -32,21 +37,32 @@ record Dataset(String name, int size, List<String> lines) {
             List<String> lines = section.lines().filter(line -> !line.isBlank() && !line.startsWith("#")).toList();
             if (!lines.isEmpty()) {
                 String[] header = lines.getFirst().split("]? ", -1);
+                Map<Boolean, List<String>> isSetup = lines.stream().skip(1)
+                        .collect(Collectors.partitioningBy(line -> line.matches("(once|each|size) = .*")));
                 Arrays.stream(header).skip(1).map(Integer::parseInt)
-                        .forEach(size -> datasets.add(new Dataset(header[0], size, lines.subList(1, lines.size()))));
+                        .forEach(size -> datasets.add(new Dataset(header[0], size, isSetup.get(true), isSetup.get(false))));
             }
         }
         return datasets;
     }
 
-    List<String> cases() {
-        return lines.stream().filter(line -> !line.matches("(each|once|size) = .*")).toList();
+    /// Keeps the cases that one of `tests` names, by their section or by a command.
+    ///
+    /// @throws IOException if a name matches no case
+    static List<Dataset> select(List<Dataset> datasets, List<String> tests) throws IOException {
+        for (String test : tests) {
+            if (datasets.stream().allMatch(dataset -> dataset.only(List.of(test)).cases.isEmpty())) {
+                throw new IOException("--wide has no case for '%s': expected a command, or one of %s".formatted(test,
+                        String.join(", ", datasets.stream().map(Dataset::name).distinct().toList())));
+            }
+        }
+        return datasets.stream().map(dataset -> dataset.only(tests)).filter(dataset -> !dataset.cases.isEmpty()).toList();
     }
 
-    /// The cases that one of `tests` names, by their section or by a command.
-    List<String> cases(List<String> tests) {
-        return cases().stream()
-                .filter(line -> tests.contains(name) || commands(line).stream().anyMatch(tests::contains)).toList();
+    private Dataset only(List<String> tests) {
+        Predicate<String> isNamed = word -> tests.stream().anyMatch(word::equalsIgnoreCase);
+        return new Dataset(name, size, setup,
+                cases.stream().filter(line -> isNamed.test(name) || commands(line).stream().anyMatch(isNamed)).toList());
     }
 
     /// The names of the commands in a case, in lower case.
@@ -58,8 +74,8 @@ record Dataset(String name, int size, List<String> lines) {
     /// Replaces all data of the server with this dataset.
     void into(BlockingClient client) throws IOException {
         client.ask("FLUSHALL");
-        for (String line : lines) {
-            if (line.matches("(each|once) = .*")) {
+        for (String line : setup) {
+            if (!line.startsWith("size")) {
                 String template = line.split(" = ", 2)[1];
                 new Filling(name, line.startsWith("each") ? size : 1, number -> request(template, number)).into(client);
             }
@@ -68,7 +84,7 @@ record Dataset(String name, int size, List<String> lines) {
 
     /// The requests whose replies must be the same before and after a case.
     List<Request> sizeRequests() {
-        return lines.stream().filter(line -> line.startsWith("size = "))
+        return setup.stream().filter(line -> line.startsWith("size"))
                 .map(line -> request(line.split(" = ", 2)[1], 0)).toList();
     }
 

@@ -30,7 +30,7 @@ record WideResult(Dataset dataset, String line, double redisNanos, double readis
                         worstFirst.getFirst().ratio(), growth);
     }
 
-    private double ratio() {
+    double ratio() {
         return readisNanos / redisNanos;
     }
 

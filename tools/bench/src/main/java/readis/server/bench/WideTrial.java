@@ -6,8 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.Function;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -19,11 +17,13 @@ import readis.server.nodes.LocalServer;
 ///
 /// CPU time leaves out the client, which would limit the throughput of a long reply. The rounds are averaged, because a
 /// median would drop the round that a garbage collection falls into.
-///
-/// @param selection the cases to time on a dataset
-record WideTrial(Function<Dataset, List<String>> selection, int rounds) {
+record WideTrial(List<Dataset> datasets, int rounds) {
 
     private static final long ROUND_NANOS = Duration.ofMillis(40).toNanos();
+    /// A short round may pay for collecting an earlier case's garbage. So a case above this ratio is timed again, in long
+    /// rounds, and that result counts.
+    private static final double SUSPECT_RATIO = 2;
+    private static final long LONG_ROUND_NANOS = Duration.ofMillis(200).toNanos();
     private static final long WARM_UP_STEP_NANOS = Duration.ofMillis(200).toNanos();
     private static final int MAX_WARM_UP_STEPS = 15;
     /// A slow case gets a shorter pipeline, which redis-server finishes in about this time.
@@ -69,34 +69,19 @@ record WideTrial(Function<Dataset, List<String>> selection, int rounds) {
         }
     }
 
-    /// The trial of the commands and sections that `tests` names.
-    ///
-    /// @throws IOException if a name selects no case
-    static WideTrial of(List<String> tests, int rounds) throws IOException {
-        List<String> names = tests.stream().map(test -> test.toLowerCase(Locale.ROOT)).toList();
-        List<Dataset> datasets = Dataset.all();
-        for (String name : names) {
-            if (datasets.stream().allMatch(dataset -> dataset.cases(List.of(name)).isEmpty())) {
-                throw new IOException("--wide has no case for '%s': expected a command, or one of %s".formatted(name,
-                        String.join(", ", datasets.stream().map(Dataset::name).distinct().toList())));
-            }
-        }
-        return new WideTrial(dataset -> dataset.cases(names), rounds);
-    }
-
     /// Returns the results as a table. Deletes all data of both servers.
     String run(LocalServer redisServer, LocalServer readisServer) throws IOException {
         if (!Files.exists(Path.of("/proc/self/schedstat"))) {
             throw new IOException("--wide reads CPU times from /proc/PID/schedstat, which this system lacks: run it on Linux");
         }
-        List<Dataset> datasets = Dataset.all().stream().filter(dataset -> !selection.apply(dataset).isEmpty()).toList();
-        RemainingTime rest = new RemainingTime(datasets.stream().map(selection).mapToInt(List::size).sum(), System::nanoTime);
+        int cases = datasets.stream().mapToInt(dataset -> dataset.cases().size()).sum();
+        RemainingTime rest = new RemainingTime(cases, System::nanoTime);
         List<WideResult> results = new ArrayList<>();
         for (Dataset dataset : datasets) {
             try (Side redis = new Side(redisServer); Side readis = new Side(readisServer)) {
                 dataset.into(redis.client());
                 dataset.into(readis.client());
-                for (String line : selection.apply(dataset)) {
+                for (String line : dataset.cases()) {
                     System.err.printf("%s %s: %s; %s%n", dataset.name(), dataset.size(), line, rest);
                     if (hasCommands(redis.client(), line)) {
                         results.add(compare(dataset, line, redis, readis));
@@ -129,15 +114,24 @@ record WideTrial(Function<Dataset, List<String>> selection, int rounds) {
         List<Reply> sizeBefore = size.run(redis.client());
         double estimate = redis.time(new Pipeline(requests, 1), ROUND_NANOS);
         Pipeline pipeline = new Pipeline(requests, Math.clamp((long) (PIPELINE_NANOS / estimate), 1, MAX_DEPTH));
+        WideResult result = measure(dataset, line, redis, readis, pipeline, ROUND_NANOS);
+        if (result.ratio() > SUSPECT_RATIO) {
+            result = measure(dataset, line, redis, readis, pipeline, LONG_ROUND_NANOS);
+        }
+        if (!size.run(redis.client()).equals(sizeBefore) || !size.run(readis.client()).equals(sizeBefore)) {
+            throw new IOException("'%s' must leave the size of its data unchanged: correct it in cases.txt".formatted(line));
+        }
+        return result;
+    }
+
+    private WideResult measure(Dataset dataset, String line, Side redis, Side readis, Pipeline pipeline, long roundNanos)
+            throws IOException {
         readis.warmUp(pipeline);
         double redisNanos = 0;
         double readisNanos = 0;
         for (int round = 0; round < rounds; round++) {
-            redisNanos += redis.time(pipeline, ROUND_NANOS) / rounds;
-            readisNanos += readis.time(pipeline, ROUND_NANOS) / rounds;
-        }
-        if (!size.run(redis.client()).equals(sizeBefore) || !size.run(readis.client()).equals(sizeBefore)) {
-            throw new IOException("'%s' must leave the size of its data unchanged: correct it in cases.txt".formatted(line));
+            redisNanos += redis.time(pipeline, roundNanos) / rounds;
+            readisNanos += readis.time(pipeline, roundNanos) / rounds;
         }
         return new WideResult(dataset, line, redisNanos, readisNanos);
     }
