@@ -17,6 +17,9 @@ import java.util.Map;
 /// Drives the installed Chromium against a server's console.
 final class BrowserHarness implements AutoCloseable {
 
+    /// The width of a desktop window, in pixels.
+    static final int WIDE = 1440;
+
     private static final List<String> NAMES =
             List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable");
 

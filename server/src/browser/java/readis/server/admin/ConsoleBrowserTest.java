@@ -2,6 +2,7 @@ package readis.server.admin;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.server.admin.BrowserHarness.WIDE;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -12,8 +13,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +28,6 @@ import readis.wcag.Wcag;
 @Tag("ci")
 class ConsoleBrowserTest {
 
-    private static final int WIDE = 1440;
     private static final int NARROW = 380;
 
     /// Each would call `alert` or break out of its element if it were not escaped.
@@ -36,17 +35,8 @@ class ConsoleBrowserTest {
             "\"' onmouseover=alert(3) x='", "javascript:alert(4)", "{{alert(5)}}", "=HYPERLINK(\"http://x\")",
             "a\nb\tc\u0000d", "\u202egnp.exe");
 
-    private static BrowserHarness browser;
-
-    @BeforeAll
-    static void start() {
-        browser = new BrowserHarness();
-    }
-
-    @AfterAll
-    static void end() {
-        browser.close();
-    }
+    @AutoClose
+    private static final BrowserHarness browser = new BrowserHarness();
 
     @Test
     void usage() {

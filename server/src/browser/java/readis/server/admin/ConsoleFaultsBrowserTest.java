@@ -2,6 +2,7 @@ package readis.server.admin;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static readis.server.admin.BrowserHarness.WIDE;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -12,9 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,27 +27,17 @@ import readis.server.WireClient;
 @Tag("ci")
 class ConsoleFaultsBrowserTest {
 
-    private static final int WIDE = 1440;
     private static final String EVERYTHING = "**/*";
     /// Longer than each of the console's time limits.
     private static final LocatorAssertions.ContainsTextOptions SLOWLY =
             new LocatorAssertions.ContainsTextOptions().setTimeout(20_000);
 
-    private static BrowserHarness browser;
+    @AutoClose
+    private static final BrowserHarness browser = new BrowserHarness();
 
     private final AdminHarness pages = new AdminHarness("--enable-debug-command", "yes");
     private final List<Route> held = new ArrayList<>();
     private Page page;
-
-    @BeforeAll
-    static void start() {
-        browser = new BrowserHarness();
-    }
-
-    @AfterAll
-    static void end() {
-        browser.close();
-    }
 
     /// The browser itself reports each failed request.
     @AfterEach
