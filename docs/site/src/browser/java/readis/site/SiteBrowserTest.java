@@ -3,25 +3,18 @@ package readis.site;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.Media;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,27 +25,16 @@ import readis.wcag.Wcag;
 
 /// The site's scripts, its accessibility and its PDF, in Chromium.
 @Tag("ci")
-class SiteBrowserTest {
+class SiteBrowserTest extends BrowserSuite {
 
-    private static Chromium chromium;
-    private static Playwright playwright;
-    private static Browser browser;
     private static SmallBook book;
 
-    private final Page page = browser.newPage();
-    private final List<String> errors = new ArrayList<>();
-
     @BeforeAll
-    static void launch(@TempDir Path folder) throws IOException {
+    static void writeTheBook(@TempDir Path folder) throws IOException {
         book = SmallBook.in(folder);
         book.addExercise();
         addLongPages();
         book.write();
-        chromium = Chromium.find()
-                .orElseThrow(() -> new IllegalStateException("There is no Chromium on the PATH: apt-get install chromium"));
-        playwright = Playwright.create(
-                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-        browser = playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(chromium.program()));
     }
 
     /// A page with wide listings and a wide table, and enough exercises for the contents to scroll.
@@ -80,19 +62,7 @@ class SiteBrowserTest {
         }
     }
 
-    @AfterAll
-    static void quit() {
-        playwright.close();
-    }
-
-    @AfterEach
-    void noScriptFailed() {
-        page.close();
-        assertThat(errors).isEmpty();
-    }
-
     private void open(String address) {
-        page.onPageError(errors::add);
         page.navigate(book.site().resolve(address).toUri().toString());
     }
 
@@ -269,7 +239,7 @@ class SiteBrowserTest {
     @Test
     void thePdfRefersToItsOwnPagesAndToNoLocalFile() throws IOException, InterruptedException {
         Path pdf = book.site().resolve("the book.pdf");
-        book.write().print(chromium, pdf);
+        book.write().print(chromium(), pdf);
         assertThat(book.page("index.html").select("h1 + p > a").eachAttr("href")).containsExactly("the%20book.pdf");
         assertThat(Files.readString(pdf, StandardCharsets.ISO_8859_1))
                 .startsWith("%PDF").contains("/Dest /page2-growth", "https://redis.io").doesNotContain("file:/");

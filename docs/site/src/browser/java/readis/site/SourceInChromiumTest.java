@@ -6,18 +6,11 @@ import static readis.site.SmallSource.SERVER;
 import static readis.site.SmallSource.STORE;
 
 import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,41 +21,20 @@ import readis.wcag.Wcag;
 
 /// The scripts and the accessibility of the source browser, on a [SmallSource] and a [SmallExample].
 @Tag("ci")
-class SourceInChromiumTest {
+class SourceInChromiumTest extends BrowserSuite {
 
-    private static Playwright playwright;
-    private static Browser browser;
     private static SmallBook book;
     private static SmallBook example;
 
-    private final Page page = browser.newPage();
-    private final List<String> errors = new ArrayList<>();
-
     @BeforeAll
-    static void launch(@TempDir Path folder) throws IOException {
+    static void writeTheBook(@TempDir Path folder) throws IOException {
         book = SmallSource.in(folder.resolve("source"));
         book.write();
         example = SmallExample.in(folder.resolve("example"));
         example.write();
-        playwright = Playwright.create(
-                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-        browser = playwright.chromium().launch(new BrowserType.LaunchOptions()
-                .setExecutablePath(Chromium.find().orElseThrow().program()));
-    }
-
-    @AfterAll
-    static void quit() {
-        playwright.close();
-    }
-
-    @AfterEach
-    void noScriptFailed() {
-        page.close();
-        assertThat(errors).isEmpty();
     }
 
     private void open(String address) {
-        page.onPageError(errors::add);
         page.navigate(book.site().resolve(address).toUri().toString());
     }
 

@@ -3,21 +3,14 @@ package readis.site;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The book of this project in Chromium, for what depends on its real pages: the search's ranking and the fit on a phone.
 @Tag("ci")
 @Tag("slow")
-class WholeBookBrowserTest {
+class WholeBookBrowserTest extends BrowserSuite {
 
     private static final List<Integer> PHONE_WIDTHS = List.of(320, 390);
     private static final int PHONE_HEIGHT = 844;
@@ -44,37 +37,24 @@ class WholeBookBrowserTest {
                 .filter(box => cuts(box) && !getComputedStyle(box, '::before').content.includes('Scroll'))
                 .map(box => `${location.pathname} at ${innerWidth}: ${box.tagName} ${box.textContent.slice(0, 40)}`);
             }""";
+    /// Searches for each command in capitals and in small letters.
+    private static final String COMMANDS_THAT_ARE_NOT_FIRST = """
+            async () => {
+              const find = await loadIndex();
+              return window.book
+                .filter(([link, , title]) => link.startsWith('commands.html#') && title === title.toUpperCase())
+                .flatMap(([link, , title]) => [title, title.toLowerCase()].filter(query => find(query)[0].link !== link));
+            }""";
 
     @TempDir
     private static Path site;
-    private static Playwright playwright;
-    private static Browser browser;
-
-    private final Page page = browser.newPage();
-    private final List<String> errors = new ArrayList<>();
 
     @BeforeAll
-    static void launch() throws IOException {
+    static void writeTheBook() throws IOException {
         new Book(new Project(Path.of("../..").toAbsolutePath().normalize())).write(site);
-        playwright = Playwright.create(
-                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-        browser = playwright.chromium().launch(new BrowserType.LaunchOptions()
-                .setExecutablePath(Chromium.find().orElseThrow().program()));
-    }
-
-    @AfterAll
-    static void quit() {
-        playwright.close();
-    }
-
-    @AfterEach
-    void noScriptFailed() {
-        page.close();
-        assertThat(errors).isEmpty();
     }
 
     private void open(String address) {
-        page.onPageError(errors::add);
         page.navigate(site.toUri() + address);
     }
 
@@ -99,17 +79,37 @@ class WholeBookBrowserTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"RESP, 01-protocol.html#the-idea", "RDB, 07-persistence.html#snapshots", "ACL, 10-security.html",
-        "snapshot, 07-persistence.html#snapshots", "skip list, 02-storage-sorted-sets.html#the-idea",
-        "rehashing, 02-storage.html#the-obvious-way", "event loop, 13-server.html#the-idea", "hash table, 02-storage.html",
-        "hash function, 02-storage.html#the-obvious-way", "distributed lock, 17-building-on-redis.html#a-lock",
-        "GET, commands.html#get", "SENTINEL MASTERS, commands.html#sentinel-masters",
+    @CsvSource({"RESP, resp, 01-protocol.html#the-idea", "RDB, rdb, 07-persistence.html#snapshots",
+        "ACL, acl, 10-security.html#the-idea", "skip list, skip-list, 02-storage-sorted-sets.html#the-idea",
+        "rehash, rehashing, 02-storage.html#the-idea", "log compaction, aof-rewrite, 07-persistence.html#aof-rewrite",
+        "SCAN cursor, cursor, 02-storage-scan.html#the-idea", "partitioning, sharding, 09-cluster.html#the-idea",
+        "partition, partition, 08-replication-sentinel.html#the-obvious-way"})
+    void aConceptFindsItsDefinitionAndThenItsSection(String query, String term, String section) {
+        assertThat(hitsFor(query)).startsWith("glossary.html#term-" + term, section);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"harmonic mean, 02-storage-counting.html#hyperloglog", "SENTINEL MASTERS, commands.html#sentinel-masters",
         "ONE_IN, SkipList.java.html#SkipList.ONE_IN", "the replica resumes reconnects, replication/core-idea.html#moment-2"})
     void theFirstHitExplainsTheQuery(String query, String address) {
+        assertThat(hitsFor(query).getFirst()).endsWith(address);
+    }
+
+    private List<String> hitsFor(String query) {
         open("index.html");
         page.locator("#search").fill(query);
-        // Unlike an assertion, getAttribute waits for 30 seconds, which is enough to build the index.
-        assertThat(page.locator("#found a").first().getAttribute("href")).endsWith(address);
+        Locator hits = page.locator("#found a");
+        // Unlike an assertion, waitFor waits for 30 seconds, which is enough to build the index.
+        hits.first().waitFor();
+        return hits.all().stream().map(hit -> hit.getAttribute("href")).toList();
+    }
+
+    /// A new term in the glossary must not take the first place from an ordinary command.
+    @Test
+    void aCommandComesFirstUnlessItIsTypedAsTheNameOfAConcept() {
+        open("index.html");
+        assertThat((List<?>) page.evaluate(COMMANDS_THAT_ARE_NOT_FIRST)).map(String::valueOf)
+                .containsExactlyInAnyOrder("client tracking", "failover", "geohash");
     }
 
     @Test

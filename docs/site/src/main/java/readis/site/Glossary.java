@@ -2,7 +2,6 @@ package readis.site;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.ext.gfm.tables.TableRow;
 import org.commonmark.node.Link;
@@ -13,8 +12,8 @@ import org.commonmark.node.StrongEmphasis;
 final class Glossary {
 
     /// @param names the term and its variants, separated by commas
-    /// @param chapters the targets of the links above its table
-    record Entry(String anchor, String names, String meaning, List<String> chapters) {
+    /// @param taughtIn the target of the term's link, if it has one
+    record Entry(String anchor, String names, String meaning, Optional<String> taughtIn) {
     }
 
     private Glossary() {
@@ -27,9 +26,8 @@ final class Glossary {
 
     private static Entry entry(TableRow row, String anchor) {
         List<TableCell> cells = Tables.all(TableCell.class, row);
-        Node table = row.getParent().getParent();
-        return new Entry(anchor, Tables.text(cells.get(0)), Tables.text(cells.get(1)), Stream.ofNullable(table.getPrevious())
-                .flatMap(above -> Tables.all(Link.class, above).stream()).map(Link::getDestination).toList());
+        return new Entry(anchor, Tables.text(cells.get(0)), Tables.text(cells.get(1)),
+                Tables.all(Link.class, cells.get(0)).stream().map(Link::getDestination).findFirst());
     }
 
     /// The anchor of `node`, if it is an entry's row.

@@ -42,7 +42,7 @@ public final class SearchIndex {
 
     private static String row(BookPage glossary, Glossary.Entry entry) {
         return "[%s,%s,%s,%s],\n".formatted(quoted(link(glossary.address(), entry.anchor())), quoted(entry.names()),
-                quoted(entry.meaning()), array(entry.chapters()));
+                quoted(entry.meaning()), quoted(entry.taughtIn().orElse("")));
     }
 
     private static String link(Path address, String anchor) {

@@ -6,9 +6,9 @@ const SEPARATOR = /[^\p{L}\p{N}]+/u;
 // lunr's own list of stop words includes commands, such as GET.
 const STOP_WORDS = new Set(("a an and are at be by can do does for from happen happens how i in is it my of on or the to " +
   "what when where which why with work works").split(" "));
-// Sections that use a concept without explaining it: quizzes, tasks and lists of links.
+// Sections that use a concept without explaining it: quizzes, tasks, lists of links, and the glossary's whole tables.
 const PRACTICE = /^(Check your understanding|Predict|Your turn|Task |Design problems|Break it|Exercises|Further reading)/;
-const PRACTICE_PAGES = /^(exercises|stages|codecrafters|syllabuses|weeks)\b/;
+const PRACTICE_PAGES = /^(exercises|stages|codecrafters|interview|syllabuses|weeks|glossary)\b/;
 // A chapter's closing sections, which assume that its concepts are known.
 const REVIEW = /^(Walk through the code|The laws|How Redis does it|Design note|In other systems)/;
 const PRACTICE_WEIGHT = 0.3;
@@ -16,13 +16,11 @@ const PRACTICE_WEIGHT = 0.3;
 const COMMAND_WEIGHT = 0.5;
 const LISTING_WEIGHT = 0.1;
 const CHAPTER_BOOST = 2;
-// Factors for a section that has the query's words in a row, defines them, has them in its heading, is the first of its
-// chapter to use them, or is in a chapter that the glossary names for them.
+// Factors for a section that has the query's words in a row, has them in italics as a new term, or has them in its heading.
 const PHRASE_BOOST = 2;
 const DEFINITION_BOOST = 2;
 const HEADING_BOOST = 1.5;
-const FIRST_USE_BOOST = 1.5;
-const TOPIC_BOOST = 2;
+const MOST_HITS = 20;
 
 const wordsOf = text => text.toLowerCase().split(SEPARATOR).filter(Boolean);
 
@@ -64,74 +62,45 @@ const looksLikeCode = query => /[a-z][A-Z]|[A-Z]_[A-Z]|[A-Z]\w*(\.|#|::)[A-Za-z]
 // Whether a section is the entry of the command that a query names. The headings of groups, such as "set", have small letters.
 const namesCommand = (query, { link, heading }) => link.startsWith("commands.html#") && heading === query.toUpperCase();
 
-// 08-replication.html and 08-replication-sentinel.html belong to one chapter.
-const chapterOf = link => link.match(/^\d+/)?.[0] ?? link;
-
-function weightOf({ link, heading, isChapter }) {
+function weightOf({ link, heading, isChapter, isEntry }) {
+  if (isEntry) return CHAPTER_BOOST;
   if (PRACTICE.test(heading) || PRACTICE_PAGES.test(link)) return PRACTICE_WEIGHT;
   if (link.startsWith("commands.html#")) return COMMAND_WEIGHT;
   return isChapter && !REVIEW.test(heading) ? CHAPTER_BOOST : 1;
 }
 
-// Besides italics, prose defines a term as in "called RESP", "a list (ACL)", "RESP, the protocol" or "A lease is a right".
-const DEFINITIONS = [
-  /\bcalled ([\w/ -]+)/g, /\(([A-Z]+)\)/g, /(?:^|\. )([A-Z]+), (?:an?|the) /g, /(?:^|\. )((?:[\w/-]+ ){1,3})is an? /g,
-];
-const definedIn = text => DEFINITIONS.flatMap(pattern => [...text.matchAll(pattern)].map(match => match[1]));
+function boostOf(section, phrase) {
+  return weightOf(section) * (section.phrase.includes(phrase) ? PHRASE_BOOST : 1)
+    * (section.defined.includes(phrase) ? DEFINITION_BOOST : 1) * (section.title.includes(phrase) ? HEADING_BOOST : 1);
+}
 
-// Returns a function from a phrase to the glossary's entries for it. If no name is the phrase, a name also matches without
-// its first word ("rehashing"), or after a word of its definition ("SCAN cursor", but not "hash function").
-function glossarySearcher(rows) {
-  const entries = rows.map(([link, heading, text, chapters]) =>
-    ({ link, page: "Glossary", heading, text, names: heading.split(",").map(phraseOf), chapters: chapters.map(chapterOf) }));
-  const withoutFirstWord = phrase => phrase.replace(/^ \S+/, "");
+// A page's opening has the page's whole title, and no heading.
+const sectionOf = ([link, page, title, text, listings, terms, isChapter]) => ({
+  link, page, heading: link.includes("#") ? title : "", text, listings, isChapter, defined: terms.map(phraseOf),
+  title: phraseOf(title.replace(/^[\d.]+ · /, "")), phrase: phraseOf(page + " " + title + " " + text),
+});
+
+const entryOf = ([link, heading, meaning, taughtIn]) => ({
+  ...sectionOf([link, "Glossary", heading, meaning, "", [], false]), isEntry: true, names: heading.split(", "), taughtIn,
+});
+
+// The glossary's entries that a query names. If no name is the query, a name also matches in another form ("rehash"), or
+// together with words of its entry ("SCAN cursor", but not "text cursor").
+function entriesNamed(query, entries) {
+  const phrase = phraseOf(query);
   const rules = [
-    ({ names }, phrase) => names.includes(phrase),
-    ({ names }, phrase) => names.map(withoutFirstWord).includes(phrase),
-    ({ names, text }, phrase) => names.includes(withoutFirstWord(phrase)) && termsOf(text).includes(phrase.split(" ")[1]),
+    name => name.toLowerCase() === query.toLowerCase(),
+    name => phraseOf(name) === phrase,
+    (name, entry) => phrase.includes(phraseOf(name)) && termsOf(query).every(term => entry.phrase.includes(` ${term} `)),
   ];
-  return phrase => rules.map(rule => entries.filter(entry => rule(entry, phrase))).find(found => found.length > 0) ?? [];
+  return rules.map(rule => entries.filter(entry => entry.names.some(name => rule(name, entry))))
+    .find(found => found.length > 0) ?? [];
 }
 
-// Sorts the sections that match `phrase`, and adds its glossary entries, so that an explanation comes first.
-function explanationFirst(matches, phrase, entries) {
-  const isVariant = name => name.includes(phrase) || phrase.includes(name);
-  const names = [phrase, ...entries.flatMap(entry => entry.names).filter(isVariant)];
-  const hasPhrase = section => section.phrase.includes(phrase);
-  const defines = section => names.some(name => section.defined.includes(name));
-  const teaches = section => weightOf(section) === CHAPTER_BOOST;
-  const isOnTopic = ({ link, isChapter }) => isChapter && entries.some(entry => entry.chapters.includes(chapterOf(link)));
-  // A chapter's opening mentions what earlier chapters have explained.
-  const uses = matches.filter(section => teaches(section) && section.heading && hasPhrase(section))
-    .sort((a, b) => a.id - b.id);
-  const isFirstUse = section => section === uses.find(({ page }) => page === section.page);
-  const factors = [
-    [hasPhrase, PHRASE_BOOST], [defines, DEFINITION_BOOST], [section => section.title.includes(phrase), HEADING_BOOST],
-    [isFirstUse, FIRST_USE_BOOST], [isOnTopic, TOPIC_BOOST],
-  ];
-  const scoreOf = section => factors.filter(([applies]) => applies(section))
-    .reduce((score, [, factor]) => score * factor, section.score * weightOf(section));
-  const ranked = matches.map(section => ({ ...section, score: scoreOf(section) })).sort((a, b) => b.score - a.score);
-
-  const opensItsChapter = section => !section.heading && section.title.includes(phrase);
-  const mayExplain = section => entries.length === 0 || isOnTopic(section);
-  const isNamedAfterIt = section => mayExplain(section) && section.title === phrase;
-  const definesIt = section => mayExplain(section) && defines(section);
-  // The book may not have the words in a row: "distributed lock" leads to the heading "A lock" on the best page.
-  const namesItsKind = ({ page, title }) => !hasPhrase(ranked[0]) && page === ranked[0].page && phrase.endsWith(title);
-  const best = [opensItsChapter, isNamedAfterIt, definesIt, namesItsKind]
-    .flatMap(rule => ranked.filter(teaches).filter(rule)).slice(0, 1);
-  return [...best, ...entries, ...ranked.filter(section => !best.includes(section))];
-}
-
-// Takes the rows of search.js, and returns a function from a query to its best twenty sections.
+// Takes the rows of search.js, and returns a function from a query to its best sections and glossary entries.
 function searcher(rows, glossary) {
-  // A page's opening has the page's whole title, and no heading.
-  const sections = rows.map(([link, page, title, text, listings, terms, isChapter], id) => ({
-    id, link, page, heading: link.includes("#") ? title : "", text, listings, isChapter,
-    defined: [...terms, ...definedIn(text)].map(phraseOf), title: phraseOf(title.replace(/^[\d.]+ · /, "")),
-    phrase: phraseOf(page + " " + title + " " + text),
-  }));
+  const entries = glossary.map(entryOf);
+  const sections = [...rows.map(sectionOf), ...entries];
   const index = lunr(builder => {
     builder.pipeline.reset();
     builder.searchPipeline.reset();
@@ -140,11 +109,10 @@ function searcher(rows, glossary) {
     builder.field("heading", { boost: 2 });
     builder.field("text");
     builder.field("listings", { boost: LISTING_WEIGHT });
-    sections.forEach(({ id, page, heading, text, listings }) =>
+    sections.forEach(({ page, heading, text, listings }, id) =>
       builder.add({ id, page: termsOf(page), heading: termsOf(heading), text: termsOf(text), listings: termsOf(listings) }));
   });
   const vocabulary = [...stems.keys()];
-  const entriesFor = glossarySearcher(glossary);
 
   return query => {
     const terms = termsOf(query);
@@ -155,15 +123,20 @@ function searcher(rows, glossary) {
     }
     if (terms.length === 0) return [];
     const phrase = phraseOf(query);
-    const entries = entriesFor(phrase);
     // A section counts once for each of the query's words that it has.
-    const matches = index.query(clauses => clauses.term(terms)).map(({ ref, score, matchData }) =>
-      ({ ...sections[ref], score: score * Object.keys(matchData.metadata).length }));
-    const ranked = explanationFirst(matches.filter(section => !namesCommand(query, section)), phrase, entries);
+    const matches = index.query(clauses => clauses.term(terms))
+      .map(({ ref, score, matchData }) =>
+        ({ ref, score: score * Object.keys(matchData.metadata).length * boostOf(sections[ref], phrase) }))
+      .sort((a, b) => b.score - a.score).map(({ ref }) => sections[ref]);
+    const named = entriesNamed(query, entries);
+    // An entry is followed by the section that teaches its term.
+    const ranked = [...named, ...matches].slice(0, MOST_HITS)
+      .flatMap(hit => [hit, ...sections.filter(({ link }) => link === hit.taughtIn)]);
     // In small letters, "failover" is the concept, and the command follows its explanation.
-    const isConcept = query === query.toLowerCase() && entries.some(entry => entry.heading.split(", ").includes(query));
+    const isConcept = query === query.toLowerCase() && named.some(({ names }) => names.includes(query));
     ranked.splice(isConcept ? 1 : 0, 0, ...sections.filter(section => namesCommand(query, section)));
-    return ranked.slice(0, 20)
-      .map(section => ({ ...section, passage: passage(section.text, [wordsOf(query).join("\\W+"), ...terms]) }));
+    const patterns = [wordsOf(query).join("\\W+"), ...terms];
+    return [...new Set(ranked)].slice(0, MOST_HITS)
+      .map(hit => ({ ...hit, passage: hit.isEntry ? hit.text : passage(hit.text, patterns) }));
   };
 }
