@@ -1,6 +1,7 @@
 package readis.server.aof;
 
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -41,7 +42,7 @@ public final class AofCommand implements Callable<Integer> {
 
     /// For a person at a terminal.
     public AofCommand() {
-        this(new PrintStream(System.out, false, StandardCharsets.UTF_8), System.err, System.in);
+        this(new PrintStream(new BufferedOutputStream(System.out), false, StandardCharsets.UTF_8), System.err, System.in);
     }
 
     /// For what asks nothing.
@@ -65,6 +66,7 @@ public final class AofCommand implements Callable<Integer> {
         } catch (NoSuchFileException missing) {
             complaints.println("aof: there is no " + file);
         } catch (IOException failed) {
+            out.flush();
             complaints.println("aof: " + FileFailure.reason(failed));
         } finally {
             out.flush();

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import readis.persistence.rdb.RdbWalk;
 
 /// The bytes of a file with what they mean, a line for all that belong together:
@@ -21,6 +22,7 @@ public final class HexDump implements Closeable {
     private static final int SHOWN = 8;
     private static final int WIDTH = 3 * SHOWN;
     private static final String INDENT = "  ";
+    private static final HexFormat HEX = HexFormat.ofDelimiter(" ");
 
     private final FileChannel file;
     private final PrintStream out;
@@ -42,7 +44,7 @@ public final class HexDump implements Closeable {
 
     /// Prints a line about the bytes from `from` to before `to`.
     public void line(long from, long to, int depth, String meaning) {
-        out.printf("%08x  %-" + (WIDTH + 2) + "s %s%s%n", from, hex(from, to), INDENT.repeat(depth), meaning);
+        out.println(("%08x  %-" + (WIDTH + 2) + "s %s%s").formatted(from, hex(from, to), INDENT.repeat(depth), meaning));
     }
 
     private String hex(long from, long to) {
@@ -52,11 +54,7 @@ public final class HexDump implements Closeable {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-        StringBuilder hex = new StringBuilder();
-        for (byte next : bytes.array()) {
-            hex.append("%02x ".formatted(next));
-        }
-        return to - from > SHOWN ? hex.append("..").toString() : hex.toString().stripTrailing();
+        return HEX.formatHex(bytes.array()) + (to - from > SHOWN ? " .." : "");
     }
 
     @Override

@@ -1,6 +1,7 @@
 package readis.server.rdb;
 
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -41,7 +42,7 @@ public final class RdbCommand implements Callable<Integer> {
 
     /// For a person at a terminal.
     public RdbCommand() {
-        this(new PrintStream(System.out, false, StandardCharsets.UTF_8), System.err);
+        this(new PrintStream(new BufferedOutputStream(System.out), false, StandardCharsets.UTF_8), System.err);
     }
 
     /// @param out where the file is shown
@@ -62,6 +63,7 @@ public final class RdbCommand implements Callable<Integer> {
             out.flush();
             complaints.println("rdb: " + broken.getMessage());
         } catch (IOException failed) {
+            out.flush();
             complaints.println("rdb: " + failed.getMessage());
         } finally {
             out.flush();
