@@ -29,8 +29,9 @@ class ReadmeFiguresTest {
     void speed() {
         MatchResult mean = find(benchmarks,
                 "Over all (\\d+) tests, the geometric mean against Redis (\\S+) is ([\\d.]+\\d)");
-        assertThat(numbersOf("Speed")).as("the README's ratio, Redis version and number of tests, against benchmarks.md")
-                .containsExactly(mean.group(3), mean.group(2), mean.group(1));
+        MatchResult wide = find(benchmarks, "Over (\\d+) cases, Readis takes ([\\d.]+) times the CPU time");
+        assertThat(numbersOf("Speed")).as("the README's ratios, Redis version and numbers of tests, against benchmarks.md")
+                .containsExactly(mean.group(3), mean.group(2), mean.group(1), wide.group(1), wide.group(2));
     }
 
     @Test

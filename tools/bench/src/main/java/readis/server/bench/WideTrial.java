@@ -19,13 +19,13 @@ import readis.server.nodes.LocalServer;
 /// median would drop the round that a garbage collection falls into.
 record WideTrial(List<Dataset> datasets, int rounds) {
 
-    private static final long ROUND_NANOS = Duration.ofMillis(40).toNanos();
+    private static final long ROUND_NANOS = Duration.ofMillis(30).toNanos();
     /// A short round may pay for collecting an earlier case's garbage. So a case above this ratio is timed again, in long
     /// rounds, and that result counts.
     private static final double SUSPECT_RATIO = 2;
-    private static final long LONG_ROUND_NANOS = Duration.ofMillis(200).toNanos();
-    private static final long WARM_UP_STEP_NANOS = Duration.ofMillis(200).toNanos();
-    private static final int MAX_WARM_UP_STEPS = 15;
+    private static final long LONG_ROUND_NANOS = Duration.ofMillis(150).toNanos();
+    private static final long WARM_UP_STEP_NANOS = Duration.ofMillis(150).toNanos();
+    private static final int MAX_WARM_UP_STEPS = 20;
     /// A slow case gets a shorter pipeline, which redis-server finishes in about this time.
     private static final long PIPELINE_NANOS = Duration.ofMillis(5).toNanos();
     private static final int MAX_DEPTH = 100;
@@ -72,7 +72,7 @@ record WideTrial(List<Dataset> datasets, int rounds) {
     /// Returns the results as a table. Deletes all data of both servers.
     String run(LocalServer redisServer, LocalServer readisServer) throws IOException {
         if (!Files.exists(Path.of("/proc/self/schedstat"))) {
-            throw new IOException("--wide reads CPU times from /proc/PID/schedstat, which this system lacks: run it on Linux");
+            throw new IOException("--wide needs /proc/PID/schedstat, which this system lacks: run it on Linux");
         }
         int cases = datasets.stream().mapToInt(dataset -> dataset.cases().size()).sum();
         RemainingTime rest = new RemainingTime(cases, System::nanoTime);
