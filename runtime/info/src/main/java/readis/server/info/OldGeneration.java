@@ -30,6 +30,10 @@ final class OldGeneration {
     /// The increase, in bytes, that counts as growth.
     static final long GROWTH = 4 << 20;
 
+    /// The increase that counts as growth even without young collections. G1 allocates an array of 1 MB or more directly in
+    /// the old generation, so commands such as BITOP can fill the heap without ever causing a young collection.
+    static final long SURGE = 64 << 20;
+
     /// After this many young collections, a cycle may start even without growth.
     static final int MAX_YOUNG_COLLECTIONS = 50;
 
@@ -100,7 +104,8 @@ final class OldGeneration {
         long collections = heap.collections() - cleanedAt;
         boolean grows = collections >= REAPING && old > smallest + GROWTH;
         boolean rests = collections >= MAX_YOUNG_COLLECTIONS;
-        if ((grows || rests) && outweighs(old - OWN, data) || rests && outweighs(heap.taken(), data)) {
+        boolean surges = old - smallest > SURGE;
+        if ((grows || rests || surges) && outweighs(old - OWN, data) || rests && outweighs(heap.taken(), data)) {
             clean();
         }
     }

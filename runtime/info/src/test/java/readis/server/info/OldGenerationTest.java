@@ -72,6 +72,16 @@ class OldGenerationTest {
     }
 
     @Test
+    void isCleanedWhenLargeArraysFillItWithoutAYoungCollection() {
+        heap.old = 3 * DATA;
+        cleaned();
+        heap.old += OldGeneration.SURGE;
+        assertThat(isCleaned()).isFalse();
+        heap.old++;
+        assertThat(isCleaned()).isTrue();
+    }
+
+    @Test
     void isHardlyEverLookedThroughAgainInVain() {
         heap.old = 3 * DATA;
         cleaned();
