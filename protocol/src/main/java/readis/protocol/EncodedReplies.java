@@ -120,8 +120,8 @@ public final class EncodedReplies extends AbstractList<Reply> {
     }
 
     /// `items` if immutable, otherwise an immutable copy.
-    static List<Reply> unchanging(List<Reply> items) {
-        return items instanceof EncodedReplies ? items : List.copyOf(items);
+    static <T> List<T> unchanging(List<T> items) {
+        return items instanceof EncodedReplies || items instanceof LazyList ? items : List.copyOf(items);
     }
 
     void writeTo(WireBuffer out) {

@@ -72,7 +72,7 @@ public sealed interface Reply {
     /// Pairs in order: `%1...`. RESP2: an array in which keys and values alternate.
     record Map(List<Entry> entries) implements Reply {
         public Map {
-            entries = List.copyOf(entries);
+            entries = EncodedReplies.unchanging(entries);
         }
     }
 

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import readis.protocol.Bytes;
 import readis.protocol.EncodedReplies;
+import readis.protocol.LazyList;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.RespVersion;
@@ -70,10 +72,14 @@ final class HashWalkCommands {
     }
 
     private Reply pairs(Session session, Request request) {
-        List<Reply.Entry> pairs = new ArrayList<>();
-        hash(session, request).ifPresent(hash -> hash.forEachField((name, value) ->
-                pairs.add(new Reply.Entry(Reply.bulk(name), Reply.bulk(value)))));
-        return new Reply.Map(pairs);
+        List<byte[]> names = new ArrayList<>();
+        List<byte[]> values = new ArrayList<>();
+        hash(session, request).ifPresent(hash -> hash.forEachField((name, value) -> {
+            names.add(name.lend());
+            values.add(value.lend());
+        }));
+        return new Reply.Map(new LazyList<>(names.size(),
+                i -> new Reply.Entry(Reply.bulk(Bytes.owning(names.get(i))), Reply.bulk(Bytes.owning(values.get(i))))));
     }
 
     private Reply names(Session session, Request request) {

@@ -1,7 +1,10 @@
 package readis.storage.sortedsets;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import readis.protocol.Bytes;
-import readis.protocol.EncodedReplies;
+import readis.protocol.LazyList;
 import readis.protocol.Reply;
 import readis.protocol.RespVersion;
 import readis.protocol.command.Session;
@@ -12,7 +15,8 @@ final class MemberReplies implements MemberVisitor {
 
     private final boolean withScores;
     private final boolean inPairs;
-    private final EncodedReplies.Builder items = new EncodedReplies.Builder();
+    private final List<byte[]> members = new ArrayList<>();
+    private double[] scores = {};
 
     /// @param withScores whether the scores are wanted
     /// @param inPairs whether a member and its score are an array of their own
@@ -28,14 +32,11 @@ final class MemberReplies implements MemberVisitor {
 
     @Override
     public void visit(Bytes member, double score) {
-        if (withScores && inPairs) {
-            items.add(Reply.array(Reply.bulk(member), new Reply.Double(score)));
-        } else {
-            items.add(Reply.bulk(member));
-            if (withScores) {
-                items.add(new Reply.Double(score));
-            }
+        if (withScores) {
+            scores = members.size() < scores.length ? scores : Arrays.copyOf(scores, 2 * scores.length + 1);
+            scores[members.size()] = score;
         }
+        members.add(member.lend());
     }
 
     @Override
@@ -44,6 +45,18 @@ final class MemberReplies implements MemberVisitor {
     }
 
     Reply reply() {
-        return new Reply.Array(items.end());
+        if (!withScores) {
+            return new Reply.Array(new LazyList<>(members.size(), this::member));
+        }
+        return new Reply.Array(inPairs ? new LazyList<>(members.size(), i -> Reply.array(member(i), score(i)))
+                : new LazyList<>(2 * members.size(), i -> i % 2 == 0 ? member(i / 2) : score(i / 2)));
+    }
+
+    private Reply member(int index) {
+        return Reply.bulk(Bytes.owning(members.get(index)));
+    }
+
+    private Reply score(int index) {
+        return new Reply.Double(scores[index]);
     }
 }
