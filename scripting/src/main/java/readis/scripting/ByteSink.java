@@ -1,8 +1,8 @@
 package readis.scripting;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteOrder;
 import readis.protocol.Bytes;
+import readis.protocol.ChunkQueue;
 
 /// Bytes that come together one after the other, with numbers of a few bytes among them.
 /// There is an end to what a script can gather here.
@@ -10,7 +10,7 @@ final class ByteSink {
 
     private static final int MOST = 512 << 20;
 
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private final ChunkQueue bytes = new ChunkQueue();
     private final long most;
 
     /// @param limit how many bytes there may be; 0 for as many as are sensible
@@ -19,12 +19,12 @@ final class ByteSink {
     }
 
     ByteSink add(int value) {
-        bytes.write(value);
+        bytes.writeByte(value);
         return limited();
     }
 
     ByteSink add(Bytes text) {
-        bytes.write(text.lend(), 0, text.length());
+        bytes.write(text);
         return limited();
     }
 
@@ -36,13 +36,13 @@ final class ByteSink {
     ByteSink add(long value, int size, ByteOrder order) {
         for (int i = 0; i < size; i++) {
             int place = order == ByteOrder.LITTLE_ENDIAN ? i : size - 1 - i;
-            bytes.write(place < Long.BYTES ? (int) (value >>> 8 * place) : 0);
+            bytes.writeByte(place < Long.BYTES ? (int) (value >>> 8 * place) : 0);
         }
         return limited();
     }
 
     private ByteSink limited() {
-        if (bytes.size() > most) {
+        if (bytes.length() > most) {
             throw LuaError.placed("not enough memory");
         }
         return this;
@@ -53,7 +53,7 @@ final class ByteSink {
     }
 
     Bytes content() {
-        return Bytes.owning(bytes.toByteArray());
+        return Bytes.owning(bytes.toArray());
     }
 
     /// The number in `size` bytes of `source` from `from` on; of more than 8 bytes the lowest count.

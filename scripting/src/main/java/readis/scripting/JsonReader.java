@@ -1,9 +1,11 @@
 package readis.scripting;
 
 import java.util.Locale;
+import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import readis.protocol.Bytes;
+import readis.protocol.Doubles;
 
 /// Values of Lua from JSON: `cjson.decode`. Objects and arrays become tables, null becomes `cjson.null`.
 ///
@@ -187,7 +189,19 @@ final class JsonReader {
                 || text.regionMatches(true, first, "nan", 0, 3));
     }
 
+    /// Digits with perhaps a point are read without the regular expression, which would take most of the time.
     private void number() {
+        int end = position + 1;
+        while (at(end) == '.' || at(end) >= '0' && at(end) <= '9') {
+            end++;
+        }
+        OptionalDouble plain =
+                Character.isLetter(at(end)) ? OptionalDouble.empty() : Doubles.unlimited(text.substring(position, end));
+        if (plain.isPresent()) {
+            number = plain.getAsDouble();
+            take("T_NUMBER", end - position);
+            return;
+        }
         Matcher matcher = NUMBER.matcher(text).region(position, text.length());
         if (!matcher.lookingAt()) {
             token = "invalid number";

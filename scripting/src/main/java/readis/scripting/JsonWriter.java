@@ -165,6 +165,9 @@ final class JsonWriter {
         if (number == 0) {
             return 1 / number < 0 ? "-0" : "0";
         }
+        if (number == (long) number && Math.abs(number) < Math.pow(10, digits)) {
+            return Long.toString((long) number);
+        }
         BigDecimal rounded = new BigDecimal(number).round(new MathContext(digits, RoundingMode.HALF_EVEN));
         int exponent = rounded.precision() - rounded.scale() - 1;
         BigDecimal shown = rounded.stripTrailingZeros();

@@ -114,10 +114,9 @@ final class MessagePackWriter {
         while (stack.next(-2)) {
             stack.pop(1);
             count++;
-            boolean isIndex = stack.isNumber(-1) && stack.toNumber(-1) > 0
-                    && stack.toNumber(-1) == Math.rint(stack.toNumber(-1));
-            isArray &= isIndex;
-            last = isIndex ? Math.max(last, stack.toNumber(-1)) : last;
+            double key = stack.isNumber(-1) ? stack.toNumber(-1) : 0;
+            isArray &= key > 0 && key == Math.rint(key);
+            last = Math.max(last, key);
         }
         return isArray && last == count ? count : -count - 1;
     }

@@ -65,6 +65,26 @@ class LibraryProperties {
         return Arbitraries.oneOf(leaf, list, map);
     }
 
+    /// Lua's own `string.format` and `tonumber` call the C library, as lua-cjson does.
+    @Property(tries = 300)
+    void jsonWritesAndReadsNumbersAsCDoes(@ForAll("numbers") String number,
+            @ForAll @IntRange(min = 1, max = 14) int digits) {
+        assertThat(workshop.eval("""
+                local text, digits, json = '%s', %s, cjson.new()
+                json.encode_number_precision(digits)
+                local written = json.encode(tonumber(text)) == string.format('%%.' .. digits .. 'g', tonumber(text))
+                return {written, json.decode('[' .. text .. ']')[1] == tonumber(text)}""".formatted(number, digits)))
+                .isEqualTo(Reply.array(Reply.integer(1), Reply.integer(1)));
+    }
+
+    /// Numbers near a power of ten, where the count of digits changes.
+    @Provide
+    static Arbitrary<String> numbers() {
+        return Combinators.combine(Arbitraries.of("", "-"), Arbitraries.integers().between(0, 18),
+                Arbitraries.integers().between(-1, 1), Arbitraries.of("", "", ".", ".5", ".125", "e2", ".5E-3"))
+                .as((sign, power, offset, rest) -> sign + (Math.powExact(10L, power) + offset) + rest);
+    }
+
     /// An option of a `struct` format, its size in bytes, and a value that it can hold, as Lua source.
     record Field(String option, int size, String value) {
     }
