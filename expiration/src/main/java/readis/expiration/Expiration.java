@@ -2,7 +2,6 @@ package readis.expiration;
 
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -97,14 +96,14 @@ public final class Expiration implements Subsystem {
     public void report(InfoPage page) {
         page.add("Stats", "expired_subkeys", keyspace.partDeaths() - forgottenFields);
         page.add("Stats", "expired_keys", keyspace.deaths() - forgottenKeys);
-        page.add("Stats", "expired_stale_perc", String.format(Locale.ROOT, "%.2f", activeExpiry.stalePercent()));
+        page.add("Stats", "expired_stale_perc", InfoPage.decimals(activeExpiry.stalePercent(), 2));
         page.add("Stats", "expired_time_cap_reached_count", activeExpiry.timesCapped());
         page.add("Stats", "expire_cycle_cpu_milliseconds", activeExpiry.millisSpent());
         page.open("Keyspace");
         for (Database database : keyspace.databases()) {
             if (database.size() > 0) {
-                String figures = "keys=%s,expires=%s,avg_ttl=%s".formatted(
-                        database.size(), database.volatileSize(), activeExpiry.averageLife(database));
+                String figures = "keys=" + database.size() + ",expires=" + database.volatileSize()
+                        + ",avg_ttl=" + activeExpiry.averageLife(database);
                 int partDeadlines = database.partDeadlines().size();
                 page.add("Keyspace", "db" + database.index(),
                         partDeadlines == 0 ? figures : figures + ",subexpiry=" + partDeadlines);

@@ -1,8 +1,10 @@
 package readis.protocol.command;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -14,6 +16,8 @@ public final class InfoPage {
 
     private final Map<String, Map<String, String>> sections = new LinkedHashMap<>();
     private final Predicate<String> wanted;
+    /// The answers of `wanted`, which is asked once per section and not for each of 200 figures.
+    private final Map<String, Boolean> decided = new HashMap<>();
 
     /// A page with all sections.
     public InfoPage() {
@@ -27,7 +31,7 @@ public final class InfoPage {
 
     /// Whether a section is to be shown: figures that cost much need not be measured for others.
     public boolean wants(String section) {
-        return wanted.test(section);
+        return decided.computeIfAbsent(section, wanted::test);
     }
 
     /// Adds a figure to a section, which comes into being with its first figure.
@@ -71,7 +75,12 @@ public final class InfoPage {
             size /= 1024;
             unit++;
         }
-        return unit == 0 ? bytes + "B" : String.format(Locale.ROOT, "%.2f%c", size, units.charAt(unit));
+        return unit == 0 ? bytes + "B" : decimals(size, 2) + units.charAt(unit);
+    }
+
+    /// A finite number with exactly `places` decimals, as `%.2f` writes it for two, without parsing a format.
+    public static String decimals(double number, int places) {
+        return BigDecimal.valueOf(number).setScale(places, RoundingMode.HALF_UP).toPlainString();
     }
 
     /// Makes sure that a section is shown, even without figures.
@@ -93,9 +102,9 @@ public final class InfoPage {
 
     /// The text of one section: its heading and its lines, ended by CR LF as Redis has it.
     public String text(String section) {
-        String lines = sections.get(section).entrySet().stream()
-                .map(figure -> safeName(figure.getKey()) + ":" + figure.getValue() + "\r\n")
-                .collect(Collectors.joining());
-        return "# " + safeName(section) + "\r\n" + lines;
+        StringBuilder text = new StringBuilder("# " + safeName(section) + "\r\n");
+        sections.get(section).forEach((name, value) ->
+                text.append(safeName(name)).append(':').append(value).append("\r\n"));
+        return text.toString();
     }
 }

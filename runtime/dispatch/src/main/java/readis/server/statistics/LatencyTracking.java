@@ -4,11 +4,11 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import readis.protocol.Bytes;
 import readis.protocol.Doubles;
 import readis.protocol.command.Directive;
+import readis.protocol.command.InfoPage;
 
 /// Whether command latencies are tracked, and which percentiles INFO shows.
 final class LatencyTracking {
@@ -52,7 +52,7 @@ final class LatencyTracking {
 
     /// What INFO shows of `latencies`: `p50=4.015,p99=7.007`, in microseconds.
     String summary(LatencyHistogram latencies) {
-        return percentiles.value().stream().map(percent -> String.format(Locale.ROOT, "p%s=%.3f", written(percent),
-                latencies.percentile(percent) / NANOS_PER_MICRO)).collect(Collectors.joining(","));
+        return percentiles.value().stream().map(percent -> "p" + written(percent) + "="
+                + InfoPage.decimals(latencies.percentile(percent) / NANOS_PER_MICRO, 3)).collect(Collectors.joining(","));
     }
 }

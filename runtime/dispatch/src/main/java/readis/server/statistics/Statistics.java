@@ -2,7 +2,6 @@ package readis.server.statistics;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -38,8 +37,9 @@ public final class Statistics implements CommandLatencies {
         @Override
         public String toString() {
             long micros = nanos / 1000;
-            return "calls=%s,usec=%s,usec_per_call=%s,rejected_calls=%s,failed_calls=%s".formatted(calls, micros,
-                    String.format(Locale.ROOT, "%.2f", calls == 0 ? 0 : (double) micros / calls), rejected, failed);
+            return "calls=" + calls + ",usec=" + micros
+                    + ",usec_per_call=" + InfoPage.decimals(calls == 0 ? 0 : (double) micros / calls, 2)
+                    + ",rejected_calls=" + rejected + ",failed_calls=" + failed;
         }
     }
 
@@ -158,6 +158,15 @@ public final class Statistics implements CommandLatencies {
     }
 
     public void report(InfoPage page) {
+        if (page.wants("Stats")) {
+            reportTraffic(page);
+        }
+        loop.report(page, commandNanos);
+        reportCommands(page);
+        errorsByCode.forEach((code, count) -> page.add("Errorstats", "errorstat_" + code, "count=" + count));
+    }
+
+    private void reportTraffic(InfoPage page) {
         page.add("Stats", "total_connections_received", connectionsReceived);
         page.add("Stats", "total_commands_processed", commandsProcessed);
         page.add("Stats", "instantaneous_ops_per_sec", Math.round(commandRate.perSecond()));
@@ -177,9 +186,6 @@ public final class Statistics implements CommandLatencies {
         page.add("Stats", "total_writes_processed", writes);
         page.add("Stats", "io_threaded_reads_processed", 0);
         page.add("Stats", "io_threaded_writes_processed", 0);
-        loop.report(page, commandNanos);
-        reportCommands(page);
-        errorsByCode.forEach((code, count) -> page.add("Errorstats", "errorstat_" + code, "count=" + count));
     }
 
     private void reportCommands(InfoPage page) {
@@ -209,7 +215,7 @@ public final class Statistics implements CommandLatencies {
     }
 
     private static String kilobytes(Rate rate) {
-        return String.format(Locale.ROOT, "%.2f", rate.perSecond() / 1024);
+        return InfoPage.decimals(rate.perSecond() / 1024, 2);
     }
 
     /// Resets the counters.

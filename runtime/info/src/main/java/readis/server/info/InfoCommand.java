@@ -4,6 +4,7 @@ import static readis.protocol.command.AclCategory.DANGEROUS;
 import static readis.protocol.command.CommandFlag.LOADING;
 import static readis.protocol.command.CommandFlag.STALE;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -58,7 +59,7 @@ public final class InfoCommand {
     }
 
     private static boolean isShown(String section, Set<String> asked) {
-        boolean whole = asked.stream().anyMatch(EVERYTHING::contains);
+        boolean whole = !Collections.disjoint(EVERYTHING, asked);
         boolean defaults = asked.isEmpty() || asked.contains("default");
         return asked.contains(section)
                 || !section.equals(HIDDEN) && (whole || defaults && !ONLY_WHEN_ASKED.contains(section));

@@ -61,8 +61,15 @@ public final class JvmMetrics implements ProcessMetrics {
 
     @Override
     public OptionalLong systemMemory() {
-        return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
-                ? OptionalLong.of(system.getTotalMemorySize()) : OptionalLong.empty();
+        return SystemMemory.TOTAL;
+    }
+
+    /// Read once, as in Redis, because the JDK parses the container's limits each time. The class defers that until the
+    /// first INFO.
+    private static final class SystemMemory {
+        static final OptionalLong TOTAL =
+                ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                        ? OptionalLong.of(system.getTotalMemorySize()) : OptionalLong.empty();
     }
 
     @Override

@@ -2,7 +2,6 @@ package readis.server.info;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import readis.cluster.Cluster;
@@ -153,7 +152,7 @@ public final class MemoryReport implements Subsystem, ProcessMemory {
     }
 
     private static String decimals(long dividend, long divisor) {
-        return String.format(Locale.ROOT, "%.2f", ratio(dividend, divisor));
+        return InfoPage.decimals(ratio(dividend, divisor), 2);
     }
 
     private static double ratio(long dividend, long divisor) {

@@ -1,9 +1,9 @@
 package readis.server.info;
 
+import java.io.FileInputStream;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Locale;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.OptionalLong;
 import readis.protocol.command.InfoPage;
@@ -19,6 +19,8 @@ public final class ProcessReport implements Subsystem {
     private static final int SYSTEM_TIME = 12;
     /// The offset from the process's time fields to those of its children.
     private static final int CHILDREN = 2;
+    /// The bytes of a file that are read. They include every field that is used.
+    private static final int BEGINNING = 400;
 
     @Override
     public void report(InfoPage page) {
@@ -44,14 +46,14 @@ public final class ProcessReport implements Subsystem {
     }
 
     private static String seconds(String ticks) {
-        return String.format(Locale.ROOT, "%.6f", Long.parseLong(ticks) / TICKS_PER_SECOND);
+        return InfoPage.decimals(Long.parseLong(ticks) / TICKS_PER_SECOND, 6);
     }
 
-    /// The fields of a `/proc` file. For `stat`, those after the program name, which may contain spaces.
+    /// The first fields of a `/proc` file. For `stat`, those after the program name, which may contain spaces.
     private static Optional<String[]> words(String file) {
-        try {
-            String text = Files.readString(Path.of(file));
-            return Optional.of(text.substring(text.lastIndexOf(')') + 1).strip().split("\\s+"));
+        try (InputStream input = new FileInputStream(file)) {
+            String text = new String(input.readNBytes(BEGINNING), StandardCharsets.ISO_8859_1);
+            return Optional.of(text.substring(text.lastIndexOf(')') + 1).strip().split(" "));
         } catch (IOException missing) {
             return Optional.empty();
         }
