@@ -6,6 +6,8 @@ package readis.storage;
 /// the first ones would all share a few buckets of a table that is still small.
 public final class Dicts {
 
+    private static final int MOST_CLAIMED = 1 << 17;
+
     private Dicts() {
     }
 
@@ -14,5 +16,10 @@ public final class Dicts {
         Dict<V> dict = new Dict<>(hashing);
         dict.expect(keys);
         return dict;
+    }
+
+    /// The same for a count from a file or a payload. It may be false, so only a limited table is allocated in advance.
+    public static <V> Dict<V> sizedForClaim(long keys, SipHash hashing) {
+        return sizedFor(Math.min(keys, MOST_CLAIMED), hashing);
     }
 }

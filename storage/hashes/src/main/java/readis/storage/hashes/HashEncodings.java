@@ -38,7 +38,7 @@ public final class HashEncodings {
 
     /// A hash for so many fields, of which nothing else is known.
     public HashValue hashFor(long expected) {
-        return allowsFields(expected) ? newHash() : newHash().table(hashing);
+        return allowsFields(expected) ? newHash() : new TableHash(hashing, expected);
     }
 
     /// The hash of these names and values, which it takes over: there must be no two names alike.

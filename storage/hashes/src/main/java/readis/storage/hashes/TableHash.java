@@ -7,6 +7,7 @@ import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
 import readis.storage.DeadlineIndex;
 import readis.storage.Dict;
+import readis.storage.Dicts;
 import readis.storage.JavaHeap;
 import readis.storage.SipHash;
 
@@ -20,6 +21,11 @@ final class TableHash extends HashValue {
 
     TableHash(SipHash hashing) {
         this(new Dict<>(hashing), 0);
+    }
+
+    /// An empty hash with room for about `expected` fields.
+    TableHash(SipHash hashing, long expected) {
+        this(Dicts.sizedForClaim(expected, hashing), 0);
     }
 
     private TableHash(Dict<byte[]> fields, long valueBytes) {

@@ -48,7 +48,7 @@ public final class SetEncodings {
 
     /// An empty set for so many members, of which nothing else is known: it becomes what they make of it.
     public SetValue setFor(long expected) {
-        return allowsNumbers(expected) ? numbers() : table();
+        return allowsNumbers(expected) ? numbers() : new TableSet(Dicts.sizedForClaim(expected, hashing));
     }
 
     /// The set of these numbers, which it takes over.
