@@ -90,19 +90,10 @@ final class SetAlgebra {
         others.sort(Comparator.comparingInt(SetValue::size).reversed());
         List<Bytes> members = new ArrayList<>();
         first.get().forEach(member -> {
-            if (!inAny(others, member)) {
+            if (others.stream().noneMatch(set -> set.contains(member))) {
                 members.add(member);
             }
         });
         return encodings.of(members, encodings.numbers());
-    }
-
-    private static boolean inAny(List<SetValue> sets, Bytes member) {
-        for (SetValue set : sets) {
-            if (set.contains(member)) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -100,7 +100,7 @@ record Combination(List<Input> inputs, Aggregate aggregate) {
         long removals = inputs.stream().mapToLong(Input::size).sum();
         if (lookups / 2 <= removals) {
             first.forEach((member, score) -> {
-                if (!inAny(others, member)) {
+                if (others.stream().allMatch(other -> other.score(member).isEmpty())) {
                     result.insert(member, score);
                 }
             });
@@ -108,14 +108,5 @@ record Combination(List<Input> inputs, Aggregate aggregate) {
             first.forEach(result::insert);
             others.forEach(other -> other.forEach((member, _) -> result.remove(member), () -> result.size() == 0));
         }
-    }
-
-    private static boolean inAny(List<Source> sources, Bytes member) {
-        for (Source source : sources) {
-            if (source.score(member).isPresent()) {
-                return true;
-            }
-        }
-        return false;
     }
 }

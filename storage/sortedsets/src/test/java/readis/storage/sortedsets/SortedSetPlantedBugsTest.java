@@ -40,8 +40,7 @@ class SortedSetPlantedBugsTest {
     @Test
     @Rejects("STO-44")
     void aDifferenceNeedsOnlyOneSetWithoutTheMember() {
-        PlantedBug.in(Combination.class)
-                .replace("!inAny(others, member)", "others.stream().anyMatch(other -> other.score(member).isEmpty())")
+        PlantedBug.in(Combination.class).replace("others.stream().allMatch(", "others.stream().anyMatch(")
                 .assertCaughtBy(CombinationProperties.class, "combinesAsSetTheoryDoes");
     }
 
