@@ -50,17 +50,15 @@ public final class Main implements Callable<Integer> {
 
     /// Unknown arguments lead to [#call]. picocli's own error would quote them, and they may include a password.
     static CommandLine commandLine() {
-        return commandLine(new Main()).setUnmatchedArgumentsAllowed(true);
+        CommandLine commandLine = new CommandLine(new Main()).setExpandAtFiles(false).setUnmatchedArgumentsAllowed(true);
+        commandLine.getCommandSpec().version(version());
+        commandLine.getSubcommands().values().forEach(command -> command.getCommandSpec().version(version()));
+        return commandLine;
     }
 
-    /// Gives `program` and its subcommands Readis's version. Test helpers look for redis-server's field `v=` in it.
-    public static CommandLine commandLine(Object program) {
-        CommandLine commandLine = new CommandLine(program).setExpandAtFiles(false);
-        String version = "Readis %s (speaks as Redis %s) v=%2$s commit=%3$s"
-                .formatted(Version.READIS, Version.REDIS, commit());
-        commandLine.getCommandSpec().version(version);
-        commandLine.getSubcommands().values().forEach(command -> command.getCommandSpec().version(version));
-        return commandLine;
+    /// The text of `--version`. Test helpers look for redis-server's field `v=` in it.
+    public static String version() {
+        return "Readis %s (speaks as Redis %s) v=%2$s commit=%3$s".formatted(Version.READIS, Version.REDIS, commit());
     }
 
     /// The commit that this jar was built from.

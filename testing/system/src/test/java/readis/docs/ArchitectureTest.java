@@ -83,7 +83,9 @@ class ArchitectureTest {
 
     /// Follows dependencies of every scope, as Maven's `-am` does. A pom's own artifact is the one indented by two spaces.
     private List<Path> pomsNeededBy(String module) {
-        List<Path> poms = Repository.filesUnder(repository.root(), "pom.xml");
+        // The sample projects are named after libraries, such as jedis.
+        List<Path> poms = Repository.filesUnder(repository.root(), "pom.xml").stream()
+                .filter(pom -> !repository.name(pom).startsWith("testing/samples/")).toList();
         List<Path> needed = new ArrayList<>(List.of(repository.root().resolve(module).resolve("pom.xml")));
         for (int i = 0; i < needed.size(); i++) {
             DEPENDENCY.matcher(Repository.read(needed.get(i))).results()

@@ -22,7 +22,8 @@ public final class ToolsMain {
     }
 
     static CommandLine commandLine() {
-        CommandLine commandLine = Main.commandLine(new ToolsMain());
+        CommandLine commandLine = new CommandLine(new ToolsMain()).setExpandAtFiles(false);
+        commandLine.getSubcommands().values().forEach(command -> command.getCommandSpec().version(Main.version()));
         CommandLine.IParameterExceptionHandler standard = commandLine.getParameterExceptionHandler();
         return commandLine.setParameterExceptionHandler(
                 (mistake, arguments) -> standard.handleParseException(withoutValues(mistake), arguments));
