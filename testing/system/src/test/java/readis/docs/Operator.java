@@ -21,7 +21,7 @@ final class Operator {
     /// `-e` turns an error reply into a failure, and a later `-p` overrides this one.
     private static final String SHELL_FUNCTIONS = """
             redis-cli() { "$REDIS_CLI" -e -p "$DEFAULT_PORT" "$@"; }
-            readis() { "$JAVA" readis.server.Main "$@"; }
+            readis() { "$JAVA" readis.server.tools.ToolsMain "$@"; }
             sudo() { "$@"; }
             """;
 
