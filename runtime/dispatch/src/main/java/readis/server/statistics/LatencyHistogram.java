@@ -22,6 +22,8 @@ final class LatencyHistogram {
 
     private long[] cells = new long[0];
     private long total;
+    /// Kept until the next call is recorded, because LATENCY HISTOGRAM asks for that of every command.
+    private Distribution distribution = new Distribution(0, new TreeMap<>());
 
     /// Records a call of `nanos` ns, capped at one second.
     void record(long nanos) {
@@ -49,6 +51,13 @@ final class LatencyHistogram {
 
     /// Cumulative call counts by latency in µs, at each doubling of 1024 ns where the count increases.
     Distribution distribution() {
+        if (distribution.calls() != total) {
+            distribution = new Distribution(total, cumulativeCounts());
+        }
+        return distribution;
+    }
+
+    private SortedMap<Long, Long> cumulativeCounts() {
         SortedMap<Long, Long> upTo = new TreeMap<>();
         long counted = 0;
         int next = 0;
@@ -61,7 +70,7 @@ final class LatencyHistogram {
                 upTo.put((min(next) - 1) / NANOS_PER_MICRO, counted);
             }
         }
-        return new Distribution(total, upTo);
+        return upTo;
     }
 
     private static int cell(long value) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.DoubleRange;
@@ -39,6 +40,15 @@ class LatencyHistogramTest {
         latencies.record(0);
         assertThat(latencies.percentile(0)).isEqualTo(1);
         assertThat(latencies.percentile(100)).isBetween(1_000_000_000L, 1_010_000_000L);
+    }
+
+    @Test
+    void theDistributionIncludesCallsAfterAnEarlierQuery() {
+        LatencyHistogram latencies = new LatencyHistogram();
+        latencies.record(4000);
+        assertThat(latencies.distribution().upTo()).isEqualTo(Map.of(4L, 1L));
+        latencies.record(8000);
+        assertThat(latencies.distribution().upTo()).isEqualTo(Map.of(4L, 1L, 8L, 2L));
     }
 
     @Property(tries = 200)
