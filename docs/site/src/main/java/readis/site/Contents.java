@@ -68,6 +68,7 @@ final class Contents {
         group("Guides", files(front, "guide"));
         group("Reference", files(front, "reference"));
         groupModules(front);
+        group("Tools", List.of("tools/main/" + README), "tools");
         part("Operator's manual");
         group("Guides", files(front, "operator's guide"));
         group("Reference", files(front, "operator's reference"));
@@ -98,13 +99,12 @@ final class Contents {
         return titles;
     }
 
-    /// Lists the top-level modules in the order of their guided paths, each with its nested modules. Tools go under server.
+    /// Lists the top-level modules in the order of their guided paths, each with its nested modules.
     private void groupModules(BookPage front) {
         for (List<TableCell> row : Tables.rows(front, "subject")) {
             for (Link path : Tables.all(Link.class, row.get(1))) {
                 Path folder = FRONT_PAGE.resolveSibling(path.getDestination()).normalize().getParent();
-                group("Modules", List.of(folder.resolve(README).toString()),
-                        folder.endsWith("server") ? "tools" : folder.toString());
+                group("Modules", List.of(folder.resolve(README).toString()), folder.toString());
             }
         }
     }

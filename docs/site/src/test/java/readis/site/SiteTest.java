@@ -31,6 +31,15 @@ class SiteTest {
     }
 
     @Test
+    void theToolsAreAGroupOfTheirOwn() throws IOException {
+        book.add("tools/main/README.md", "# Entry point\n");
+        book.add("tools/check/README.md", "# Checker\n");
+        book.write();
+        assertThat(book.page("tools/check/README.html").select("nav h2:containsOwn(Tools) + ul a").eachText())
+                .containsExactly("Entry point", "Checker");
+    }
+
+    @Test
     void aPageUnfoldsOnlyItsOwnPartOfTheContents() throws IOException {
         assertThat(book.page("glossary.html").select(".part[open] > summary").eachText()).containsExactly("The book");
         assertThat(book.page("settings.html").select(".part[open] > summary").eachText())
