@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static readis.build.Await.await;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +19,12 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.build.RedisPrograms;
+import readis.report.Sandbox;
 import readis.seed.Seed;
 import readis.server.process.ServerCommandLine;
 
@@ -43,6 +46,16 @@ class StagesTest {
     @Tag("long")
     List<DynamicTest> readisPassesAsAProcess() {
         return allPass(onLoopback(ServerCommandLine.readis()));
+    }
+
+    /// With its default settings, Readis refuses the folder of another server.
+    @Test
+    @Tag("ci")
+    void twoServersAtOnceGetDifferentFolders(@TempDir Path folder) throws IOException {
+        List<String> command = Stream.concat(ServerCommandLine.readis().stream(), Stream.of("--bind", Target.HOST)).toList();
+        Program.Launcher readis = ChildProcess.launcher(command, folder, Sandbox.NONE);
+        assertThat(new Checker(readis, InProcessReadis.LAUNCHER, seed, GENEROUS).check(new Selection().stage("bw1")))
+                .isEmpty();
     }
 
     @TestFactory
