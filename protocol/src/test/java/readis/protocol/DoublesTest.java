@@ -1,7 +1,9 @@
 package readis.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,6 +89,14 @@ class DoublesTest {
             "0x1p-2000", "e-1", ".e-1", "1e-1e-1", "1e-x"})
     void typedTextThatIsNoDoubleIsNone(String text) {
         assertThat(Doubles.typed(Bytes.of(text))).isEmpty();
+    }
+
+    /// In quadratic time, this would block the server for an hour.
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0x", "1.", "0x1.", "1e"})
+    void aMillionDigitsBeforeALetterAreRefusedQuickly(String prefix) {
+        Bytes text = Bytes.of(prefix + "1".repeat(1_000_000) + "z");
+        assertThat(assertTimeoutPreemptively(Duration.ofSeconds(30), () -> Doubles.typed(text))).isEmpty();
     }
 
     /// Both sides of each boundary, as redis-server writes them.

@@ -24,9 +24,10 @@ public record LongDouble(BigInteger significand, int exponent) {
     private static final int SMALLEST_EXPONENT = -4951;
     private static final BigInteger DECIMAL_UNITS = BigInteger.TEN.pow(DECIMALS);
     private static final LongDouble ZERO = new LongDouble(BigInteger.ZERO, 0);
-    private static final Pattern DECIMAL = Pattern.compile("[+-]?([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][+-]?[0-9]{1,9})?");
+    /// `++` and `*+` never give digits back, so a failing match takes linear time.
+    private static final Pattern DECIMAL = Pattern.compile("[+-]?([0-9]++\\.?[0-9]*|\\.[0-9]+)([eE][+-]?[0-9]{1,9})?");
     private static final Pattern HEXADECIMAL = Pattern.compile(
-            "([+-]?)0[xX](?=\\.?[0-9a-fA-F])([0-9a-fA-F]*)\\.?([0-9a-fA-F]*)(?:[pP]([+-]?[0-9]{1,9}))?");
+            "([+-]?)0[xX](?=\\.?[0-9a-fA-F])([0-9a-fA-F]*+)\\.?([0-9a-fA-F]*)(?:[pP]([+-]?[0-9]{1,9}))?");
     private static final int LARGEST_BINARY_EXPONENT = 16384;
     private static final int SMALLEST_BINARY_EXPONENT = -16445;
     private static final Pattern INFINITE = Pattern.compile("[+-]?inf(inity)?", Pattern.CASE_INSENSITIVE);

@@ -1,7 +1,9 @@
 package readis.storage.strings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +35,14 @@ class LongDoubleTest {
         "0xg", "0x1p20000", "0x1p-20000", "0x1p-16446", "-0x1p16384", "0x1p-999999999", "0x1p999999999"})
     void readsNothingElse(String text) {
         assertThat(LongDouble.parse(Bytes.of(text))).isEmpty();
+    }
+
+    /// In quadratic time, this would block the server for an hour.
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0x", "0x1."})
+    void aMillionDigitsBeforeALetterAreRefusedQuickly(String prefix) {
+        Bytes text = Bytes.of(prefix + "1".repeat(1_000_000) + "z");
+        assertThat(assertTimeoutPreemptively(Duration.ofSeconds(30), () -> LongDouble.parse(text))).isEmpty();
     }
 
     @ParameterizedTest
