@@ -24,6 +24,7 @@ public final class Doubles {
     private static final Pattern INFINITE = Pattern.compile("[+-]?inf(inity)?", Pattern.CASE_INSENSITIVE);
 
     private static final double LARGEST_WHOLE = 0x1p62;
+    private static final long LARGEST_EXACT = 1L << 53;
     /// A `long` below this has room for one more digit.
     private static final long FULL = 100_000_000_000_000_000L;
     private static final double[] POWERS_OF_TEN =
@@ -164,6 +165,10 @@ public final class Doubles {
     private static double quotient(long digits, double powerOfTen) {
         double rounded = (double) digits;
         double estimate = rounded / powerOfTen;
+        if (digits <= LARGEST_EXACT) {
+            // Without the processor's instruction, `fma` is computed with BigDecimal.
+            return estimate;
+        }
         double remainder = Math.fma(-estimate, powerOfTen, rounded) + (double) (digits - (long) rounded);
         return estimate + remainder / powerOfTen;
     }
