@@ -104,14 +104,15 @@ final class PackedRanking implements Ranking {
 
     @Override
     public OptionalInt rank(Bytes member) {
+        int found = entry(member);
+        if (found == Listpack.NONE) {
+            return OptionalInt.empty();
+        }
         int rank = 0;
-        for (int entry = pack.first(); entry != Listpack.NONE; entry = after(entry)) {
-            if (pack.holds(entry, member)) {
-                return OptionalInt.of(rank);
-            }
+        for (int entry = pack.first(); entry != found; entry = after(entry)) {
             rank++;
         }
-        return OptionalInt.empty();
+        return OptionalInt.of(rank);
     }
 
     @Override
