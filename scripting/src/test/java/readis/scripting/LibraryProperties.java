@@ -82,7 +82,7 @@ class LibraryProperties {
     static Arbitrary<String> numbers() {
         return Combinators.combine(Arbitraries.of("", "-"), Arbitraries.integers().between(0, 18),
                 Arbitraries.integers().between(-1, 1), Arbitraries.of("", "", ".", ".5", ".125", "e2", ".5E-3"))
-                .as((sign, power, offset, rest) -> sign + (Math.powExact(10L, power) + offset) + rest);
+                .as((sign, power, offset, rest) -> sign + ((long) Math.pow(10, power) + offset) + rest);
     }
 
     /// An option of a `struct` format, its size in bytes, and a value that it can hold, as Lua source.
