@@ -5,8 +5,10 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
+import java.lang.ref.Reference;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /// Starts a concurrent collection before the old generation's garbage outweighs the data.
@@ -30,8 +32,8 @@ final class OldGeneration {
     /// The increase, in bytes, that counts as growth.
     static final long GROWTH = 4 << 20;
 
-    /// The increase that counts as growth even without young collections. G1 allocates an array of 1 MB or more directly in
-    /// the old generation, so commands such as BITOP can fill the heap without ever causing a young collection.
+    /// The increase at which a young collection is forced. G1 allocates an array of 1 MB or more directly in the old
+    /// generation, so commands such as BITOP can fill the heap without causing the young collection that would free it.
     static final long SURGE = 64 << 20;
 
     /// After this many young collections, a cycle may start even without growth.
@@ -72,6 +74,9 @@ final class OldGeneration {
 
         /// Runs a marking cycle, and returns when it has finished.
         void clean();
+
+        /// Returns after the next young collection, which it brings forward.
+        void collectYoung();
     }
 
     OldGeneration(Heap heap, Executor background) {
@@ -79,9 +84,10 @@ final class OldGeneration {
         this.background = background;
     }
 
-    /// The instance for this process. Each cycle is awaited on its own thread.
+    /// The instance for this process. Collections are awaited on a background thread.
     static OldGeneration ofProcess() {
-        return new OldGeneration(new ProcessHeap(), task -> Thread.ofPlatform().daemon().name("collector").start(task));
+        return new OldGeneration(new ProcessHeap(),
+                Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("collector").factory()));
     }
 
     /// Whether another check is due between two ticks.
@@ -104,9 +110,10 @@ final class OldGeneration {
         long collections = heap.collections() - cleanedAt;
         boolean grows = collections >= REAPING && old > smallest + GROWTH;
         boolean rests = collections >= MAX_YOUNG_COLLECTIONS;
-        boolean surges = old - smallest > SURGE;
-        if ((grows || rests || surges) && outweighs(old - OWN, data) || rests && outweighs(heap.taken(), data)) {
+        if ((grows || rests) && outweighs(old - OWN, data) || rests && outweighs(heap.taken(), data)) {
             clean();
+        } else if (old - smallest > SURGE && outweighs(old - OWN, data)) {
+            collectYoung();
         }
     }
 
@@ -124,7 +131,21 @@ final class OldGeneration {
         });
     }
 
+    private void collectYoung() {
+        isCleaning = true;
+        background.execute(() -> {
+            try {
+                heap.collectYoung();
+            } finally {
+                isCleaning = false;
+            }
+        });
+    }
+
     private static final class ProcessHeap implements Heap {
+
+        /// The size of an array that is still allocated in the young generation.
+        private static final int FILLER = 64 << 10;
 
         private final List<MemoryPoolMXBean> old = ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getName().equals("G1 Old Gen") && isConcurrent()).toList();
@@ -155,6 +176,15 @@ final class OldGeneration {
         @Override
         public void clean() {
             System.gc();
+        }
+
+        /// Java has no request for a young collection, so this fills the young generation with garbage.
+        @Override
+        public void collectYoung() {
+            long before = collections();
+            while (collections() == before) {
+                Reference.reachabilityFence(new byte[FILLER]);
+            }
         }
     }
 }

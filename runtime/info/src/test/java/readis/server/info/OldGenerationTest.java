@@ -40,6 +40,11 @@ class OldGenerationTest {
         public void clean() {
             cleanings++;
         }
+
+        @Override
+        public void collectYoung() {
+            collections++;
+        }
     }
 
     @Test
@@ -72,12 +77,19 @@ class OldGenerationTest {
     }
 
     @Test
-    void isCleanedWhenLargeArraysFillItWithoutAYoungCollection() {
+    void largeArraysForceTheYoungCollectionsBeforeTheNextCycle() {
         heap.old = 3 * DATA;
         cleaned();
         heap.old += OldGeneration.SURGE;
-        assertThat(isCleaned()).isFalse();
+        generation.tick(DATA);
+        assertThat(background).isEmpty();
         heap.old++;
+        for (int i = 0; i < OldGeneration.REAPING; i++) {
+            generation.tick(DATA);
+            background.remove().run();
+        }
+        assertThat(heap.collections).isEqualTo(OldGeneration.REAPING);
+        assertThat(heap.cleanings).isOne();
         assertThat(isCleaned()).isTrue();
     }
 
