@@ -138,6 +138,9 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private void measure() throws IOException, InterruptedException {
+        if (rounds < 1) {
+            throw new CommandLine.ParameterException(spec.commandLine(), "--rounds must be at least 1, not " + rounds);
+        }
         try (TemporaryFolder folder = TemporaryFolder.create()) {
             if (wide) {
                 wide(folder.path().resolve("wide"));

@@ -36,6 +36,12 @@ class ToolsMainTest {
         assertThat(output.toString()).contains("[MASTERS]");
     }
 
+    @Test
+    void aBenchmarkWithoutRoundsIsRefused() {
+        assertThat(readis.setErr(new PrintWriter(output)).execute("bench", "--wide", "--rounds", "0")).isEqualTo(2);
+        assertThat(output.toString()).contains("--rounds must be at least 1, not 0");
+    }
+
     @ParameterizedTest
     @CsvSource({"bench -a Q7v, -a", "bench -aQ7v, -a", "bench --password=Q7v, --password", "bench redis://:Q7v@h, redis"})
     void anUnknownArgumentIsNamedWithoutItsValue(String arguments, String name) {
