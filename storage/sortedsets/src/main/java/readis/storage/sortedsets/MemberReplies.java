@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import readis.protocol.Bytes;
+import readis.protocol.EncodedReplies;
 import readis.protocol.LazyList;
 import readis.protocol.Reply;
 import readis.protocol.RespVersion;
@@ -15,6 +16,8 @@ final class MemberReplies implements MemberVisitor {
 
     private final boolean withScores;
     private final boolean inPairs;
+    /// Without scores, the members are encoded while they are still in the CPU cache.
+    private final EncodedReplies.Builder encoded = new EncodedReplies.Builder();
     private final List<byte[]> members = new ArrayList<>();
     private double[] scores = {};
 
@@ -35,8 +38,10 @@ final class MemberReplies implements MemberVisitor {
         if (withScores) {
             scores = members.size() < scores.length ? scores : Arrays.copyOf(scores, 2 * scores.length + 1);
             scores[members.size()] = score;
+            members.add(member.lend());
+        } else {
+            encoded.add(Reply.bulk(member));
         }
-        members.add(member.lend());
     }
 
     @Override
@@ -46,7 +51,7 @@ final class MemberReplies implements MemberVisitor {
 
     Reply reply() {
         if (!withScores) {
-            return new Reply.Array(new LazyList<>(members.size(), this::member));
+            return new Reply.Array(encoded.end());
         }
         return new Reply.Array(inPairs ? new LazyList<>(members.size(), i -> Reply.array(member(i), score(i)))
                 : new LazyList<>(2 * members.size(), i -> i % 2 == 0 ? member(i / 2) : score(i / 2)));
