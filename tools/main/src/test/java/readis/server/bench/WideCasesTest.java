@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import readis.build.NeedsLua;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.server.TestServer;
@@ -43,6 +44,7 @@ class WideCasesTest {
     }
 
     @Test
+    @NeedsLua
     void aRepeatedCaseFindsItsDataAndKeepsItsSize() throws IOException {
         try (TestServer server = TestServer.start()) {
             for (Dataset dataset : Dataset.all().stream().filter(dataset -> dataset.size() <= 100).toList()) {
@@ -67,6 +69,7 @@ class WideCasesTest {
     }
 
     @Test
+    @NeedsLua
     void everyEncodingOccurs() throws IOException {
         Set<Reply> encodings = new HashSet<>();
         try (TestServer server = TestServer.start()) {
