@@ -51,7 +51,7 @@ final class Arguments {
 
     private static boolean spellsZero(Stack stack, int index) {
         return stack.isString(index)
-                && stack.toBytes(index).toLatin1().strip().matches("[-+]?(0[xX]0+|(0+\\.?0*|\\.0+)([eE][-+]?\\d+)?)");
+                && stack.toBytes(index).toLatin1().strip().matches("[-+]?(0[xX]0+|(0++\\.?0*|\\.0+)([eE][-+]?\\d+)?)");
     }
 
     /// Whether Lua takes the argument for a number.

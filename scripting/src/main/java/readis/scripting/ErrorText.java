@@ -5,6 +5,9 @@ import readis.protocol.Bytes;
 /// The texts of errors on their way between Lua's tables and replies. They are C strings in Redis: a zero byte ends them.
 final class ErrorText {
 
+    /// The lookbehind tries each run of newlines once. Trying it from every position would take quadratic time.
+    private static final String TRAILING_NEWLINES = "(?<![\r\n])[\r\n]+$";
+
     private ErrorText() {
     }
 
@@ -16,7 +19,7 @@ final class ErrorText {
 
     /// An error as a reply has it: without the line ends at its end.
     static Bytes line(Bytes text) {
-        return Bytes.ofLatin1(oneLine(untilZero(text).toLatin1().replaceFirst("[\r\n]+$", "")));
+        return Bytes.ofLatin1(oneLine(untilZero(text).toLatin1().replaceFirst(TRAILING_NEWLINES, "")));
     }
 
     /// `text` with blanks for line ends. A line end in the middle would begin another reply, of the script's choice.
@@ -30,6 +33,6 @@ final class ErrorText {
         String line = untilZero(text).toLatin1();
         int blank = line.indexOf(' ');
         String code = blank < 0 ? "ERR" : line.substring(0, blank);
-        return Bytes.ofLatin1(code + " " + line.substring(blank + 1).replaceAll("^[\r\n]+|[\r\n]+$", ""));
+        return Bytes.ofLatin1(code + " " + line.substring(blank + 1).replaceAll("^[\r\n]+|" + TRAILING_NEWLINES, ""));
     }
 }

@@ -1,10 +1,13 @@
 package readis.scripting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
+import java.time.Duration;
 import java.util.HexFormat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import readis.build.NeedsLua;
 import readis.protocol.Reply;
 import readis.protocol.ReplyText;
@@ -63,6 +66,15 @@ class LuaBoundariesTest {
             """)
     void anExpressionHasTheseValues(String expressions, String values) {
         assertThat(ReplyText.of(SERVER.eval("return table.concat({" + expressions + "}, ' ')"))).isEqualTo(values);
+    }
+
+    /// In quadratic time, each of these would block the server for minutes.
+    @ParameterizedTest
+    @ValueSource(strings = {"bit.tobit(('0'):rep(2e5) .. 'z')", "redis.error_reply('E a' .. ('\\n'):rep(2e5) .. 'z')",
+        "{err = 'E a' .. ('\\n'):rep(2e5) .. 'z'}"})
+    void manyEqualCharactersBeforeALetterAreReadQuickly(String expression) {
+        assertThat(assertTimeout(Duration.ofSeconds(30), () -> SERVER.eval("return " + expression)))
+                .isInstanceOf(Reply.Error.class);
     }
 
     @ParameterizedTest
