@@ -180,6 +180,7 @@ final class OldGeneration {
 
         /// Java has no request for a young collection, so this fills the young generation with garbage.
         @Override
+        @SuppressWarnings("ReachabilityFenceUsage") // the fence only keeps the JIT compiler from removing the allocation
         public void collectYoung() {
             long before = collections();
             while (collections() == before) {
