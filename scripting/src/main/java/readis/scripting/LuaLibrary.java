@@ -54,28 +54,28 @@ final class LuaLibrary {
     private static final MethodHandle NEW_STATE = function("luaL_newstate", WORDS);
     private static final MethodHandle CLOSE = function("lua_close", WORDS);
     private static final MethodHandle OPEN_LIBRARIES = function("luaL_openlibs", WORDS);
-    private static final MethodHandle TOP = leaf("lua_gettop", WORDS);
-    private static final MethodHandle SET_TOP = leaf("lua_settop", WORDS);
+    private static final MethodHandle TOP = function("lua_gettop", WORDS);
+    private static final MethodHandle SET_TOP = function("lua_settop", WORDS);
     private static final MethodHandle CHECK_STACK = function("lua_checkstack", WORDS);
-    private static final MethodHandle PUSH_VALUE = leaf("lua_pushvalue", WORDS);
+    private static final MethodHandle PUSH_VALUE = function("lua_pushvalue", WORDS);
     private static final MethodHandle INSERT = function("lua_insert", WORDS);
     private static final MethodHandle REPLACE = function("lua_replace", WORDS);
-    private static final MethodHandle TYPE = leaf("lua_type", WORDS);
-    private static final MethodHandle TO_BOOLEAN = leaf("lua_toboolean", WORDS);
+    private static final MethodHandle TYPE = function("lua_type", WORDS);
+    private static final MethodHandle TO_BOOLEAN = function("lua_toboolean", WORDS);
     private static final MethodHandle TO_STRING = function("lua_tolstring", WORDS);
     private static final MethodHandle TO_POINTER = function("lua_topointer", WORDS);
-    private static final MethodHandle PUSH_NIL = leaf("lua_pushnil", WORDS);
-    private static final MethodHandle PUSH_BOOLEAN = leaf("lua_pushboolean", WORDS);
+    private static final MethodHandle PUSH_NIL = function("lua_pushnil", WORDS);
+    private static final MethodHandle PUSH_BOOLEAN = function("lua_pushboolean", WORDS);
     private static final MethodHandle PUSH_POINTER = function("lua_pushlightuserdata", WORDS);
     private static final MethodHandle PUSH_STRING = function("lua_pushlstring", WORDS);
     private static final MethodHandle PUSH_FUNCTION = function("lua_pushcclosure", WORDS);
     private static final MethodHandle NEW_TABLE = function("lua_createtable", WORDS);
-    private static final MethodHandle RAW_GET = leaf("lua_rawget", WORDS);
+    private static final MethodHandle RAW_GET = function("lua_rawget", WORDS);
     private static final MethodHandle RAW_SET = function("lua_rawset", WORDS);
-    private static final MethodHandle RAW_GET_AT = leaf("lua_rawgeti", WORDS);
+    private static final MethodHandle RAW_GET_AT = function("lua_rawgeti", WORDS);
     private static final MethodHandle RAW_SET_AT = function("lua_rawseti", WORDS);
     private static final MethodHandle SET_ENVIRONMENT = function("lua_setfenv", WORDS);
-    private static final MethodHandle NEXT = leaf("lua_next", WORDS);
+    private static final MethodHandle NEXT = function("lua_next", WORDS);
     private static final MethodHandle LENGTH = function("lua_objlen", WORDS);
     private static final MethodHandle LOAD = function("luaL_loadbuffer", WORDS);
     private static final MethodHandle CALL = function("lua_pcall", WORDS);
@@ -87,14 +87,12 @@ final class LuaLibrary {
     private static final MethodHandle HOOK = function("lua_gethook", WORDS);
     private static final MethodHandle SET_HOOK = function("lua_sethook", WORDS);
     private static final MethodHandle COLLECT = function("lua_gc", WORDS);
-    /// The same function, for counting only: a collection frees blocks through the allocator.
-    private static final MethodHandle COUNT_MEMORY = leaf("lua_gc", WORDS);
     private static final MethodHandle ALLOCATOR = function("lua_getallocf", WORDS);
-    private static final MethodHandle ALLOCATE_BY = leaf("lua_setallocf", WORDS);
+    private static final MethodHandle ALLOCATE_BY = function("lua_setallocf", WORDS);
     private static final MethodHandle TO_NUMBER =
-            leaf("lua_tonumber", FunctionDescriptor.of(JAVA_DOUBLE, JAVA_LONG, JAVA_LONG));
+            function("lua_tonumber", FunctionDescriptor.of(JAVA_DOUBLE, JAVA_LONG, JAVA_LONG));
     private static final MethodHandle PUSH_NUMBER =
-            leaf("lua_pushnumber", FunctionDescriptor.ofVoid(JAVA_LONG, JAVA_DOUBLE));
+            function("lua_pushnumber", FunctionDescriptor.ofVoid(JAVA_LONG, JAVA_DOUBLE));
     private static final MethodHandle ANY = anyFunction();
 
     private LuaLibrary() {
@@ -105,17 +103,10 @@ final class LuaLibrary {
         return LINKER.downcallHandle(LIBRARY.find(name).orElseThrow(), shape);
     }
 
-    /// A short function that never calls back into Java, not even through Lua's allocator, which may be [MemoryGuard]. The
-    /// JVM then omits the thread's change of state around the call, which takes longer than such a function.
-    @SuppressWarnings("restricted")
-    private static MethodHandle leaf(String name, FunctionDescriptor shape) {
-        return LINKER.downcallHandle(LIBRARY.find(name).orElseThrow(), shape, Linker.Option.critical(false));
-    }
-
-    /// How a [#leaf] is called whose address comes first.
+    /// How a function is called whose address comes first.
     @SuppressWarnings("restricted")
     private static MethodHandle anyFunction() {
-        return LINKER.downcallHandle(WORDS, Linker.Option.critical(false));
+        return LINKER.downcallHandle(WORDS);
     }
 
     private static long call(MethodHandle function, long state, long second, long third, long fourth) {
@@ -318,7 +309,7 @@ final class LuaLibrary {
 
     /// How many bytes there are, give or take 1024.
     static long usedMemory(long state) {
-        return (int) call(COUNT_MEMORY, state, COUNT) * 1024L;
+        return collect(state, COUNT, 0) * 1024L;
     }
 
     /// The function by which memory is had; writes its first argument to the address `context`.
@@ -330,7 +321,7 @@ final class LuaLibrary {
         call(ALLOCATE_BY, state, allocator, context);
     }
 
-    /// Calls an allocator written in C.
+    /// Calls an allocator.
     static long allocate(MemorySegment allocator, long context, long block, long before, long after) {
         try {
             return (long) ANY.invokeExact(allocator, context, block, before, after);
