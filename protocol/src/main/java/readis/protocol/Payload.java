@@ -23,7 +23,6 @@ final class Payload {
         length = announcedLength;
         filled = 0;
         lineEndLeft = LINE_END;
-        bytes = NOTHING;
     }
 
     /// Takes what it needs of `input`; true when the body and its line end are complete. Like Redis it skips the two

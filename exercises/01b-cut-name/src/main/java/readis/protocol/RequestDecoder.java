@@ -56,15 +56,17 @@ public final class RequestDecoder {
             return outcome;
         }
         outcome = Decoded.incomplete();
+        Expecting next = expecting;
         while (input.hasRemaining() && outcome instanceof Decoded.Incomplete) {
-            switch (expecting) {
-                case FIRST_BYTE -> expecting = input.get(input.position()) == '*' ? Expecting.COUNT : Expecting.INLINE;
+            next = switch (next) {
+                case FIRST_BYTE -> input.get(input.position()) == '*' ? Expecting.COUNT : Expecting.INLINE;
                 case INLINE -> readInline(input, limits);
                 case COUNT -> readCount(input, limits);
                 case BULK_LENGTH -> readBulkLength(input, limits);
                 case BULK -> readBulk(input);
-            }
+            };
         }
+        expecting = next;
         return outcome;
     }
 
@@ -83,80 +85,80 @@ public final class RequestDecoder {
         return line.spare() + (long) payload.spare();
     }
 
-    private void readInline(ByteBuffer input, RequestLimits limits) {
-        switch (line.readInline(input)) {
+    private Expecting readInline(ByteBuffer input, RequestLimits limits) {
+        return switch (line.readInline(input)) {
             case WHOLE -> finishInline(limits);
             case TOO_LONG -> refuse("too big inline request");
-            case PARTIAL -> { }
-        }
+            case PARTIAL -> Expecting.INLINE;
+        };
     }
 
-    private void finishInline(RequestLimits limits) {
+    private Expecting finishInline(RequestLimits limits) {
         boolean tooLong = line.length() > limits.requestLength();
         Optional<List<Bytes>> typed = InlineWords.split(line.text(0));
         line.clear();
-        expecting = Expecting.FIRST_BYTE;
         if (tooLong) {
-            refuse(TOO_LARGE);
+            return refuse(TOO_LARGE);
         } else if (typed.isEmpty()) {
-            refuse("unbalanced quotes in request");
+            return refuse("unbalanced quotes in request");
         } else if (!typed.get().isEmpty()) {
             outcome = new Decoded.Complete<>(Request.of(typed.get()));
         }
+        return Expecting.FIRST_BYTE;
     }
 
-    private void readCount(ByteBuffer input, RequestLimits limits) {
-        switch (line.readHeader(input)) {
+    private Expecting readCount(ByteBuffer input, RequestLimits limits) {
+        return switch (line.readHeader(input)) {
             case WHOLE -> beginArray(line.number(1), limits);
             case TOO_LONG -> refuse("too big mbulk count string");
-            case PARTIAL -> { }
-        }
+            case PARTIAL -> Expecting.COUNT;
+        };
     }
 
-    private void beginArray(OptionalLong count, RequestLimits limits) {
+    private Expecting beginArray(OptionalLong count, RequestLimits limits) {
         line.clear();
         if (count.isEmpty() || count.getAsLong() > Integer.MAX_VALUE) {
-            refuse("invalid multibulk length");
+            return refuse("invalid multibulk length");
         } else if (count.getAsLong() > RequestLimits.STRANGERS_WORDS && !limits.authenticated()) {
-            refuse("unauthenticated multibulk length");
+            return refuse("unauthenticated multibulk length");
         } else if (count.getAsLong() <= 0) {
-            expecting = Expecting.FIRST_BYTE;
+            return Expecting.FIRST_BYTE;
         } else {
             announcedWords = (int) count.getAsLong();
             words = new Bytes[Math.min(announcedWords, FIRST_WORDS)];
             wordCount = 0;
             requestLength = 0;
-            expecting = Expecting.BULK_LENGTH;
+            return Expecting.BULK_LENGTH;
         }
     }
 
-    private void readBulkLength(ByteBuffer input, RequestLimits limits) {
-        switch (line.readHeader(input)) {
+    private Expecting readBulkLength(ByteBuffer input, RequestLimits limits) {
+        return switch (line.readHeader(input)) {
             case WHOLE -> beginBulk(input, limits);
             case TOO_LONG -> refuse("too big bulk count string");
-            case PARTIAL -> { }
-        }
+            case PARTIAL -> Expecting.BULK_LENGTH;
+        };
     }
 
-    private void beginBulk(ByteBuffer input, RequestLimits limits) {
+    private Expecting beginBulk(ByteBuffer input, RequestLimits limits) {
         OptionalLong length = line.length() == 0 ? OptionalLong.empty() : line.number(1);
         byte type = line.length() == 0 ? (byte) '\r' : line.at(0);
         line.clear();
         requestLength += WORD_OVERHEAD + Math.max(0, length.orElse(0));
         if (type != '$') {
-            refuse("expected '$', got '" + (char) (type & 0xff) + "'");
+            return refuse("expected '$', got '" + (char) (type & 0xff) + "'");
         } else if (length.isEmpty() || length.getAsLong() < 0 || length.getAsLong() > limits.bulkLength()) {
-            refuse("invalid bulk length");
+            return refuse("invalid bulk length");
         } else if (length.getAsLong() > RequestLimits.STRANGERS_BULK_LENGTH && !limits.authenticated()) {
-            refuse("unauthenticated bulk length");
+            return refuse("unauthenticated bulk length");
         } else if (requestLength > limits.requestLength()) {
-            refuse(TOO_LARGE);
+            return refuse(TOO_LARGE);
         } else if (wordCount == 0 && isLastName(input, (int) length.getAsLong())) {
             input.position(Math.min(input.position() + lastName.length() + LINE_END, input.limit()));
-            add(lastName);
+            return add(lastName);
         } else {
             payload.begin((int) length.getAsLong());
-            expecting = Expecting.BULK;
+            return Expecting.BULK;
         }
     }
 
@@ -173,34 +175,30 @@ public final class RequestDecoder {
         return true;
     }
 
-    private void readBulk(ByteBuffer input) {
-        if (payload.readFrom(input)) {
-            add(payload.take());
-        }
+    private Expecting readBulk(ByteBuffer input) {
+        return payload.readFrom(input) ? add(payload.take()) : Expecting.BULK;
     }
 
-    private void add(Bytes word) {
+    private Expecting add(Bytes word) {
         if (wordCount == words.length) {
             words = Arrays.copyOf(words, (int) Math.min(announcedWords, 2L * wordCount));
         }
         words[wordCount++] = word;
         wordBytes += word.length();
-        if (wordCount < announcedWords) {
-            expecting = Expecting.BULK_LENGTH;
-        } else {
-            finishArray();
-        }
+        return wordCount < announcedWords ? Expecting.BULK_LENGTH : finishArray();
     }
 
-    private void finishArray() {
+    private Expecting finishArray() {
         lastName = words[0].length() <= LONGEST_NAME ? words[0] : Bytes.EMPTY;
         outcome = new Decoded.Complete<>(Request.owning(words));
         words = NO_WORDS;
         wordBytes = 0;
-        expecting = Expecting.FIRST_BYTE;
+        return Expecting.FIRST_BYTE;
     }
 
-    private void refuse(String reason) {
+    /// The returned state is never used, because `decode` reads nothing more.
+    private Expecting refuse(String reason) {
         outcome = new Decoded.Malformed<>(Bytes.ofLatin1("Protocol error: " + reason));
+        return Expecting.FIRST_BYTE;
     }
 }
