@@ -40,7 +40,7 @@ final class Distinct {
     }
 
     private static boolean areDistinct(Listpack pack, int stride) {
-        Set<Bytes> names = new HashSet<>();
+        Set<Bytes> names = HashSet.newHashSet(pack.size() / stride);
         for (int entry = pack.first(); entry != Listpack.NONE; entry = after(pack, entry, stride)) {
             if (!names.add(pack.bytes(entry))) {
                 return false;

@@ -124,8 +124,9 @@ final class ValueReader {
     }
 
     private Optional<SortedSet> sortedSet(RdbType type, RdbInput input) throws IOException {
-        SortedSet set = encodings.sortedSets().largeSet();
-        for (long left = input.readLength(); left != 0; left--) {
+        long count = input.readLength();
+        SortedSet set = encodings.sortedSets().largeSet(count);
+        for (long left = count; left != 0; left--) {
             Bytes member = input.readString();
             double score = type == RdbType.SORTED_SET_2 ? Double.longBitsToDouble(input.readLong()) : score(input);
             if (Double.isNaN(score)) {

@@ -7,6 +7,7 @@ import java.util.random.RandomGenerator;
 import readis.protocol.Bytes;
 import readis.protocol.Doubles;
 import readis.storage.Dict;
+import readis.storage.Dicts;
 import readis.storage.JavaHeap;
 import readis.storage.SipHash;
 import readis.storage.sortedsets.SkipList.LowestNode;
@@ -29,10 +30,11 @@ final class LinkedRanking implements Ranking {
     ///
     /// @param hashing the secret under which members hash
     /// @param random decides how high the nodes are
-    LinkedRanking(SipHash hashing, RandomGenerator random) {
+    /// @param expected how many members will be inserted; 0 if that is unknown
+    LinkedRanking(SipHash hashing, RandomGenerator random, long expected) {
         this.hashing = hashing;
         this.random = random;
-        this.nodes = new Dict<>(hashing);
+        this.nodes = Dicts.sizedForClaim(expected, hashing);
         this.list = new SkipList(random);
     }
 
@@ -134,7 +136,7 @@ final class LinkedRanking implements Ranking {
     /// Copies from the end: each node then finds its place at once, before all others.
     @Override
     public Ranking copy() {
-        LinkedRanking copy = new LinkedRanking(hashing, random);
+        LinkedRanking copy = new LinkedRanking(hashing, random, size());
         forEach(new Ranks(0, size()), true, copy::insert);
         return copy;
     }

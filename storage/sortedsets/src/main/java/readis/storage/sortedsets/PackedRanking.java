@@ -48,13 +48,16 @@ final class PackedRanking implements Ranking {
             return false;
         }
         int before = Listpack.NONE;
+        double scoreBefore = Double.NEGATIVE_INFINITY;
         for (int entry = pack.first(); entry != Listpack.NONE; entry = after(entry)) {
-            int score = pack.next(entry);
-            if (!pack.isNumber(score) && Doubles.typed(pack.bytes(score)).isEmpty()
-                    || before != Listpack.NONE && !isBehind(entry, pack.bytes(before), score(before))) {
+            double score = score(entry);
+            boolean isInOrder = score > scoreBefore
+                    || score == scoreBefore && (before == Listpack.NONE || isBehind(entry, pack.bytes(before), score));
+            if (!isInOrder) {
                 return false;
             }
             before = entry;
+            scoreBefore = score;
         }
         return true;
     }
@@ -83,9 +86,10 @@ final class PackedRanking implements Ranking {
         return pack.find(member, pack.first(), PAIR);
     }
 
+    /// NaN if the text is not a score, which [#isSound] rejects.
     private double score(int entry) {
         int score = pack.next(entry);
-        return pack.isNumber(score) ? pack.number(score) : Doubles.typed(pack.bytes(score)).orElseThrow();
+        return pack.isNumber(score) ? pack.number(score) : Doubles.typed(pack.bytes(score)).orElse(Double.NaN);
     }
 
     private int after(int entry) {

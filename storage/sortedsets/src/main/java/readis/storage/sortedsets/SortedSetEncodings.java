@@ -44,12 +44,17 @@ public final class SortedSetEncodings {
     /// An empty set for up to `count` members, of which the first is `length` bytes long.
     SortedSet setFor(long count, int length) {
         boolean small = count <= entries.value() && length <= longest.value();
-        return new SortedSet(this, small ? new PackedRanking() : new LinkedRanking(hashing, random));
+        return new SortedSet(this, small ? new PackedRanking() : new LinkedRanking(hashing, random, 0));
     }
 
     /// An empty set in the encoding that takes anything; once it is complete, see [SortedSet#compacted()].
     public SortedSet largeSet() {
-        return new SortedSet(this, new LinkedRanking(hashing, random));
+        return largeSet(0);
+    }
+
+    /// The same, with a hash table that is sized for `expected` members.
+    public SortedSet largeSet(long expected) {
+        return new SortedSet(this, new LinkedRanking(hashing, random, expected));
     }
 
     /// The set of these members and scores, which it takes over; empty when they are not in order, or no scores.
@@ -76,7 +81,7 @@ public final class SortedSetEncodings {
 
     /// Inserts from the end: each member then finds its place at once, before all others.
     private Ranking linked(Ranking ranking) {
-        LinkedRanking linked = new LinkedRanking(hashing, random);
+        LinkedRanking linked = new LinkedRanking(hashing, random, ranking.size());
         ranking.forEach(new Ranks(0, ranking.size()), true, linked::insert);
         return linked;
     }

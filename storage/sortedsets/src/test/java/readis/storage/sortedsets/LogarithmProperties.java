@@ -61,7 +61,7 @@ class LogarithmProperties {
     }
 
     private static void passesFew(int size, ObjIntConsumer<LinkedRanking> question) {
-        LinkedRanking ranking = new LinkedRanking(new SipHash(1, 2), Seed.random());
+        LinkedRanking ranking = new LinkedRanking(new SipHash(1, 2), Seed.random(), 0);
         for (int i = size - 1; i >= 0; i--) {
             ranking.insert(member(i), i);
         }
