@@ -9,8 +9,8 @@ import readis.storage.strings.StringValue;
 
 /// A string seen as a row of bits: bit 0 is the highest bit of the first byte, bit 8 the highest of the second.
 ///
-/// Behind the end the row goes on with zeros, as far as anybody looks. [#word] reads up to 64 bits at once, and
-/// counting and searching go at least eight bytes at a time (Redis: `redisPopcount`, `redisBitpos`).
+/// Bits past the end read as zeros. [#word] reads up to 64 bits at once, and counting and searching go at least eight
+/// bytes at a time (Redis: `redisPopcount`, `redisBitpos`).
 final class Bits {
 
     /// Nothing but the endless zeros.
