@@ -63,7 +63,7 @@ public final class InfoPage {
 
     /// Adds a number of bytes, and the same for a person to read.
     public InfoPage addSize(String section, String name, long bytes) {
-        return add(section, name, bytes).add(section, name + "_human", human(bytes));
+        return wants(section) ? add(section, name, bytes).add(section, name + "_human", human(bytes)) : this;
     }
 
     /// A number of bytes as a person reads it: `1.06M` (Redis: `bytesToHuman`).

@@ -3,6 +3,7 @@ package readis.server.info;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
 import java.lang.ref.Reference;
@@ -147,6 +148,7 @@ final class OldGeneration {
         /// The size of an array that is still allocated in the young generation.
         private static final int FILLER = 64 << 10;
 
+        private final MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
         private final List<MemoryPoolMXBean> old = ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getName().equals("G1 Old Gen") && isConcurrent()).toList();
         private final List<GarbageCollectorMXBean> young = ManagementFactory.getGarbageCollectorMXBeans().stream()
@@ -164,7 +166,7 @@ final class OldGeneration {
 
         @Override
         public long taken() {
-            MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
+            MemoryUsage heap = memory.getHeapMemoryUsage();
             return heap.getCommitted() - heap.getInit();
         }
 
