@@ -194,7 +194,7 @@ final class Arguments {
 
     Duration seconds(String option, long otherwise) {
         return value(option).map(String::strip).map(text -> {
-            if (!text.matches("([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][+-]?[0-9]+)?")) {
+            if (!text.matches("([0-9]++\\.?[0-9]*|\\.[0-9]+)([eE][+-]?[0-9]+)?")) {
                 throw new Failure("Option " + option + " needs a number of seconds, such as 2 or 0.1.");
             }
             return Duration.ofNanos(Math.round(Double.parseDouble(text) * 1e9));

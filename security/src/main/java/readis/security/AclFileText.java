@@ -36,7 +36,7 @@ final class AclFileText {
         AclFileText parser = new AclFileText(file, context);
         String[] lines = ByteOrderMark.strip(text).toLatin1().split("\n", -1);
         for (int i = 0; i < lines.length; i++) {
-            String line = lines[i].replaceAll("^[ \t\r]+|[ \t\r]+$", "");
+            String line = lines[i].replaceAll("^[ \t\r]+|(?<![ \t\r])[ \t\r]+$", "");
             if (!line.isEmpty()) {
                 parser.read(i + 1, Arrays.asList(line.split(" ", -1)));
             }
@@ -74,7 +74,7 @@ final class AclFileText {
         }
         boolean reportedSyntax = false;
         for (String word : joined) {
-            String rule = word.replaceAll("^[\t\r]+|[\t\r]+$", "");
+            String rule = word.replaceAll("^[\t\r]+|(?<![\t\r])[\t\r]+$", "");
             try {
                 rules = rules.with(rule, context);
             } catch (InvalidRuleException refused) {

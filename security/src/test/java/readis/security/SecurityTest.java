@@ -2,9 +2,11 @@ package readis.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +99,15 @@ class SecurityTest {
             assertThat(harness.ask(admin, "ACL LOAD")).isEqualTo(Reply.OK);
             assertThat(AclFileText.of(harness.security.users()).toString()).contains(Passwords.hash(Bytes.of("p\u00e4ss")));
         }
+    }
+
+    /// In quadratic time, this would block the server for minutes.
+    @Test
+    void manyTabsInsideARuleAreRefusedQuickly() {
+        harness.set("aclfile", "users.acl");
+        harness.files.put("users.acl", Bytes.of("user bob on" + "\t".repeat(300_000) + "x"));
+        assertThat(assertTimeout(Duration.ofSeconds(30), () -> harness.ask(admin, "ACL LOAD")))
+                .isInstanceOf(Reply.Error.class);
     }
 
     @Test

@@ -16,7 +16,7 @@ final class SecretText {
               | -a ["']?+ (?=\\s)
               | user ["']?+ [:\\s] [\\s\\[]*+ \\S++
             ) .+""");
-    private static final Pattern URI_CREDENTIALS = Pattern.compile("(?i)(rediss?:/+).*@");
+    private static final Pattern URI_CREDENTIALS = Pattern.compile("(?i)(rediss?:/++).*@");
 
     private SecretText() {
     }

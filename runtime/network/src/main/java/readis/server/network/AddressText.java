@@ -14,7 +14,7 @@ public final class AddressText {
     private static final int GROUPS = 8;
     private static final Pattern IPV4 =
             Pattern.compile("(?:(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(?:\\.(?=\\d)|$)){4}");
-    private static final Pattern IPV6_CANDIDATE = Pattern.compile("[0-9a-fA-F:.]*:[0-9a-fA-F:.]*(?:%.+)?");
+    private static final Pattern IPV6_CANDIDATE = Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F:.]*(?:%.+)?");
 
     private AddressText() {
     }

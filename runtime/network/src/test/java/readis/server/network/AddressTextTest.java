@@ -1,10 +1,13 @@
 package readis.server.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,5 +33,11 @@ class AddressTextTest {
         "host:80", ":"})
     void whatIsNoAddressIsNotLookedUp(String text) {
         assertThat(AddressText.literal(text)).isEmpty();
+    }
+
+    /// In quadratic time, this would block the server for minutes.
+    @Test
+    void manyColonsBeforeALetterAreRefusedQuickly() {
+        assertThat(assertTimeout(Duration.ofSeconds(30), () -> AddressText.literal(":".repeat(200_000) + "x"))).isEmpty();
     }
 }
