@@ -16,7 +16,8 @@ class SortedSetLoadingTest {
 
     @ParameterizedTest
     @CsvSource({"a 1, listpack", "b -inf a 0.5, listpack", "a 1 b 1, listpack", "a 1 b 2 c 3, skiplist", "a 1 b, refused",
-        "a x, refused", "a nan, refused", "a 2 b 1, refused", "b 1 a 1, refused", "a 1 a 1, refused"})
+        "a x, refused", "a nan, refused", "a 2 b 1, refused", "b 1 a 1, refused", "a 1 a 1, refused",
+        "a -inf b -inf, listpack", "b -inf a -inf, refused", "a 1 b x, refused"})
     void aListpackNeedsAscendingPairsOfMemberAndScore(String elements, String encoding) {
         SortedSetEncodings encodings = new SortedSetEncodings(new SipHash(1, 2), Seed.random());
         encodings.directives().getFirst().set("2");
