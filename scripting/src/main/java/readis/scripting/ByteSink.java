@@ -1,17 +1,19 @@
 package readis.scripting;
 
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import readis.protocol.Bytes;
-import readis.protocol.ChunkQueue;
 
 /// Bytes that come together one after the other, with numbers of a few bytes among them.
 /// There is an end to what a script can gather here.
 final class ByteSink {
 
     private static final int MOST = 512 << 20;
+    private static final int FIRST_CAPACITY = 32;
 
-    private final ChunkQueue bytes = new ChunkQueue();
     private final long most;
+    private byte[] bytes = new byte[FIRST_CAPACITY];
+    private int length;
 
     /// @param limit how many bytes there may be; 0 for as many as are sensible
     ByteSink(long limit) {
@@ -19,13 +21,16 @@ final class ByteSink {
     }
 
     ByteSink add(int value) {
-        bytes.writeByte(value);
-        return limited();
+        makeRoomFor(1);
+        bytes[length++] = (byte) value;
+        return this;
     }
 
     ByteSink add(Bytes text) {
-        bytes.write(text);
-        return limited();
+        makeRoomFor(text.length());
+        System.arraycopy(text.lend(), 0, bytes, length, text.length());
+        length += text.length();
+        return this;
     }
 
     ByteSink add(String text) {
@@ -34,26 +39,30 @@ final class ByteSink {
 
     /// The lowest `size` bytes of `value`; what is above 8 bytes is 0.
     ByteSink add(long value, int size, ByteOrder order) {
+        makeRoomFor(size);
         for (int i = 0; i < size; i++) {
             int place = order == ByteOrder.LITTLE_ENDIAN ? i : size - 1 - i;
-            bytes.writeByte(place < Long.BYTES ? (int) (value >>> 8 * place) : 0);
-        }
-        return limited();
-    }
-
-    private ByteSink limited() {
-        if (bytes.length() > most) {
-            throw LuaError.placed("not enough memory");
+            bytes[length++] = place < Long.BYTES ? (byte) (value >>> 8 * place) : 0;
         }
         return this;
     }
 
+    private void makeRoomFor(int count) {
+        long needed = (long) length + count;
+        if (needed > most) {
+            throw LuaError.placed("not enough memory");
+        }
+        if (needed > bytes.length) {
+            bytes = Arrays.copyOf(bytes, (int) Math.clamp(2L * bytes.length, needed, most));
+        }
+    }
+
     int size() {
-        return bytes.size();
+        return length;
     }
 
     Bytes content() {
-        return Bytes.owning(bytes.toArray());
+        return Bytes.owning(Arrays.copyOf(bytes, length));
     }
 
     /// The number in `size` bytes of `source` from `from` on; of more than 8 bytes the lowest count.
