@@ -1,5 +1,6 @@
 package readis.docs;
 
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -70,6 +71,20 @@ class ArchitectureTest {
         JavaClasses upsideDown = new ClassFileImporter().importClasses(Keyspace.class);
         ArchRule protocolOnly = Architecture.rule(new Architecture.Floor("storage", "readis.storage", false));
         assertThat(complaints(protocolOnly, upsideDown)).isNotEmpty();
+    }
+
+    @Test
+    void thePackagesOfTheReportToolKeepTheirOrder() {
+        JavaClasses report = new ClassFileImporter().importPath(repository.root().resolve("tools/report/target/classes"));
+        layeredArchitecture().consideringOnlyDependenciesInLayers().ensureAllClassesAreContainedInArchitecture()
+                .layer("cards").definedBy("readis.report")
+                .layer("sandbox").definedBy("readis.report.sandbox")
+                .layer("platform").definedBy("readis.report.platform")
+                .layer("run").definedBy("readis.report.run")
+                .whereLayer("sandbox").mayNotBeAccessedByAnyLayer()
+                .whereLayer("platform").mayOnlyBeAccessedByLayers("run")
+                .whereLayer("run").mayNotBeAccessedByAnyLayer()
+                .check(report);
     }
 
     @ParameterizedTest
