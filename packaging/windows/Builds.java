@@ -36,7 +36,6 @@ final class Builds {
     private static void build(Program program) throws IOException, InterruptedException {
         // Maven would keep a library that is half copied, or no longer used.
         program.output().forEach(Builds::delete);
-        Launcher.say("building (the first time Maven also fetches libraries) ...");
         Path log = Launcher.HOME.resolve("target/build.log");
         // By default, Maven keeps a damaged download, and fails on it in every later build. Some mirrors have no checksums.
         boolean isLax = Jvm.optionsIn("READIS_MAVEN_OPTIONS").contains("--lax-checksums");
@@ -53,8 +52,11 @@ final class Builds {
     /// Maven keeps the console as its input. Without a console, it would not get Ctrl-C.
     private static boolean runMaven(Program program, List<String> options, Path log)
             throws IOException, InterruptedException {
-        return Maven.command(Jvm.words(options, "-pl", program.module, "-am", program.goals))
-                .redirectErrorStream(true).redirectOutput(log.toFile()).start().waitFor() == 0;
+        Files.deleteIfExists(ProgressLine.FILE);
+        Process maven = Maven.command(Jvm.words(options, "-pl", program.module, "-am", program.goals))
+                .redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        ProgressLine.showUntilExit(maven, program);
+        return maven.waitFor() == 0;
     }
 
     /// Windows refuses to rename an open file, even to its own name.

@@ -40,6 +40,9 @@ public final class FailureSummary implements Runnable {
         if (build.options().containsKey(LAUNCHER)) {
             new StaleOutput(build).start();
             DamagedLibraries.refuse(build);
+            if (!build.options().containsKey(TESTED_FOLDER)) {
+                new BuildProgress(build).start();
+            }
             if (build.isQuiet() && !build.treatsFailuresSpecially()) {
                 build.beforeVerdict(this::exitWithoutAdvice);
             }

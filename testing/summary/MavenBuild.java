@@ -9,6 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -142,6 +146,23 @@ final class MavenBuild {
     /// added last runs first.
     void beforeVerdict(Runnable check) {
         on("sessionEnded", event -> check.run());
+    }
+
+    /// Runs `task` in a thread of its own: now, and then after each pause of `millis` until the build ends.
+    void repeat(long millis, Runnable task) {
+        // The exec plugin would wait for a thread that is no daemon.
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(worker -> {
+            Thread thread = new Thread(worker, "progress");
+            thread.setDaemon(true);
+            return thread;
+        });
+        Future<?> repetition = timer.scheduleWithFixedDelay(task, 0, millis, TimeUnit.MILLISECONDS);
+        beforeVerdict(() -> repetition.cancel(false));
+    }
+
+    /// Runs `action` whenever all goals of a module have succeeded.
+    void afterEachModule(Runnable action) {
+        on("projectSucceeded", event -> action.run());
     }
 
     /// Passes the module's folder and the plugin's goal, such as `compile`, to `action`.

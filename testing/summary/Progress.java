@@ -7,9 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -51,14 +48,7 @@ final class Progress {
         build.onGoal("mojoStarted", this::begin);
         build.onGoal("mojoSucceeded", (module, goal) -> end(module, goal, true));
         build.onGoal("mojoFailed", (module, goal) -> end(module, goal, false));
-        // The exec plugin would wait for a thread that is no daemon.
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "progress");
-            thread.setDaemon(true);
-            return thread;
-        });
-        Future<?> polling = timer.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
-        build.beforeVerdict(() -> polling.cancel(false));
+        build.repeat(POLL_MILLIS, this::poll);
         if (!build.options().containsKey("test")) {
             build.beforeVerdict(this::printOtherTests);
         }
