@@ -2,6 +2,7 @@ package readis.docs;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -59,6 +60,13 @@ record Transcript(String place, List<Step> steps, Optional<String> oldestRedis, 
     /// @throws IllegalArgumentException where a line is neither a command nor a mark nor a reply
     static Transcript parse(String file, int first, List<String> lines) {
         return new Parser(file, first, lines).parse();
+    }
+
+    /// One transcript that has the steps of all `parts`, and needs whatever any of them needs.
+    static Transcript inOrder(List<Transcript> parts) {
+        return new Transcript(parts.getFirst().place(), parts.stream().flatMap(part -> part.steps().stream()).toList(),
+                parts.stream().flatMap(part -> part.oldestRedis().stream()).max(Comparator.comparing(Double::valueOf)),
+                parts.stream().anyMatch(Transcript::readisOnly));
     }
 
     /// Whether time passes in it, which no real server would do for us.

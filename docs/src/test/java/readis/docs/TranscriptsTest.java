@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -23,12 +24,24 @@ class TranscriptsTest {
     @TestFactory
     List<DynamicTest> everyTranscriptIsTrue() {
         List<Transcript> transcripts = new ArrayList<>();
-        repository.pages().stream().filter(page -> !page.startsWith(repository.docs().resolve("stages")))
-                .forEach(page -> transcripts.addAll(inPage(page)));
+        pages().forEach(page -> transcripts.addAll(inPage(page)));
         Repository.filesUnder(repository.docs().resolve("src/test/resources/transcripts"), ".transcript")
                 .forEach(file -> transcripts.add(inFile(file)));
         assertThat(transcripts).isNotEmpty();
         return transcripts.stream().map(TranscriptsTest::test).toList();
+    }
+
+    /// A reader types a page's transcripts in order, into the same clients of one server.
+    @TestFactory
+    List<DynamicTest> theTranscriptsOfAPageAreTrueInOrder() {
+        List<Transcript> pages = pages().map(this::inPage).filter(transcripts -> transcripts.size() > 1)
+                .map(Transcript::inOrder).toList();
+        assertThat(pages).isNotEmpty();
+        return pages.stream().map(TranscriptsTest::test).toList();
+    }
+
+    private Stream<Path> pages() {
+        return repository.pages().stream().filter(page -> !page.startsWith(repository.docs().resolve("stages")));
     }
 
     private static DynamicTest test(Transcript transcript) {
