@@ -58,6 +58,16 @@ class AofCommandTest {
     }
 
     @Test
+    void aMissingFileIsAnsweredWithTheAofFilesOfItsFolder() throws IOException {
+        Path gone = log.resolveSibling("appendonly.aof.7.incr.aof");
+        Files.createFile(log.resolveSibling("notes.txt"));
+        assertThat(run(gone.toString())).isOne();
+        assertThat(complaints.toString(StandardCharsets.UTF_8).lines()).containsExactly("aof: there is no " + gone,
+                "The AOF files in that folder are:", "  " + log.resolveSibling("appendonly.aof.1.base.rdb"), "  " + log,
+                "  " + log.resolveSibling("appendonly.aof.manifest"));
+    }
+
+    @Test
     void theChapterShowsWhatItPrints() throws IOException {
         Files.write(log, "*2\r\n$4\r\nIN".getBytes(StandardCharsets.US_ASCII), StandardOpenOption.APPEND);
         assertThat(run(log.toString())).isOne();

@@ -2,6 +2,7 @@ package readis.server.aof;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import readis.persistence.FileFailure;
 import readis.persistence.aof.LogWalk;
@@ -25,6 +27,8 @@ import readis.server.rdb.HexDump;
         footer = {"", "Prints an annotated hex dump. If the file is torn or corrupt, the last line says so.", "",
             "Stop the server before you fix a file."})
 public final class AofCommand implements Callable<Integer> {
+
+    private static final String PART_OF_AN_AOF = ".*\\.(aof|base\\.rdb|manifest)";
 
     @CommandLine.Parameters(paramLabel = "FILE", description = "The file, such as appendonlydir/appendonly.aof.1.incr.aof.")
     private Path file;
@@ -64,7 +68,8 @@ public final class AofCommand implements Callable<Integer> {
         try {
             return (fixes ? fix() : print()) ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
         } catch (NoSuchFileException missing) {
-            complaints.println("aof: there is no " + file);
+            complaints.println("aof: there is no " + missing.getFile());
+            listOtherFiles();
         } catch (IOException failed) {
             out.flush();
             complaints.println("aof: " + FileFailure.reason(failed));
@@ -72,6 +77,15 @@ public final class AofCommand implements Callable<Integer> {
             out.flush();
         }
         return CommandLine.ExitCode.SOFTWARE;
+    }
+
+    /// Each rewrite changes the numbers in the names, so a name that was right a moment ago may be gone.
+    private void listOtherFiles() {
+        File[] others = file.resolveSibling(".").toFile().listFiles((_, name) -> name.matches(PART_OF_AN_AOF));
+        if (others != null && others.length > 0) {
+            complaints.println("The AOF files in that folder are:");
+            Stream.of(others).sorted().forEach(other -> complaints.println("  " + file.resolveSibling(other.getName())));
+        }
     }
 
     private boolean print() throws IOException {
