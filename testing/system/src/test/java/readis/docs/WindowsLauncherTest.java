@@ -136,6 +136,13 @@ class WindowsLauncherTest {
     }
 
     @Test
+    void onlyABuildShowsProgressAndItNamesItsProgram() throws Exception {
+        clone.write("target/build-progress", "9 of 9 modules\n");
+        assertThat(clone.run("grade", "01a").output()).startsWith("readis:   0 s  building the grader: starting Maven");
+        assertThat(clone.run("grade", "01a").output()).startsWith("readis.kit.Grade");
+    }
+
+    @Test
     void itBuildsAgainAfterEachChangeOfTheSources() throws Exception {
         assertThat(clone.run("cli").output()).endsWith("\none\n");
         Files.setLastModifiedTime(clone.write("storage/src/a.txt", "two"), FileTime.fromMillis(86_400_000));
