@@ -9,7 +9,7 @@ name: readis-cluster
 x-node: &node
   build: ..
   network_mode: service:cluster
-  # The heap gets three quarters of this, and must be at least three times maxmemory.
+  # The heap gets three quarters of this, and data may take two thirds of the heap.
   mem_limit: 1g
   stop_grace_period: 30s
 

@@ -6,7 +6,7 @@ name: readis
 x-node: &node
   build: ..
   entrypoint: [sh, /etc/readis/start-node]
-  # The heap gets three quarters of this, and must be at least three times maxmemory.
+  # The heap gets three quarters of this, and data may take two thirds of the heap.
   mem_limit: 1g
   # A master waits up to ten seconds for its replicas before it saves and exits.
   stop_grace_period: 30s

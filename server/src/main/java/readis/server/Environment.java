@@ -22,7 +22,10 @@ public record Environment(TimeSource clock, RandomGenerator random, Transport tr
 
     /// Real sockets, a real background thread and the system's monotonic clock.
     public static Environment system(InstantSource wallClock, RandomGenerator random, Disk disk) {
-        return new Environment(new SystemTime(wallClock), random, new NioTransport(), disk, new BackgroundThread(),
-                new JvmMetrics());
+        return system(wallClock, random, disk, new JvmMetrics(true));
+    }
+
+    static Environment system(InstantSource wallClock, RandomGenerator random, Disk disk, ProcessMetrics process) {
+        return new Environment(new SystemTime(wallClock), random, new NioTransport(), disk, new BackgroundThread(), process);
     }
 }

@@ -22,7 +22,7 @@ import readis.protocol.Reply;
 import readis.protocol.ReplyDecoder;
 import readis.protocol.command.Subsystem;
 import readis.server.config.ConfigurationLine;
-import readis.server.info.HeapGuard.Expendable;
+import readis.server.heap.HeapGuard.Expendable;
 import readis.server.info.ProcessMetrics;
 import readis.server.network.InMemoryNetwork;
 import readis.server.network.InMemorySocket;
@@ -212,7 +212,7 @@ public final class InMemoryServer {
         }
     }
 
-    static final class FixedMetrics implements ProcessMetrics {
+    static class FixedMetrics implements ProcessMetrics {
 
         private List<Expendable> expendables = List.of();
 

@@ -14,7 +14,7 @@ import readis.protocol.ReplyText;
 import readis.seed.Seed;
 import readis.server.cluster.ServerCluster;
 import readis.server.config.ConfigurationLine;
-import readis.server.info.HeapGuard.Expendable;
+import readis.server.heap.HeapGuard.Expendable;
 import readis.server.network.InMemoryLink;
 import readis.server.process.ServerMode;
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -124,6 +125,11 @@ public final class Transactions implements Subsystem {
     public boolean lacks(Session session, Command command, Request request, CommandFlag flag) {
         return !command.flags(request).contains(flag)
                 || command.fullName().equals("exec") && Transaction.of(session).lacks(flag);
+    }
+
+    /// Whether the client has queued such a command.
+    public boolean hasQueued(Session session, Predicate<Command> isWanted) {
+        return Transaction.of(session).queue().stream().map(Transaction.Queued::command).anyMatch(isWanted);
     }
 
     /// How many commands the client has queued, or -1 when it is in no transaction.

@@ -144,7 +144,9 @@ public final class SortCommand {
         return switch (value) {
             case ListValue list -> options.unsorted() ? part(list, options) : sorted(database, all(list), options);
             case SortedSet set -> {
-                set.loosen();
+                if (keyspace.hasMemory(session, 0)) {
+                    set.loosen(); // only for Redis's OBJECT ENCODING, and it takes several times the memory
+                }
                 yield options.unsorted() ? part(set, options) : sorted(database, all(set), options);
             }
             case SetValue set when options.unsorted() && !isKept -> all(set).subList(

@@ -14,6 +14,7 @@ import readis.protocol.command.Session;
 import readis.server.client.Client;
 import readis.server.client.ClientBuffers;
 import readis.server.client.OutputBufferLimits;
+import readis.server.process.MemoryReserve;
 
 /// Decodes one client's requests, runs them and encodes the replies. It knows no socket (Redis: `processInputBuffer`).
 ///
@@ -37,17 +38,20 @@ public final class RequestPipeline {
     private static final long PEAK_MS = 5000;
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+    /// Takes the place of a decoder whose memory is needed. It is never given input.
+    private static final RequestDecoder UNUSED = new RequestDecoder();
 
     private final ClientServices services;
     private final Client client;
     private final Session session;
-    private final RequestDecoder decoder = new RequestDecoder();
+    private RequestDecoder decoder = new RequestDecoder();
     private final WireBuffer output = new WireBuffer();
     private ByteBuffer unread = NOTHING;
     private OptionalLong aboveSoftSince = OptionalLong.empty();
     private boolean running;
     private final WireBuffer pushes = new WireBuffer();
     private boolean overLimit;
+    private String limitName = "output buffer limits (client-output-buffer-limit)";
     private long answered;
     private LongSupplier waitingElsewhere = () -> 0;
     private int uncounted = ClientBuffers.OWN;
@@ -126,6 +130,21 @@ public final class RequestPipeline {
         return overLimit;
     }
 
+    /// The limit that [#isOverLimit] refers to, for the log.
+    String limitName() {
+        return limitName;
+    }
+
+    /// Frees all buffers of a client that has run out of heap, and makes [#isOverLimit] true. Allocates nothing until then.
+    void discardBuffers() {
+        decoder = UNUSED;
+        unread = NOTHING;
+        output.truncate(0);
+        pushes.truncate(0);
+        overLimit = true;
+        limitName = "the Java heap's size (-Xmx)";
+    }
+
     /// Checks the output against the hard and soft limits.
     void checkLimit() {
         if (counted() == 0) {
@@ -171,6 +190,7 @@ public final class RequestPipeline {
         if (!overLimit) {
             long before = output.length();
             ReplyEncoder.encode(reply, session.version(), output);
+            MemoryReserve.requireRoomAfter(output.length() - before);
             answered += output.length() - before;
             client.countReply(before, output.length());
             checkLimit();

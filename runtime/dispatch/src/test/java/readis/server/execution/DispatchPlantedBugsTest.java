@@ -47,7 +47,7 @@ class DispatchPlantedBugsTest {
     @Test
     @Rejects("SRV-31")
     void aHalfDoneCommandIsPropagated() {
-        PlantedBug.in(CommandExecutor.class).replace("keyspace.effects().abandon();", "")
+        PlantedBug.in(CommandExecutor.class).replace("effects.abandon();", "")
                 .assertCaughtBy(HookOrderProperties.class, "hooksSurroundTheHandlerAndPrecedeItsEffects");
     }
 

@@ -78,6 +78,7 @@ public final class FieldBurial {
         if (emptied) {
             database.announce(Kind.GENERIC, "del", key);
         }
+        keyspace.effects().endExpiry();
         return true;
     }
 }

@@ -1,10 +1,17 @@
-package readis.server.info;
+package readis.server.heap;
 
 import java.util.function.LongSupplier;
 import readis.protocol.command.Subsystem;
 
 /// Reports the size of the live data to [OldGeneration], which decides when to start a concurrent collection.
-record CollectorControl(OldGeneration oldGeneration, LongSupplier usedMemory) implements Subsystem {
+public final class CollectorControl implements Subsystem {
+
+    private final OldGeneration oldGeneration = OldGeneration.ofProcess();
+    private final LongSupplier usedMemory;
+
+    public CollectorControl(LongSupplier usedMemory) {
+        this.usedMemory = usedMemory;
+    }
 
     @Override
     public void tick() {

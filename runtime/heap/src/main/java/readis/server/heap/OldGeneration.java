@@ -1,4 +1,4 @@
-package readis.server.info;
+package readis.server.heap;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.GarbageCollectorMXBean;
@@ -67,7 +67,7 @@ final class OldGeneration {
         /// The size of the old generation in bytes; 0 if no cycle may be requested.
         long old();
 
-        /// The growth of the committed heap since startup, in bytes.
+        /// The growth of the committed heap since startup, in bytes; 0 if no cycle may be requested.
         long taken();
 
         /// The number of young collections so far.
@@ -167,7 +167,7 @@ final class OldGeneration {
         @Override
         public long taken() {
             MemoryUsage heap = memory.getHeapMemoryUsage();
-            return heap.getCommitted() - heap.getInit();
+            return old.isEmpty() ? 0 : heap.getCommitted() - heap.getInit();
         }
 
         @Override

@@ -1,4 +1,4 @@
-package readis.server.info;
+package readis.server.heap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
