@@ -40,6 +40,10 @@ public record Exercise(Path folder, String id, String title, Kind kind, String m
     public record ExerciseTask(int number, String title, int points, List<String> laws, String read, int seconds,
             List<String> blank, List<String> remove, boolean hidden) {
 
+        ExerciseTask asHidden() {
+            return new ExerciseTask(number, title, points, laws, read, seconds, blank, remove, true);
+        }
+
         /// What a method says that is not written yet.
         public String stubMessage(String exercise) {
             return "%s task %s: %s".formatted(exercise, number, title);
@@ -67,6 +71,10 @@ public record Exercise(Path folder, String id, String title, Kind kind, String m
         String list = numbers.stream().map(String::valueOf).collect(Collectors.joining(", "));
         return new Exercise(folder, id, title + (numbers.size() == 1 ? " (task " : " (tasks ") + list + ")", kind, module,
                 hours, level, plant, stub, numbers.stream().map(this::task).toList());
+    }
+
+    Exercise withTasks(List<ExerciseTask> others) {
+        return new Exercise(folder, id, title, kind, module, hours, level, plant, stub, others);
     }
 
     /// Whether no task of the manifest has been left out.

@@ -35,12 +35,17 @@ public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileE
         return new ScoreCard(exercise, tasks, errors, notes, pages, isStarter);
     }
 
+    /// For the card of some tasks of `whole` that was not tested: the same result for all its tasks.
+    ScoreCard failingAllOf(Exercise whole) {
+        String trouble = errors.isEmpty() ? REJECTED : "does not compile";
+        return new ScoreCard(whole, whole.tasks().stream().map(task -> new TaskResult(task, List.of(), trouble)).toList(),
+                errors, notes, List.of(), isStarter);
+    }
+
     /// The same points, without anything that could give away a hidden test: its name, its input, or output that it caused.
-    /// A task that needs a hidden one may have inherited its failure.
     ScoreCard withoutHiddenTests() {
-        List<TaskResult> hidden = tasks.stream().filter(result -> result.task().hidden()).toList();
-        List<TaskResult> shown = tasks.stream().map(result -> wasTested() && (result.task().hidden()
-                || hidden.stream().anyMatch(result::hasFailureOf)) ? result.withoutDetails() : result).toList();
+        List<TaskResult> shown = tasks.stream()
+                .map(result -> wasTested() && result.task().hidden() ? result.withoutDetails() : result).toList();
         List<CompileError> shownErrors = errors.stream().map(error -> isPublic(error) ? error
                 : new CompileError("", 0, 0, "a hidden test does not compile with your code", "")).distinct().toList();
         return new ScoreCard(exercise, shown, shownErrors, notes, replays, isStarter);
@@ -92,14 +97,11 @@ public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileE
             return allStubs ? failures().getFirst().stub() : "";
         }
 
-        private boolean hasFailureOf(TaskResult other) {
-            return !isPassed() && outcomes.equals(other.outcomes) && trouble.equals(other.trouble);
-        }
-
+        /// The student's code chooses the message of a stub too.
         private TaskResult withoutDetails() {
-            return isPassed() || !stub().isEmpty() ? new TaskResult(task, outcomes, trouble)
-                    : new TaskResult(task, List.of(), "failed. Task %s uses hidden tests, so ask your instructor for details"
-                            .formatted(task.number()));
+            return isPassed() ? new TaskResult(task, outcomes, trouble) : new TaskResult(task, List.of(),
+                    "%s. Task %s uses hidden tests, so ask your instructor for details"
+                            .formatted(stub().isEmpty() ? "failed" : "not written yet", task.number()));
         }
 
         long millis() {

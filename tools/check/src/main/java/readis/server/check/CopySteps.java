@@ -16,6 +16,9 @@ import readis.protocol.Reply;
 /// makes a [Recording].
 final class CopySteps implements Closeable {
 
+    static final String COMPARE_REPLICA = "-- replica (\\d) gives the noted replies --";
+    static final String ASK_REPLICA = "-- replica (\\d) answers (.*) --";
+
     private interface CommandConsumer {
         void accept(Received command, Deadline deadline) throws IOException;
     }
@@ -35,10 +38,10 @@ final class CopySteps implements Closeable {
         return List.of(
                 new Step.Rule("-- note the reply to (.*) --", step -> note(step.text(1))),
                 new Step.Rule("-- the noted replies are the same --", _ -> compareWithProgram()),
-                new Step.Rule("-- replica (\\d) gives the noted replies --", step -> compareWithReplica(step.number(1))),
+                new Step.Rule(COMPARE_REPLICA, step -> compareWithReplica(step.number(1))),
                 new Step.Rule("-- replica (\\d) records everything up to that marker --",
                         step -> readUpToMarker(step.number(1), (command, _) -> run.recording().add(command))),
-                new Step.Rule("-- replica (\\d) answers (.*) --", this::askReplica));
+                new Step.Rule(ASK_REPLICA, this::askReplica));
     }
 
     private void note(String read) throws IOException {

@@ -145,9 +145,12 @@ final class FileSteps {
         return run.values().expand(String.join("\n", step.body()) + "\n");
     }
 
-    /// The checker is outside the sandbox, so a link could make it show or overwrite any file.
+    /// The checker is outside the sandbox, so a link could make it show or overwrite any file. A named pipe would block it.
     private Path path(String name) {
         Path file = folder.resolve(run.values().expand(name));
+        if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
+            throw new StageFailure("%s is neither a regular file nor a folder.".formatted(file));
+        }
         for (Path part = file; part.startsWith(folder); part = part.getParent()) {
             if (Files.isSymbolicLink(part) && !leadsInside(part)) {
                 throw new StageFailure("%s is a link to no file in the folder after --dir.".formatted(part));

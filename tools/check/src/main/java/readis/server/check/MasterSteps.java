@@ -69,7 +69,7 @@ final class MasterSteps implements Closeable {
     }
 
     private Link link() throws IOException {
-        Deadline deadline = Deadline.after(run.checker().startTimeout());
+        Deadline deadline = Deadline.after(run.target().connectTimeout());
         while (link == null) {
             SocketChannel accepted = listener.accept();
             if (accepted != null) {

@@ -14,6 +14,8 @@ import readis.protocol.Reply;
 /// which they disagree. Every attempt uses new keys and connections, so the program needs no FLUSHALL.
 final class RandomSequences {
 
+    static final String COMPARE = "-- compare (\\d+) random sequences from (\\d) clients? with Readis --";
+
     private static final int LENGTH = 30;
 
     private record Request(int client, String command) {
@@ -31,7 +33,7 @@ final class RandomSequences {
     }
 
     List<Step.Rule> rules() {
-        return List.of(new Step.Rule("-- compare (\\d+) random sequences from (\\d) clients? with Readis --", this::search));
+        return List.of(new Step.Rule(COMPARE, this::search));
     }
 
     private void search(Step.Arguments step) throws IOException {

@@ -2,6 +2,7 @@ package readis.server.check;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// One section of a page in `docs/stages`: a specification, and the transcript that checks it.
 ///
@@ -25,6 +26,12 @@ record Stage(String id, String title, Track track, String section, List<String> 
 
     List<Step> steps() {
         return Step.parse(TRANSCRIPT.matcher(section).results().flatMap(found -> found.group(1).lines()).toList());
+    }
+
+    /// Whether a step starts a [Reference].
+    boolean usesReadis() {
+        return Stream.of(RandomSequences.COMPARE, CopySteps.COMPARE_REPLICA, CopySteps.ASK_REPLICA)
+                .anyMatch(step -> Pattern.compile(step).matcher(section).find());
     }
 
     /// The section without its transcript.

@@ -68,7 +68,8 @@ final class StageRun implements Closeable {
 
     private void launch(String flags) throws IOException {
         List<String> arguments = values.words(flags).stream().map(word -> Bytes.ofLatin1(word).toString()).toList();
-        targets.add(new Target(checker.program().start(arguments, output), checker.startTimeout()));
+        targets.add(new Target(checker.program().start(arguments, output), checker.starts().nextTimeout(),
+                checker.startTimeout()));
         values.bind("port", target().port());
     }
 
@@ -118,6 +119,7 @@ final class StageRun implements Closeable {
     @Override
     public void close() throws IOException {
         for (Target target : targets) {
+            checker.starts().record(target);
             target.close();
         }
     }

@@ -28,18 +28,31 @@ final class Target implements Closeable {
 
     private final Program program;
     private final Duration startTimeout;
+    private final Duration laterTimeout;
     private final Map<Integer, Link> clients = new HashMap<>();
-    private boolean hasListened;
+    private final long startNanos = System.nanoTime();
+    private Optional<Duration> timeToListen = Optional.empty();
     private boolean wasKilledHere;
     private Optional<NoStart> noStart = Optional.empty();
 
-    Target(Program program, Duration startTimeout) {
+    Target(Program program, Duration timeout) {
+        this(program, timeout, timeout);
+    }
+
+    /// @param laterTimeout for a connection after the first
+    Target(Program program, Duration startTimeout, Duration laterTimeout) {
         this.program = program;
         this.startTimeout = startTimeout;
+        this.laterTimeout = laterTimeout;
     }
 
     int port() {
         return program.port();
+    }
+
+    /// How long the program may take to accept or open a connection.
+    Duration connectTimeout() {
+        return hasListened() ? laterTimeout : startTimeout;
     }
 
     Optional<String> commandLine() {
@@ -54,23 +67,40 @@ final class Target implements Closeable {
     }
 
     private SocketChannel connect() throws IOException {
-        Deadline deadline = Deadline.after(startTimeout);
+        Deadline deadline = Deadline.after(connectTimeout());
         do {
-            SocketChannel channel = SocketChannel.open();
-            try {
-                channel.socket().connect(new InetSocketAddress(ADDRESS, port()), (int) deadline.millisLeft());
-                hasListened = true;
-                return channel;
-            } catch (IOException refused) {
-                channel.close();
+            Optional<SocketChannel> channel = tryConnect(deadline);
+            if (channel.isPresent()) {
+                return channel.get();
             }
         } while (isRunning() && deadline.allowsRetry());
         throw new StageFailure(whyNotConnected(deadline));
     }
 
+    private Optional<SocketChannel> tryConnect(Deadline deadline) throws IOException {
+        SocketChannel channel = SocketChannel.open();
+        try {
+            channel.socket().connect(new InetSocketAddress(ADDRESS, port()), (int) deadline.millisLeft());
+            timeToListen = timeToListen.or(() -> Optional.of(Duration.ofNanos(System.nanoTime() - startNanos)));
+            return Optional.of(channel);
+        } catch (IOException refused) {
+            channel.close();
+            return Optional.empty();
+        }
+    }
+
+    /// Finds out whether the program listens, after a stage that has failed before any client connected.
+    void probe() throws IOException {
+        if (!hasListened() && isRunning()) {
+            try (SocketChannel _ = tryConnect(Deadline.forSilence()).orElse(null)) {
+                // The attempt has recorded the answer.
+            }
+        }
+    }
+
     private String whyNotConnected(Deadline deadline) {
         String address = HOST + ":" + port();
-        if (hasListened) {
+        if (hasListened()) {
             return "The program no longer accepts connections on " + address + ".";
         }
         noStart = Optional.of(isRunning() ? NoStart.NOT_LISTENING : NoStart.ENDED);
@@ -83,7 +113,12 @@ final class Target implements Closeable {
     }
 
     boolean hasListened() {
-        return hasListened;
+        return timeToListen.isPresent();
+    }
+
+    /// From the start to the first connection.
+    Optional<Duration> timeToListen() {
+        return timeToListen;
     }
 
     /// Why a client could not connect, if the program had not listened by then.

@@ -1,2 +1,2 @@
-/// Limits what the processes of a submission can read and write. [Sandbox] is the entry point.
+/// Limits what the processes of a submission can reach, with a [Sandbox], and how long they live, with [Daemons].
 package readis.report.sandbox;

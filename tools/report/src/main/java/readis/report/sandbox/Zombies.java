@@ -1,4 +1,4 @@
-package readis.server.check;
+package readis.report.sandbox;
 
 import java.io.IOException;
 import java.lang.foreign.FunctionDescriptor;
@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import readis.report.sandbox.Sandbox;
 
-/// Reaps the processes that [Daemons] has adopted, such as the watchdog of every [ChildProcess]. A process that has ended
-/// counts towards the process limit until its parent waits for it, and the JDK waits only for those that it has started.
+/// Reaps the processes that [Daemons] has adopted, such as the checker's watchdogs. A process that has ended counts
+/// towards the process limit until its parent waits for it, and the JDK waits only for those that it has started.
 ///
 /// The state is static because children belong to the whole process, whichever job has started them.
-final class Zombies {
+public final class Zombies {
 
     private static final int WNOHANG = 1;
     private static final int NO_SUCH_CHILD = -1;
@@ -39,32 +39,30 @@ final class Zombies {
     /// Starts a process whose exit status is safe from [#reap].
     static synchronized Process start(ProcessBuilder builder, Sandbox sandbox) throws IOException {
         started.removeIf(process -> !process.isAlive());
-        started.add(sandbox.start(builder));
+        started.add(sandbox.launch(builder));
         return started.getLast();
     }
 
     /// Reaps the adopted processes that have already ended.
-    static synchronized void reap() {
+    public static synchronized void reap() {
         if (waitpid.isPresent()) {
-            List<Long> spared = spared();
-            ProcessHandle.current().children().map(ProcessHandle::pid).filter(pid -> !spared.contains(pid))
-                    .forEach(Zombies::tryWait);
+            adopted().forEach(child -> tryWait(child.pid()));
         }
     }
 
-    /// Waits for the members of a process group that is being killed. The JDK reaps the leader first.
-    static void reapGroup(Process leader, Deadline deadline) {
-        while (!deadline.isOver() && !tryReapGroup(leader.pid())) {
-            Deadline.pause(1);
-        }
+    /// The children that no [Sandbox] has started.
+    static synchronized List<ProcessHandle> adopted() {
+        List<Long> spared = spared();
+        return ProcessHandle.current().children().filter(child -> !spared.contains(child.pid())).toList();
     }
 
-    /// Returns whether the group is gone. It goes by the ID, which another job's process may have been given since.
-    private static synchronized boolean tryReapGroup(long id) {
+    /// Reaps a member of a process group that is being killed, and returns whether the group is gone. The JDK reaps the
+    /// leader first. It goes by the ID, which another job's process may have been given since.
+    public static synchronized boolean tryReapGroup(long id) {
         return !spared().contains(id) && tryWait(-id) == NO_SUCH_CHILD;
     }
 
-    private static List<Long> spared() {
+    static synchronized List<Long> spared() {
         return started.stream().filter(Process::isAlive).map(Process::pid).toList();
     }
 

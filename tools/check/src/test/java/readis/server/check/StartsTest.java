@@ -1,0 +1,34 @@
+package readis.server.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import readis.build.NotOnWindows;
+import readis.server.check.ThreadedServer.Locking;
+
+class StartsTest {
+
+    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final Duration SHORT = Duration.ofNanos(1);
+
+    @Test
+    @NotOnWindows("the program is a shell command")
+    void aProgramThatNeedsTheLongerTimeAtEveryStartIsNoticed() throws IOException {
+        AtomicInteger count = new AtomicInteger();
+        Program.Launcher program = (flags, output) -> count.getAndIncrement() == 0 ? new ThreadedServer(Locking.PER_REQUEST)
+                : ChildProcess.launcher(List.of("sh", "-c", "sleep 600")).start(flags, output);
+        Starts starts = new Starts(LONG, SHORT);
+        Checker checker = new Checker(program, program, 0, LONG, starts);
+        Stage listening = new Selection().stage("jm1");
+
+        assertThat(checker.check(listening)).isEmpty();
+        assertThat(starts.hasListened()).isTrue();
+        assertThat(starts.wasOnlyFirstInTime()).isFalse();
+        assertThat(checker.check(listening).orElseThrow().noStart()).contains(NoStart.NOT_LISTENING);
+        assertThat(starts.wasOnlyFirstInTime()).isTrue();
+    }
+}
