@@ -20,7 +20,7 @@ class DataLossWarningsTest {
         assertThat(restart("appendonly no")).isEmpty();
         assertThat(restart("appendonly yes", "appenddirname journal")).isEmpty();
         server.run("SET k v");
-        server.machine.delete(LosingDisk.root().resolve("journal/appendonly.aof.manifest.order"));
+        server.machine.delete(LosingDisk.root().resolve("journal/appendonly.aof.manifest.dump.rdb.order"));
 
         assertThat(restart("appendonly no", "appenddirname journal")).singleElement().asString()
                 .contains(LosingDisk.root().resolve("journal").toString(), "restart with appendonly yes");

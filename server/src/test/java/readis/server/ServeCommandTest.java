@@ -198,8 +198,8 @@ class ServeCommandTest {
     void lockedAdminPagesAreAcceptedOnlyAtAStartFromAFile() throws Exception {
         String port = String.valueOf(FreePorts.next());
         Path file = Files.writeString(directory.resolve("redis.conf"), "port 0\nrequirepass pw\nadmin-port " + port + "\n");
-        assertRefused(start(file.toString(), "--check-config"), "Set admin-token");
-        assertRefused(start("--port", "0", "--admin-port", port, "--admin-user", "typo"), "'typo' does not exist");
+        assertRefused(start(file.toString(), "--check-config"), "Set admin-token", 78);
+        assertRefused(start("--port", "0", "--admin-port", port, "--admin-user", "typo"), "'typo' does not exist", 78);
 
         Process server = start(file.toString());
         try (BufferedReader output = server.inputReader(); WireClient client = WireClient.to(portIn(output))) {
@@ -251,10 +251,14 @@ class ServeCommandTest {
     }
 
     private static void assertRefused(Process server, String reason) throws InterruptedException, IOException {
+        assertRefused(server, reason, 1);
+    }
+
+    private static void assertRefused(Process server, String reason, int status) throws InterruptedException, IOException {
         try (BufferedReader output = server.inputReader()) {
             await(() -> "the server exits with '" + reason + "'", () -> !server.isAlive());
             assertThat(String.join("\n", output.lines().toList())).contains(reason).doesNotContain("\tat ");
-            assertThat(statusOf(server)).isEqualTo(1);
+            assertThat(statusOf(server)).isEqualTo(status);
         } finally {
             server.destroyForcibly();
         }

@@ -31,12 +31,27 @@ class UnknownSubcommandTest {
 
     @ParameterizedTest
     @Law("SRV-53")
-    @ValueSource(strings = {"JSON.SET k $ 1", "SET k v;INCR k"})
+    @ValueSource(strings = {"JSON.SET k $ 1", "SET k v;INCR k", "LPOP l NEWER"})
     void aReplicaSkipsAndCountsAModulesCommandAndOtherErrors(String lines) {
         InMemoryServer replica = replicaAfter(lines + ";INCR n");
 
         assertThat(replica.text("GET n")).isEqualTo("1");
         assertThat(replica.text("INFO stats")).contains("unexpected_error_replies:1");
+    }
+
+    @Test
+    void theExitNamesASubcommandInFull() {
+        assertThatThrownBy(() -> replicaAfter("CLUSTER FLUSHSLOT 1")).hasMessageContaining("'cluster|flushslot'");
+    }
+
+    /// Redis 8.8 sends this during CLUSTER MIGRATION IMPORT.
+    @ParameterizedTest
+    @ValueSource(strings = {"CLUSTER SYNCSLOTS CONF ASM-TASK t;INCR n", "MULTI;cluster syncslots conf;INCR n;EXEC"})
+    void aReplicaFollowsASlotMigrationWithoutAFailure(String lines) {
+        InMemoryServer replica = replicaAfter(lines);
+
+        assertThat(replica.text("GET n")).isEqualTo("1");
+        assertThat(replica.text("INFO stats")).contains("unexpected_error_replies:0");
     }
 
     /// @param lines what the master sends, separated by semicolons

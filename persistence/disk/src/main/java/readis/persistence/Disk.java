@@ -87,6 +87,11 @@ public interface Disk {
         return Optional.of(() -> { });
     }
 
+    /// Whether a running server, perhaps this one, has [claimed][#claim] `file`.
+    default boolean isClaimed(Path file) {
+        return false;
+    }
+
     /// Whether [#rename] can replace a file that is open, as a locked one is.
     default boolean replacesOpenFiles() {
         return true;

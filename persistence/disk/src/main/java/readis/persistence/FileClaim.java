@@ -27,7 +27,7 @@ public final class FileClaim {
     public void take(Path file) throws IOException {
         if (!holds(file)) {
             Closeable lock = disk.claim(file).orElseThrow(() -> new IOException(
-                    "another server writes %s. Give each server a folder of its own with --dir".formatted(file)));
+                    "another server writes %s. Restart this one in a folder of its own".formatted(file)));
             release();
             held = Optional.of(new Held(file, lock));
         }
@@ -35,12 +35,7 @@ public final class FileClaim {
 
     /// Whether another server has claimed `file`.
     public boolean isTakenByAnother(Path file) {
-        if (holds(file)) {
-            return false;
-        }
-        Optional<Closeable> probe = disk.claim(file);
-        probe.ifPresent(FileClaim::unlock);
-        return probe.isEmpty();
+        return !holds(file) && disk.isClaimed(file);
     }
 
     public void release() {
@@ -48,7 +43,7 @@ public final class FileClaim {
         held = Optional.empty();
     }
 
-    private boolean holds(Path file) {
+    public boolean holds(Path file) {
         return held.map(Held::file).equals(Optional.of(file));
     }
 

@@ -1,6 +1,5 @@
 package readis.protocol.command;
 
-import java.math.BigInteger;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,7 +11,7 @@ import java.util.regex.Pattern;
 /// up to twice as far, and then begins at 0 again.
 public final class MemorySize {
 
-    private static final Pattern SPELLING = Pattern.compile("([0-9]*)(b|k|kb|m|mb|g|gb)?");
+    private static final Pattern SPELLING = Pattern.compile("([0-9]*+)(b|k|kb|m|mb|g|gb)?");
 
     private MemorySize() {
     }
@@ -35,6 +34,10 @@ public final class MemorySize {
             case "gb" -> 1L << 30;
             case null, default -> 1L;
         };
-        return new BigInteger("0" + spelling.group(1)).multiply(BigInteger.valueOf(factor)).longValueExact();
+        try {
+            return Math.multiplyExact(Long.parseLong("0" + spelling.group(1)), factor);
+        } catch (NumberFormatException tooManyDigits) {
+            throw new ArithmeticException("long overflow");
+        }
     }
 }

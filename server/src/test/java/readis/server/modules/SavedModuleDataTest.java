@@ -60,7 +60,8 @@ class SavedModuleDataTest {
         first.runFor(500);
         LosingDisk disk = first.machine.kill();
 
-        assertThatThrownBy(() -> SteppedServer.on(disk, setting)).isInstanceOf(UnrecoverableException.class)
+        assertThatThrownBy(() -> SteppedServer.on(disk, setting))
+                .isInstanceOfSatisfying(UnrecoverableException.class, exit -> assertThat(exit.exitStatus()).isEqualTo(78))
                 .hasMessageContainingAll("SETMOTTO", "--loadmodule", "--replicaof 127.0.0.1 0", save);
         assertThat(withModule(disk.kill(), setting).run("MOTTO")).isEqualTo("precious");
 
@@ -76,7 +77,8 @@ class SavedModuleDataTest {
         first.run("SET k v", "SETMOTTO precious");
         LosingDisk disk = first.machine.kill();
 
-        assertThatThrownBy(() -> SteppedServer.on(disk, "appendonly yes")).hasMessageContaining("SETMOTTO");
+        assertThatThrownBy(() -> SteppedServer.on(disk, "appendonly yes")).hasMessageContaining("SETMOTTO")
+                .isInstanceOfSatisfying(UnrecoverableException.class, exit -> assertThat(exit.exitStatus()).isEqualTo(78));
 
         SteppedServer second = withModule(disk, "appendonly yes", "enable-module-command yes");
         assertThat(second.run("MODULE UNLOAD notes")).isEqualTo("OK");

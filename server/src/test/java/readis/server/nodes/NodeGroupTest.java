@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.build.NotOnWindows;
+import readis.build.Processes;
 import readis.cluster.Cluster;
 import readis.protocol.Reply;
 import readis.server.WireClient;
@@ -181,6 +182,38 @@ class NodeGroupTest {
             refused.destroy();
         }
         assertThat(folder.resolve("log")).content().containsOnlyOnce("overwrite the data stored by " + two);
+        assertThat(refused.exitValue()).isEqualTo(78);
+    }
+
+    @Test
+    void aGroupWithKeysBecomesAClusterOnlyAfterItsAdvice() throws IOException {
+        int one = FreePorts.next();
+        int two = FreePorts.next();
+        Process group = start(pair(one, two));
+        awaitLink(two);
+        call(one, "SET order paid");
+        end(group);
+        Path shards = Files.writeString(folder.resolve("cluster.yaml"),
+                "dir: %s\nnodes: [{port: %s, shard: a}, {port: %s, shard: b}]".formatted(folder, one, two));
+
+        Process refused = start(shards);
+        try {
+            await(() -> !refused.isAlive());
+        } finally {
+            refused.destroy();
+        }
+        assertThat(refused.exitValue()).isEqualTo(78);
+        Process unchanged = start(pair(one, two));
+        awaitLink(two);
+        assertThat(call(one, "GET order")).isEqualTo(Reply.bulk("paid"));
+        end(unchanged);
+
+        String log = Files.readString(folder.resolve("log"));
+        String advice = log.substring(log.indexOf("mv '")).lines().findFirst().orElseThrow();
+        assertThat(Processes.run(new ProcessBuilder("sh", "-ec", advice)).status()).isZero();
+        Process cluster = start(shards);
+        await(() -> Files.readString(folder.resolve("log")).contains("The cluster is ready."));
+        end(cluster);
     }
 
     private Path pair(int master, int replica) throws IOException {

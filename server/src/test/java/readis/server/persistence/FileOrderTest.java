@@ -10,6 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import readis.persistence.Disk;
 import readis.persistence.LosingDisk;
 import readis.persistence.UnrecoverableException;
@@ -21,7 +24,7 @@ class FileOrderTest {
 
     private static final Path AOF = LosingDisk.root().resolve("appendonlydir");
     private static final Path INCREMENT = AOF.resolve("appendonly.aof.1.incr.aof");
-    private static final Path RECORD = AOF.resolve("appendonly.aof.manifest.order");
+    private static final Path RECORD = AOF.resolve("appendonly.aof.manifest.dump.rdb.order");
 
     private LosingDisk disk = new LosingDisk();
 
@@ -53,9 +56,9 @@ class FileOrderTest {
         start("yes").run("SET k old", "SAVE");
         start("no").run("SET k new", "SAVE");
 
-        assertRefused("yes", "--appendonly no", "mv '" + RDB + "'");
+        assertRefused("yes", "mv '" + AOF + "'", "mv '" + RDB + "'");
         assertThat(start("no").run("GET k")).isEqualTo("new");
-        assertRefused("yes", "--appendonly no");
+        assertRefused("yes", "move the older AOF away");
         disk.delete(RDB);
         assertThat(start("yes").run("GET k")).isEqualTo("old");
     }
@@ -69,6 +72,56 @@ class FileOrderTest {
         assertRefused("no", "--appendonly yes");
         moveAofAway();
         assertThat(start("no").run("GET k")).isEqualTo("old");
+    }
+
+    @Test
+    void aRewriteWhileTheAofIsOffDoesNotMakeItNewer() {
+        rewrite(start("no"), "SET k saved", "SAVE", "SET k unsaved");
+
+        assertThat(start("no").run("GET k")).isEqualTo("saved");
+    }
+
+    @Test
+    void aRewriteWhileTheAofIsOffLetsItCatchUp() {
+        start("yes").run("SET k old");
+        rewrite(start("yes"), "CONFIG SET appendonly no", "SET k new", "SAVE");
+
+        assertThat(start("yes").run("GET k")).isEqualTo("new");
+    }
+
+    @Test
+    void loggedWritesStayNewerAfterARewriteWhileTheAofIsOff() {
+        rewrite(start("yes"), "SAVE", "SET k logged", "CONFIG SET appendonly no");
+
+        assertRefused("no", "--appendonly yes");
+    }
+
+    @Test
+    void aSaveAfterARewriteWhileTheAofIsOffIsNewer() {
+        SteppedServer server = start("no");
+        rewrite(server, "SET k old");
+        server.run("SET k new", "SAVE");
+
+        assertRefused("yes", "move the older AOF away");
+    }
+
+    private static void rewrite(SteppedServer server, String... before) {
+        server.run(before);
+        server.run("BGREWRITEAOF");
+        server.runFor(500);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SAVE, no, SAVE", "PING, no, SAVE", "SAVE, yes, SAVE", "SAVE, yes, BGREWRITEAOF", "PING, yes, BGREWRITEAOF"})
+    void aServerWithAnotherSnapshotStartsAndLeavesTheRecord(String first, String appendonly, String last) {
+        start("yes").run("SET k old", first, "SET k new");
+        disk = disk.kill();
+        SteppedServer other = SteppedServer.on(disk, "appendonly " + appendonly, "dbfilename other.rdb");
+        other.run("SET other 1", last);
+        other.runFor(500);
+
+        assertRefused("no", "--appendonly yes");
+        assertThat(start("yes").run("GET k")).isEqualTo("new");
     }
 
     @Test
@@ -131,18 +184,20 @@ class FileOrderTest {
         assertThat(start("no").run("GET k")).isEqualTo("old");
     }
 
-    /// The server that stored these files had `k` set to `old` in its AOF, and to `new` in its snapshot.
-    @Test
-    void aStoredRecordIsStillUnderstood() throws IOException {
+    /// The server that stored these files had `k` set to `old` in its AOF, and to `new` in its snapshot. The first name of
+    /// the record is that of earlier versions.
+    @ParameterizedTest
+    @ValueSource(strings = {"appendonly.aof.manifest.order", "appendonly.aof.manifest.dump.rdb.order"})
+    void aStoredRecordIsStillUnderstood(String recordName) throws IOException {
         for (String name : new String[] {"dump.rdb", "appendonlydir/appendonly.aof.1.base.rdb",
             "appendonlydir/appendonly.aof.1.incr.aof", "appendonlydir/appendonly.aof.manifest",
-            "appendonlydir/appendonly.aof.manifest.order"}) {
+            "appendonlydir/" + recordName}) {
             try (InputStream stored = FileOrderTest.class.getResourceAsStream("/newer-snapshot/" + name)) {
                 disk.put(LosingDisk.root().resolve(name), stored.readAllBytes());
             }
         }
 
-        assertRefused("yes", "--appendonly no");
+        assertRefused("yes", "move the older AOF away");
         assertThat(start("no").run("GET k")).isEqualTo("new");
     }
 

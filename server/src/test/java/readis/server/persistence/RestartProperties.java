@@ -165,7 +165,7 @@ class RestartProperties {
         savedOffset = server.replication.offset();
         server.run("BGREWRITEAOF", "SET new 1");
         server.runFor(300);
-        server.machine.delete(LosingDisk.root().resolve("appendonlydir/appendonly.aof.manifest.order"));
+        server.machine.delete(LosingDisk.root().resolve("appendonlydir/appendonly.aof.manifest.dump.rdb.order"));
         return server.machine.kill();
     }
 

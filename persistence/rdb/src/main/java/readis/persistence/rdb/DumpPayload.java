@@ -12,6 +12,8 @@ import readis.protocol.Bytes;
 public final class DumpPayload {
 
     private static final int FOOTER = Short.BYTES + Long.BYTES;
+    /// Redis 8 writes zero instead of a checksum when it migrates a slot. Redis 7.2, whose version is 11, rejects that.
+    private static final int FIRST_WITH_OPTIONAL_CHECKSUM = 12;
 
     private DumpPayload() {
     }
@@ -38,8 +40,10 @@ public final class DumpPayload {
         Block block = new Block(payload);
         int summed = content + Short.BYTES;
         RdbVersion version = version(payload);
+        long checksum = block.littleEndian(summed, Long.BYTES);
+        boolean isOmitted = checksum == 0 && version.number() >= FIRST_WITH_OPTIONAL_CHECKSUM;
         boolean right = (!version.isNewer() || version.isSupported())
-                && block.littleEndian(summed, Long.BYTES) == Crc64.update(0, payload.lend(), 0, summed);
+                && (isOmitted || checksum == Crc64.update(0, payload.lend(), 0, summed));
         return right ? Optional.of(new RdbInput(payload, content)) : Optional.empty();
     }
 }

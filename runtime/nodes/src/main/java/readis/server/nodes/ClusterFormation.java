@@ -22,6 +22,8 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
     private static final long POLL_MILLIS = 20;
     /// How long a node may take to exit after its connections have closed.
     private static final long EXIT_DELAY_MILLIS = 500;
+    /// About five seconds.
+    private static final int POLLS_PER_REPORT = 250;
     private static final int WORDS_WITHOUT_SLOTS = 8;
 
     /// Checks that the nodes are still running.
@@ -74,8 +76,8 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
         }
         for (int port : ports()) {
             await(port, "cluster_state:ok");
-            while (isBehind(port)) {
-                pause();
+            for (int poll = 1; isBehind(port); poll++) {
+                pause(poll, port, "to synchronize with its master");
             }
         }
     }
@@ -86,19 +88,23 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
     }
 
     private void awaitListening(int port) throws IOException, InterruptedException {
-        while (true) {
+        for (int poll = 1; true; poll++) {
             try (BlockingClient client = endpoint(port).connect()) {
                 // A connection that ends before its TLS handshake would cause a warning in the node's log.
                 client.ask("QUIT");
                 return;
             } catch (ConnectException notYet) {
-                pause();
+                pause(poll, port, "to accept connections");
             }
         }
     }
 
-    private void pause() throws IOException, InterruptedException {
+    /// Reports now and then what node `port` has yet to do, because the wait has no time limit.
+    private void pause(int poll, int port, String awaited) throws IOException, InterruptedException {
         watch.check(0);
+        if (poll % POLLS_PER_REPORT == 0) {
+            System.out.printf("Waiting for node %s %s.%n", port, awaited);
+        }
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
 
@@ -174,8 +180,8 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
     }
 
     private void await(int port, String wanted) throws IOException, InterruptedException {
-        while (!info(port).contains(wanted)) {
-            pause();
+        for (int poll = 1; !info(port).contains(wanted); poll++) {
+            pause(poll, port, "to report " + wanted.strip() + " in CLUSTER INFO");
         }
     }
 

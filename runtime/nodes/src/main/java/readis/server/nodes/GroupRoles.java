@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import readis.server.config.ConfigurationException;
+import readis.persistence.UnrecoverableException;
 
 /// Checks the roles in which the nodes of a group are about to start. It never chooses a master, because any choice can
 /// discard writes. A cluster keeps its roles in `nodes.conf`, and is not checked.
@@ -19,12 +19,12 @@ final class GroupRoles {
 
     /// A full sync replaces a replica's files, even if its master is empty.
     ///
-    /// @throws ConfigurationException if a node with stored keys would copy a master that has lost its own
+    /// @throws UnrecoverableException if a node with stored keys would copy a master that has lost its own
     void requireNoOverwrite() {
         for (NodeConfigFile master : masters()) {
             List<NodeConfigFile> overwritten = overwrittenBy(master);
             if (!overwritten.isEmpty()) {
-                throw new ConfigurationException(refusal(master, overwritten));
+                throw UnrecoverableException.permanent(refusal(master, overwritten));
             }
         }
     }
@@ -106,7 +106,7 @@ final class GroupRoles {
         return false;
     }
 
-    private static String ports(List<NodeConfigFile> files) {
+    static String ports(List<NodeConfigFile> files) {
         return files.stream().map(file -> String.valueOf(file.node().port())).collect(Collectors.joining(" and "));
     }
 }

@@ -30,6 +30,18 @@ record NodePersistence(NodeSettings last, NodeSettings next) {
                 || (hasOwnSnapshot() && mayHoldData(snapshot()));
     }
 
+    /// Whether the file that the next start loads may hold keys, however old it is.
+    boolean startsWithData() {
+        return usesAof(next) && hasAof() ? aofFiles().stream().anyMatch(NodePersistence::mayHoldData)
+                : Files.isRegularFile(snapshot()) && mayHoldData(snapshot());
+    }
+
+    /// Its snapshot and its AOF, as far as they exist.
+    List<Path> dataFiles() {
+        return Stream.of(snapshot(), manifest().getParent(), next.folder().resolve(aofName()))
+                .filter(file -> Files.exists(file) && !file.equals(next.folder())).toList();
+    }
+
     /// Any command in an AOF counts as data, and so does a file that cannot be read.
     private static boolean mayHoldData(Path file) {
         try (InputStream bytes = new BufferedInputStream(Files.newInputStream(file))) {

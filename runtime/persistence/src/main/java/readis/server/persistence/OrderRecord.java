@@ -37,6 +37,11 @@ record OrderRecord(Order order, long base, long bytes, String snapshot) {
         return "order=%s aof-base=%s aof-bytes=%s snapshot=%s\n".formatted(order, base, bytes, snapshot);
     }
 
+    /// Whether the AOF continues the snapshot's data.
+    boolean isContinuedByAof() {
+        return order == Order.LOGGING || order == Order.AOF_NEWER;
+    }
+
     /// What this record proves about the files as they are now: nothing, if one of them has been replaced.
     Order orderOf(AofExtent aof, String fingerprint) {
         if (aof.base() != base || !fingerprint.equals(snapshot)) {

@@ -35,16 +35,21 @@ public final class PropagationErrors {
         }
     }
 
-    /// @param command empty if this server does not know it
+    /// @param command empty if this server does not know it; the container if it lacks only the subcommand
     private record Replayed(Optional<Command> command, Request request) {
 
         String name() {
-            return command.map(Command::fullName).orElseGet(() -> printable(request.name().toLowerCase()));
+            String name = command.map(Command::fullName).orElseGet(() -> printable(request.name().toLowerCase()));
+            return lacksSubcommand() ? name + "|" + printable(request.word(1).toLowerCase()) : name;
+        }
+
+        private boolean lacksSubcommand() {
+            return command.filter(Command::isContainer).isPresent() && request.size() > 1;
         }
 
         /// Whether `error` says that this server lacks the command or one of its options. A module's command does not count.
         boolean isUnsupported(Reply.Error error) {
-            return command.isEmpty() ? BUILT_IN_NAME.matcher(name()).matches()
+            return command.isEmpty() || lacksSubcommand() ? BUILT_IN_NAME.matcher(request.name().toLatin1()).matches()
                     : UNKNOWN_OPTION.matcher(error.text().toLatin1()).lookingAt();
         }
 

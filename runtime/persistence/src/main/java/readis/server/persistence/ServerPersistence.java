@@ -1,15 +1,14 @@
 package readis.server.persistence;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import readis.persistence.Background;
 import readis.persistence.Disk;
-import readis.persistence.FileClaim;
 import readis.persistence.FunctionLibraries;
 import readis.persistence.Loading;
 import readis.persistence.Notices;
@@ -69,7 +68,8 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
     private final ReplicationFiles replicationFiles;
     private final DataDirectory directory;
     private final FileOrder order;
-    private final FileClaim snapshotClaim;
+    private final SnapshotClaim snapshotClaim;
+    private IntSupplier port = () -> 0;
     private Runnable beforeFlush = () -> { };
 
     /// @param replay replays the commands of an AOF
@@ -87,10 +87,11 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
                 snapshots, () -> persistence.snapshot(true), loader::aofBaseReader, functions, loading, replay), offset);
         saving = new SaveRoom(new Saves.Surroundings(keyspace.effects(), disk, this::path, clock, NOTICES, snapshots,
                 () -> persistence.snapshot(false)));
-        replicationFiles = new ReplicationFiles(disk, worker, persistence, keyspace.effects(), saving.saves(), aof.log(),
-                snapshots, loader);
         order = new FileOrder(disk, keyspace.effects(), aof.log(), saving.saves(), clock, NOTICES);
-        snapshotClaim = new FileClaim(disk);
+        snapshotClaim = new SnapshotClaim(disk, saving.saves(), () -> port.getAsInt(), order::isPairedWithForeignAof,
+                NOTICES);
+        replicationFiles = new ReplicationFiles(disk, worker, persistence, keyspace.effects(), saving.saves(), aof.log(),
+                snapshots, loader, snapshotClaim);
     }
 
     public DataDirectory directory() {
@@ -102,6 +103,11 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
         return directory.path();
     }
 
+    /// Sets the source of the server's port, which names its snapshot if another server uses `dbfilename`.
+    public void nameFilesAfter(IntSupplier listeningPort) {
+        port = listeningPort;
+    }
+
     /// Begins to read the files.
     ///
     /// @param isReplica whether this server begins as one
@@ -109,9 +115,7 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
     /// @throws UnrecoverableException if the files cannot be read, or if running on them would lose data
     public void start(boolean isReplica, Runnable whenLoaded) {
         directory.makeAbsolute();
-        if (!isReplica) {
-            guardSnapshot();
-        }
+        claimFiles(isReplica);
         aof.log().readManifest();
         order.check().ifPresent(ServerPersistence::refuseToStart);
         loader.start(aof.log(), saving.saves(), isReplica, () -> {
@@ -120,32 +124,45 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
             }
             saving.saves().isSaved();
             aof.log().open();
+            snapshotClaim.avoidOthers();
             order.begin();
             whenLoaded.run();
         });
     }
 
-    /// Claims the snapshot now, and again whenever CONFIG SET changes where or whether the server saves.
-    private void guardSnapshot() {
-        try {
-            claimSnapshot();
-        } catch (IllegalArgumentException taken) {
-            refuseToStart("Can't start: " + taken.getMessage());
+    /// Claims the snapshot now, and again whenever CONFIG SET changes where or whether the server saves. The AOF claims
+    /// itself, but is checked here so that one refusal has the advice for both.
+    private void claimFiles(boolean isReplica) {
+        if (isAofTaken()) {
+            refuseToShare(aof.log().manifestFile());
         }
-        saving.saves().onReconfigured(this::claimSnapshot);
-        directory.setting().onChange(_ -> claimSnapshot());
+        if (!isReplica && !snapshotClaim.becomeMaster()) {
+            refuseToShare(saving.saves().file());
+        }
+        snapshotClaim.resumeOwnFile();
+        saving.saves().beforeSave(snapshotClaim::avoidOthers);
+        saving.saves().onReconfigured(snapshotClaim::update);
+        directory.setting().onChange(_ -> snapshotClaim.update());
     }
 
-    private void claimSnapshot() {
-        try {
-            if (saving.saves().hasPoints() && saving.saves().hasFileName()) {
-                snapshotClaim.take(saving.saves().file());
-            } else {
-                snapshotClaim.release();
-            }
-        } catch (IOException taken) {
-            throw new IllegalArgumentException(taken.getMessage(), taken);
-        }
+    /// Not permanent: a retry succeeds once the other server has stopped.
+    private void refuseToShare(Path file) {
+        String reason = """
+                Can't start: another server writes %s.
+                To give this server files of its own, add:%s""".formatted(file, optionsForOwnFiles(port.getAsInt()));
+        reason.lines().forEach(NOTICES::warning);
+        throw new UnrecoverableException(reason);
+    }
+
+    private boolean isAofTaken() {
+        return aof.log().isWanted() && aof.log().isWrittenByAnother();
+    }
+
+    /// The options with which this server, on `serverPort`, would write no file of another running one. Each begins with a
+    /// space; there may be none.
+    public String optionsForOwnFiles(int serverPort) {
+        return (snapshotClaim.isTakenByAnother() ? " --dbfilename " + snapshotClaim.unclaimedName(serverPort) : "")
+                + (isAofTaken() ? " --appenddirname appendonlydir." + serverPort : "");
     }
 
     /// The next save or rewrite would erase that data. A replica is only a copy, and may lack its master's modules.
@@ -159,7 +176,7 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
 
     private static void refuseToStart(String reason) {
         reason.lines().forEach(NOTICES::warning);
-        throw new UnrecoverableException(reason);
+        throw UnrecoverableException.permanent(reason);
     }
 
     /// The formats of the files, and their settings.

@@ -113,9 +113,19 @@ public final class MasterClient {
             errors.noteMissingModule(request, !module.isReadOnly());
             return;
         }
+        if (found.isEmpty() && isSlotMigrationNotice(request)) {
+            return;
+        }
         found.ifPresent(command -> checkDisk(command, module.transfers()));
         Reply reply = found.isEmpty() ? Errors.unknownCommand(request) : runner.run(session, found.get(), request);
-        errors.check(PropagationErrors.Source.MASTER, found, request, reply, !module.isReadOnly());
+        Optional<Command> named = found.or(() -> command(request).filter(Command::isContainer));
+        errors.check(PropagationErrors.Source.MASTER, named, request, reply, !module.isReadOnly());
+    }
+
+    /// With CLUSTER SYNCSLOTS, Redis 8 and Valkey 9 report the progress of a slot migration. The keys arrive as writes.
+    private static boolean isSlotMigrationNotice(Request request) {
+        return request.size() > 1 && request.name().equalsIgnoreCase("cluster")
+                && request.word(1).equalsIgnoreCase("syncslots");
     }
 
     /// A replica cannot reject its master's writes, so by default it exits when it cannot persist them.

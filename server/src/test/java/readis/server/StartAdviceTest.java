@@ -1,0 +1,195 @@
+package readis.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import readis.build.NotOnWindows;
+import readis.build.Processes;
+import readis.protocol.Reply;
+import readis.protocol.command.Gate;
+import readis.server.config.ConfigurationLine;
+import readis.server.nodes.FreePorts;
+
+/// Follows the advice of each refused start as it is printed.
+@NotOnWindows("it runs the advice with sh")
+class StartAdviceTest {
+
+    private final List<EmbeddedServer> servers = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    @AfterEach
+    void stopAll() {
+        servers.forEach(EmbeddedServer::close);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, new", "2, old"})
+    void theAofCanBeTurnedOnWithEitherData(int line, String value) throws IOException {
+        write("--appendonly yes", "old");
+        write("--appendonly no", "new");
+
+        runShell(after("start again: ", refusal("--appendonly yes").get(line)));
+
+        assertThat(start("--appendonly yes").ask("GET", "k")).isEqualTo(Reply.bulk(value));
+    }
+
+    @Test
+    void theAofCanBeTurnedOffWithItsNewerData() throws IOException {
+        leaveNewerAof();
+        String advice = refusal("--appendonly no").get(1);
+
+        EmbeddedServer once = start(after("start once with ", advice).split(",", -1)[0]);
+        for (String command : after("send ", advice).replace(".", "").split(" and then ", -1)) {
+            assertThat(once.ask(command.split(" ", -1))).isEqualTo(Reply.OK);
+        }
+        once.ask("CONFIG", "SET", "save", "");
+        once.close();
+
+        assertThat(start("--appendonly no").ask("GET", "k")).isEqualTo(Reply.bulk("new"));
+    }
+
+    @Test
+    void theAofCanBeTurnedOffWithoutItsNewerData() throws IOException {
+        leaveNewerAof();
+
+        runShell(after("start again: ", refusal("--appendonly no").get(2)));
+
+        assertThat(start("--appendonly no").ask("GET", "k")).isEqualTo(Reply.bulk("old"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--appendonly no", "--appendonly yes", "--appendonly yes --replicaof 127.0.0.1 0"})
+    void aSecondServerGetsFilesOfItsOwn(String options) throws IOException {
+        start("--appendonly yes");
+
+        String added = after("add: ", refusal(options).get(1));
+
+        assertThat(start(options + " " + added).isRunning()).isTrue();
+    }
+
+    @Test
+    @Tag("ci")
+    void aRefusalThatARetryCannotCureHasStatus78() throws IOException {
+        leaveNewerAof();
+        assertThat(runServer(FreePorts.next()).status()).isEqualTo(78);
+
+        start("--appendonly yes");
+        assertThat(runServer(FreePorts.next()).status()).as("the other server may stop").isEqualTo(1);
+    }
+
+    @Test
+    @Tag("ci")
+    void theLauncherOffersTheClientFirstAndThenASeparateServer() throws IOException {
+        int port = start("--appendonly no").port();
+
+        List<String> commands = launcherAdvice(port);
+
+        assertThat(commands).hasSize(2).first().isEqualTo("cli -p " + port);
+        assertServes(commands.getLast());
+    }
+
+    @Test
+    @Tag("ci")
+    void theLauncherOffersOnlyAnotherPortIfAnotherProgramHasThisOne() throws IOException {
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            List<String> commands = launcherAdvice(other.getLocalPort());
+
+            assertThat(commands).singleElement().asString().matches("--port \\d+");
+            assertServes(commands.getFirst());
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void theLauncherOffersASeparateServerIfOnlyTheFilesAreTaken() throws IOException {
+        start("--appendonly no");
+
+        assertServes(launcherAdvice(FreePorts.next()).getFirst());
+    }
+
+    /// The arguments of each command that `./readis --port PORT` prints when its server does not start.
+    private List<String> launcherAdvice(int port) throws IOException {
+        String script = """
+                readis=./readis output=$1 wanted_port=$2
+                . ../packaging/programs.sh
+                explain_failed_start --port "$2"
+                """;
+        Processes.Exit launcher = Processes.run(new ProcessBuilder("sh", "-euc", script, "sh", runServer(port).output(),
+                String.valueOf(port)).redirectErrorStream(true));
+        return launcher.output().lines().filter(line -> line.contains("./readis "))
+                .map(line -> after("./readis ", line)).toList();
+    }
+
+    private Processes.Exit runServer(int port) throws IOException {
+        return Processes.run(process("--port " + port));
+    }
+
+    private void assertServes(String options) throws IOException {
+        Process server = Processes.start(process(options));
+        try (BufferedReader output = server.inputReader();
+                WireClient client = WireClient.to(ServeCommandTest.portIn(output))) {
+            assertThat(client.call("PING")).isEqualTo(Reply.PONG);
+        } finally {
+            server.destroyForcibly().onExit().join();
+        }
+    }
+
+    private ProcessBuilder process(String options) {
+        return new ProcessBuilder(ServeCommandTest.command("64m", arguments(options))).redirectErrorStream(true);
+    }
+
+    private void leaveNewerAof() throws IOException {
+        write("--appendonly no", "old");
+        try (EmbeddedServer server = start("--appendonly yes")) {
+            server.ask("CONFIG", "SET", "save", "");
+            server.ask("SET", "k", "new");
+        }
+    }
+
+    private void write(String options, String value) throws IOException {
+        try (EmbeddedServer server = start(options)) {
+            server.ask("SET", "k", value);
+        }
+    }
+
+    private EmbeddedServer start(String options) throws IOException {
+        servers.add(EmbeddedServer.start(InstantSource.system(),
+                ConfigurationLine.ofArguments(arguments("--port 0 " + options)), (_, _, _) -> Gate.Verdict.PASS));
+        return servers.getLast();
+    }
+
+    private List<String> arguments(String options) {
+        return Stream.concat(Stream.of("--dir", folder.toString()), Stream.of(options.split(" ", -1))).toList();
+    }
+
+    private List<String> refusal(String options) {
+        return catchThrowable(() -> start(options)).getMessage().lines().toList();
+    }
+
+    private static String after(String marker, String line) {
+        assertThat(line).contains(marker);
+        return line.substring(line.indexOf(marker) + marker.length());
+    }
+
+    private static void runShell(String command) throws IOException {
+        assertThat(Processes.run(new ProcessBuilder("sh", "-c", command)).status()).isZero();
+    }
+}
