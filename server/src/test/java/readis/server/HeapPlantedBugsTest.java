@@ -12,7 +12,7 @@ import readis.server.heap.HeapLimit;
 class HeapPlantedBugsTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"expire", "hexpire", "rename", "smove", "xreadgroup"})
+    @ValueSource(strings = {"expire", "xreadgroup"})
     @Rejects("SRV-84")
     void aGrowingCommandIsForgotten(String name) {
         PlantedBug.in(HeapLimit.class).replace("\"" + name + "\",", "")

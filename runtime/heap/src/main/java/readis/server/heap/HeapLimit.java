@@ -37,9 +37,8 @@ public final class HeapLimit implements Subsystem {
     private static final long SCRIPT_ALLOWANCE = MB;
 
     /// The commands that can add data although they lack the flag `denyoom` (law SRV-84).
-    private static final Set<String> GROWING = Set.of("expire", "pexpire", "expireat", "pexpireat", "getex", "hexpire",
-            "hpexpire", "hexpireat", "hpexpireat", "hgetex", "rename", "renamenx", "move", "smove", "xreadgroup", "xclaim",
-            "xautoclaim");
+    private static final Set<String> GROWING = Set.of("expire", "pexpire", "expireat", "pexpireat", "getex", "hgetex",
+            "rename", "renamenx", "move", "smove", "xreadgroup", "xclaim", "xautoclaim");
 
     private final long limit;
     private final long ceiling;
