@@ -63,7 +63,7 @@ class CheckProcessTest {
         assertThat(start("--class=class", "--no-sandbox", "--jobs=2", "--stage=jm1", "--timeout=60", "--results=marks", "--",
                 "sh", "run.sh").waitFor()).isOne();
         assertThat(read("marks/grades.csv")).containsSubsequence("student,score,max_score,stage_jm1,seed,status,notes",
-                "\"'=bob\",0,1,0,1,stopped", "\"ada\",1,1,1,1,graded", "\"eve\",0,1,0,1,refused",
+                "\"'=bob\",,,,1,not graded", "\"ada\",1,1,1,1,graded", "\"eve\",0,1,0,1,refused",
                 "\"mal\",,,,1,not graded,\"its zip has a path that leads outside",
                 "\"server.py\",,,,1,not graded");
         assertThat(read("marks/cards/=bob/card.txt")).contains("exited with status 3");

@@ -97,6 +97,14 @@ class DoubtsTest {
     }
 
     @Test
+    void aStudentsNewNumberSettlesBothOfTheirSubmissions() throws IOException {
+        Map<String, String> export = Map.of(BEN + "A.java", "10", "Participant 2/A.java", "30");
+        assertThat(grade("", 5, export)).isFalse();
+        assertThat(grade(50, 5, export)).isFalse();
+        assertThat(grade(50, 30, export)).isTrue();
+    }
+
+    @Test
     void aClassmatesEqualFilesDoNotSettleAnUnmatchedSubmission() throws IOException {
         for (int run = 1; run <= 2; run++) {
             assertThat(grade("", "", Map.of("Participant 1/A.java", "0", "late/A.java", "0"))).isFalse();
