@@ -11,10 +11,10 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -30,45 +30,48 @@ final class LockFiles {
 
     private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /// The files that servers in this process have claimed. Their lock files must not be opened again: on POSIX, closing
-    /// any descriptor of a file releases the process's lock on it.
-    private static final Set<Path> CLAIMED = new HashSet<>();
+    /// The files that servers in this process have claimed, or are asking about. Their lock files must not be opened
+    /// again: on POSIX, closing any descriptor of a file releases the process's lock on it.
+    private static final Set<Path> CLAIMED = ConcurrentHashMap.newKeySet();
 
     private LockFiles() {
     }
 
-    static synchronized Optional<Closeable> claim(Path file) {
-        if (CLAIMED.contains(file)) {
+    /// Tries twice, because another server may only have been [asking][#isClaimed], which takes a lock for a moment.
+    static Optional<Closeable> claim(Path file) {
+        return tryToClaim(file).or(() -> {
+            LockSupport.parkNanos(PROBE_NANOS);
+            return tryToClaim(file);
+        });
+    }
+
+    private static Optional<Closeable> tryToClaim(Path file) {
+        if (!CLAIMED.add(file)) {
             return Optional.empty();
         }
         List<FileChannel> held = new ArrayList<>();
         if (!lockAll(file, held)) {
-            close(held);
-            // Another process may only have been asking whether the file is claimed, which takes a lock for a moment.
-            LockSupport.parkNanos(PROBE_NANOS);
-            if (!lockAll(file, held)) {
-                close(held);
-                return Optional.empty();
-            }
+            release(file, held);
+            return Optional.empty();
         }
-        CLAIMED.add(file);
         return Optional.of(() -> release(file, held));
     }
 
     /// Creates no file, so a server that never saves leaves nothing behind.
-    static synchronized boolean isClaimed(Path file) {
+    static boolean isClaimed(Path file) {
+        if (!Files.exists(lockFileOf(file))) {
+            return CLAIMED.contains(file);
+        }
+        if (!CLAIMED.add(file)) {
+            return true;
+        }
         List<FileChannel> held = new ArrayList<>();
-        boolean isFree = !CLAIMED.contains(file);
+        boolean isFree = true;
         for (Path next = lockFileOf(file); isFree && Files.exists(next); next = lockFileOf(next)) {
             isFree = lock(next, true, held);
         }
-        close(held);
+        release(file, held);
         return !isFree;
-    }
-
-    private static synchronized void release(Path file, List<FileChannel> held) {
-        close(held);
-        CLAIMED.remove(file);
     }
 
     private static boolean lockAll(Path file, List<FileChannel> held) {
@@ -95,7 +98,7 @@ final class LockFiles {
         return file.resolveSibling(file.getFileName() + ".lock");
     }
 
-    private static void close(List<FileChannel> held) {
+    private static void release(Path file, List<FileChannel> held) {
         for (FileChannel channel : held) {
             try {
                 channel.close();
@@ -103,6 +106,6 @@ final class LockFiles {
                 // The lock file is empty, so nothing is lost, and the lock ends with the process at the latest.
             }
         }
-        held.clear();
+        CLAIMED.remove(file);
     }
 }

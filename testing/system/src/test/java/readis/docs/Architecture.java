@@ -83,7 +83,8 @@ final class Architecture {
     /// What a class may know that touches no file: how one is named.
     private static final Set<String> NAMES_OF_FILES = Set.of("java.nio.file.Path", "java.nio.file.InvalidPathException");
 
-    private static final Pattern WAY_TO_FILES = Pattern.compile("readis\\.persistence\\.File(Disk|Failure|Trees)(\\$.*)?");
+    private static final Pattern WAY_TO_FILES =
+            Pattern.compile("readis\\.persistence\\.(File(Disk|Failure|Trees)|LockFiles)(\\$.*)?");
 
     static final ArchRule NO_INPUT_OR_OUTPUT = noClasses().that(areNotAtTheDoor())
             .and(describe("are not the way to files", type -> !WAY_TO_FILES.matcher(type.getFullName()).matches()))
@@ -105,7 +106,9 @@ final class Architecture {
     static final ArchRule NO_THREADS = noClasses().that(areNotAtTheDoor())
             // All servers of a JVM share its cache of parsed, immutable declarations.
             .and().doNotHaveFullyQualifiedName("readis.protocol.command.Syntax")
-            // They also share the process's file locks. And on Windows, the real disk pauses before it repeats a rename.
+            // They also share the process's file locks.
+            .and().doNotHaveFullyQualifiedName("readis.persistence.LockFiles")
+            // On Windows, the real disk pauses before it repeats a rename.
             .and().doNotHaveFullyQualifiedName("readis.persistence.FileDisk").should().dependOnClassesThat(
             describe("belong to threads", used -> isIn("java.util.concurrent", used)
                     || used.getFullName().startsWith("java.lang.Thread")
