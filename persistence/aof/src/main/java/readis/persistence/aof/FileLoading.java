@@ -144,8 +144,7 @@ final class FileLoading {
             notices.warning(("If '%s' is a module's command, start with --loadmodule. To discard that module's data, add "
                     + "--enable-module-command local, and send MODULE UNLOAD with its name and then BGREWRITEAOF.")
                     .formatted(request.name()));
-            String reason = "Unknown command '%s' reading the append only file %s%s"
-                    .formatted(request.name(), file.name(), key);
+            String reason = "Unknown command '" + request.name() + "' reading the append only file " + file.name() + key;
             notices.warning(reason);
             throw UnrecoverableException.permanent(reason);
         }
