@@ -8,6 +8,8 @@ public final class MoveCommand {
     private MoveCommand() {
     }
 
+    /// An `mv` command that appends `now` to the name of `file`.
+    ///
     /// @param now in Unix milliseconds; it makes the new name unique, so that nothing is overwritten
     public static String aside(Path file, long now) {
         return "mv %s %s".formatted(quoted(file.toString()), quoted(file + "." + now));
