@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import readis.wcag.Wcag;
+import readis.chromium.Wcag;
 
 /// The site's scripts, its accessibility and its PDF, in Chromium.
 @Tag("ci")
@@ -64,6 +64,22 @@ class SiteBrowserTest extends BrowserSuite {
 
     private void open(String address) {
         page.navigate(book.site().resolve(address).toUri().toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"search.js", "members.js"})
+    void aScriptOfTheSearchThatFailsToLoadIsReportedAndRequestedAgain(String name) throws IOException {
+        Path script = book.site().resolve("assets").resolve(name);
+        Path aside = Files.move(script, script.resolveSibling("aside"));
+        try {
+            open("index.html");
+            page.locator("#search").fill("listings");
+            page.locator("#found li").getByText("could not be loaded").waitFor();
+        } finally {
+            Files.move(aside, script);
+        }
+        page.keyboard().press("Enter");
+        assertThat(page).hasURL(Pattern.compile("listings.html"));
     }
 
     @ParameterizedTest
@@ -239,7 +255,7 @@ class SiteBrowserTest extends BrowserSuite {
     @Test
     void thePdfRefersToItsOwnPagesAndToNoLocalFile() throws IOException, InterruptedException {
         Path pdf = book.site().resolve("the book.pdf");
-        book.write().print(chromium(), pdf);
+        book.write().print(Chromium.find().orElseThrow(), pdf);
         assertThat(book.page("index.html").select("h1 + p > a").eachAttr("href")).containsExactly("the%20book.pdf");
         assertThat(Files.readString(pdf, StandardCharsets.ISO_8859_1))
                 .startsWith("%PDF").contains("/Dest /page2-growth", "https://redis.io").doesNotContain("file:/");

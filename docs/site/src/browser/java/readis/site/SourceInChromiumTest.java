@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import readis.wcag.Wcag;
+import readis.chromium.Wcag;
 
 /// The scripts and the accessibility of the source browser, on a [SmallSource] and a [SmallExample].
 @Tag("ci")
@@ -149,7 +149,7 @@ class SourceInChromiumTest extends BrowserSuite {
 
     @Test
     void withoutScriptsTheLinkShowsTheMomentsText() {
-        try (Page plain = browser.newPage(new Browser.NewPageOptions().setJavaScriptEnabled(false))) {
+        try (Page plain = browser.newPage(new Browser.NewPageOptions().setJavaScriptEnabled(false), errors)) {
             plain.navigate(example.site().resolve(SmallExample.PAGE).toUri().toString());
             plain.locator(".absent a:visible").press("Enter");
             assertThat(plain.getByText("It reads one byte.")).isInViewport();

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -83,7 +82,11 @@ class WholeBookBrowserTest extends BrowserSuite {
         "ACL, acl, 10-security.html#the-idea", "skip list, skip-list, 02-storage-sorted-sets.html#the-idea",
         "rehash, rehashing, 02-storage.html#the-idea", "log compaction, aof-rewrite, 07-persistence.html#aof-rewrite",
         "SCAN cursor, cursor, 02-storage-scan.html#the-idea", "partitioning, sharding, 09-cluster.html#the-idea",
-        "partition, partition, 08-replication-sentinel.html#the-obvious-way"})
+        "partition, partition, 08-replication-sentinel.html#the-obvious-way",
+        "memory full, memory-limit, 03-expiration.html#eviction",
+        "redis runs out of memory, memory-limit, 03-expiration.html#eviction",
+        "two masters at once, split-brain, 08-replication-sentinel.html#the-obvious-way",
+        "why does redis need eviction, eviction, 03-expiration.html#eviction"})
     void aConceptFindsItsDefinitionAndThenItsSection(String query, String term, String section) {
         assertThat(hitsFor(query)).startsWith("glossary.html#term-" + term, section);
     }
@@ -112,6 +115,14 @@ class WholeBookBrowserTest extends BrowserSuite {
                 .containsExactlyInAnyOrder("client tracking", "failover", "geohash");
     }
 
+    @ParameterizedTest
+    @CsvSource({"REP-5, REP-5", "pro-2, PRO-2"})
+    void theIdOfALawFindsItsRow(String query, String id) {
+        open(hitsFor(query).getFirst());
+        assertThat(page.locator("tr:has(:target) td").first()).hasText(id);
+        assertThat(page.locator("tr:has(:target)")).isInViewport();
+    }
+
     @Test
     void aGlossaryHitLeadsToItsRow() {
         open("index.html");
@@ -121,11 +132,18 @@ class WholeBookBrowserTest extends BrowserSuite {
         assertThat(page.locator("tr:target")).isInViewport();
     }
 
-    @Test
-    void aShortPathLinksItsMethods() {
-        open("storage/sortedsets/README.html");
-        page.locator("main p a").getByText("insert", new Locator.GetByTextOptions().setExact(true)).click();
-        assertThat(page).hasURL(Pattern.compile("SkipList.java.html#SkipList.insert"));
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            sortedsets | tossed  | SkipList.java.html#SkipList.tossed(Bytes,double)
+            sortedsets | roomFor | #SortedSetEncodings.roomFor(Bytes,Ranking)
+            sortedsets | insert  | #SkipList.insert(Node)
+            keyspace   | serve   | #BlockedClients.serve(BlockedClientQueue,Place,Door)
+            """)
+    void aShortPathLinksTheMethodThatItsStepDiscusses(String module, String name, String address) {
+        open("storage/" + module + "/README.html");
+        page.locator("main p a").getByText(name, new Locator.GetByTextOptions().setExact(true)).click();
+        page.waitForURL(url -> url.endsWith(address));
+        assertThat(page.locator(":target")).isInViewport();
     }
 
     @Test

@@ -1,18 +1,12 @@
 package readis.server.admin;
 
 import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.BrowserContext;
-import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.ColorScheme;
-import java.io.File;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import readis.chromium.InstalledChromium;
 
 /// Drives the installed Chromium against a server's console.
 final class BrowserHarness implements AutoCloseable {
@@ -20,31 +14,19 @@ final class BrowserHarness implements AutoCloseable {
     /// The width of a desktop window, in pixels.
     static final int WIDE = 1440;
 
-    private static final List<String> NAMES =
-            List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable");
-
-    private final Playwright playwright =
-            Playwright.create(new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-    private final Browser browser =
-            playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(chromium()));
+    private final InstalledChromium chromium = new InstalledChromium();
     private final List<String> errors = new ArrayList<>();
     private final List<String> addresses = new ArrayList<>();
-
-    private static Path chromium() {
-        return Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
-                .flatMap(folder -> NAMES.stream().map(name -> Path.of(folder, name))).filter(Files::isExecutable).findFirst()
-                .orElseThrow(() -> new IllegalStateException("There is no Chromium on the PATH: apt-get install chromium"));
-    }
+    private Optional<Page> opened = Optional.empty();
 
     /// Opens a part of the console in a new window; an older one closes.
     Page open(AdminHarness pages, String part, int width) {
-        browser.contexts().forEach(BrowserContext::close);
+        opened.ifPresent(Page::close);
         errors.clear();
         addresses.clear();
-        BrowserContext window = browser.newContext(new Browser.NewContextOptions().setViewportSize(width, 900)
-                .setColorScheme(ColorScheme.DARK));
-        Page page = window.newPage();
-        page.onPageError(errors::add);
+        Page page = chromium.newPage(
+                new Browser.NewPageOptions().setViewportSize(width, 900).setColorScheme(ColorScheme.DARK), errors);
+        opened = Optional.of(page);
         page.onConsoleMessage(message -> {
             if (message.type().equals("error")) {
                 errors.add(message.text());
@@ -68,6 +50,6 @@ final class BrowserHarness implements AutoCloseable {
 
     @Override
     public void close() {
-        playwright.close();
+        chromium.close();
     }
 }

@@ -6,23 +6,28 @@ import static readis.server.admin.BrowserHarness.WIDE;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import readis.chromium.Wcag;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.WireClient;
-import readis.wcag.Wcag;
+import readis.server.nodes.FreePorts;
 
 /// The console page in a real browser.
 @Tag("ci")
@@ -136,6 +141,49 @@ class ConsoleBrowserTest {
             assertThat(names).hasText(new String[] {"a*b"});
             page.locator("#key-type").selectOption("list");
             assertThat(page.locator("#key-note")).containsText("No matching keys");
+        }
+    }
+
+    @Test
+    void theLargestKeysSayThatTheyAreOfASample() {
+        try (AdminHarness pages = new AdminHarness("--enable-debug-command", "yes")) {
+            pages.call("SELECT 2");
+            pages.call("DEBUG POPULATE 5000");
+            assertThat(browser.open(pages, "overview", WIDE).locator("#largest"))
+                    .containsText(Pattern.compile("A sample of [\\d,]+ of 5,000 keys in database 2"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"overview, #largest a", "keys, #key-list .name"})
+    void theEndOfALongNameStaysVisible(String part, String name) {
+        try (AdminHarness pages = new AdminHarness()) {
+            pages.call("SET " + "myapp:production:".repeat(9) + "0000000001 v");
+            Locator end = browser.open(pages, part, WIDE).locator(name + " span span").last();
+            assertThat(end).hasText("n:0000000001");
+            assertThat(end).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(0.99));
+        }
+    }
+
+    @Test
+    void theOverviewOfAClusterShowsItsShards(@TempDir Path firstFolder, @TempDir Path secondFolder) {
+        int secondBus = FreePorts.next();
+        try (AdminHarness first = ClusterKeyPagesTest.node(firstFolder, FreePorts.next());
+                AdminHarness second = ClusterKeyPagesTest.node(secondFolder, secondBus)) {
+            first.call("CLUSTER ADDSLOTSRANGE 0 8191");
+            second.call("CLUSTER ADDSLOTSRANGE 8192 16383");
+            first.call("CLUSTER MEET 127.0.0.1 " + second.server().port() + " " + secondBus);
+            ClusterKeyPagesTest.awaitCluster(List.of(first, second));
+            first.call("SET b 1");
+            Page page = browser.open(first, "overview", WIDE);
+            assertThat(page.locator("#topology h3")).hasText(new String[] {"0–8191", "8192–16383"});
+            assertThat(page.locator("#topology .server[data-state=up]")).hasText(new String[] {
+                "127.0.0.1:" + first.server().port() + "master", "127.0.0.1:" + second.server().port() + "master"});
+            assertThat(page.locator("#topology .slots rect")).hasCount(2);
+            assertThat(page.locator("#largest a")).hasText("b");
+            assertThat(page.locator("#state")).hasText("live");
+            assertThat(browser.errors()).isEmpty();
+            Wcag.check(page);
         }
     }
 

@@ -11,6 +11,7 @@ import com.microsoft.playwright.assertions.LocatorAssertions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -35,7 +37,7 @@ class ConsoleFaultsBrowserTest {
     @AutoClose
     private static final BrowserHarness browser = new BrowserHarness();
 
-    private final AdminHarness pages = new AdminHarness("--enable-debug-command", "yes");
+    private AdminHarness pages = new AdminHarness("--enable-debug-command", "yes");
     private final List<Route> held = new ArrayList<>();
     private Page page;
 
@@ -99,14 +101,70 @@ class ConsoleFaultsBrowserTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"SELECT 99", "SELECT 00"})
+    @ValueSource(strings = {"SELECT 99", "SELECT 00", "select \"4'"})
     void thePromptFollowsOnlyAnAcceptedSelect(String refused) {
         open("command");
         enter("#command-line", "\"select\" 3");
         assertThat(page.locator("#prompt")).hasText("[3]>");
         enter("#command-line", refused);
-        assertThat(page.locator(".entry").last()).containsText("out of range");
+        assertThat(page.locator(".entry").last().locator(".failed")).isVisible();
         assertThat(page.locator("#prompt")).hasText("[3]>");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SELECT 3  | [3]> | [3]> DEL k(integer) 0
+            SELECT 99 | >    | > DEL kNot sent, because the SELECT before it failed.
+            """)
+    void aCommandWaitsForTheReplyToASelect(String select, String prompt, String entry) {
+        pages.call("SET k kept");
+        open("command");
+        runLate(select);
+        enter("#command-line", "DEL k");
+        assertThat(page.locator("#prompt")).hasText(">");
+        held.getFirst().resume();
+        assertThat(page.locator(".entry").last()).hasText(entry);
+        assertThat(page.locator("#prompt")).hasText(prompt);
+        assertThat(pages.call("GET k")).isEqualTo(Reply.bulk("kept"));
+    }
+
+    @Test
+    void pastedLinesAreNeverJoined() {
+        open("command");
+        paste("DEL p1\nGET p2");
+        assertThat(page.locator(".entry")).containsText("several lines");
+        assertThat(page.locator("#command-line")).hasValue("");
+        paste("DEL p1\n");
+        paste("\nGET p2");
+        assertThat(page.locator("#command-line")).hasValue("DEL p1");
+    }
+
+    private void paste(String text) {
+        page.context().grantPermissions(List.of("clipboard-write"));
+        page.evaluate("text => navigator.clipboard.writeText(text)", text);
+        page.locator("#command-line").press("ControlOrMeta+V");
+    }
+
+    @Test
+    void theXrayBoxSaysHowToAllowIt() {
+        open("command");
+        assertThat(page.locator("#command-help")).containsText("--enable-xray-command local");
+        page.locator("#command-xray").check();
+        enter("#command-line", "PING");
+        assertThat(page.locator(".entry pre")).containsText("enable-xray-command");
+    }
+
+    @Test
+    void theAddressFollowsTheSelectedKey() {
+        pages.call("SET first zero");
+        pages.call("COPY first second DB 3");
+        open("keys/0/%22first%22");
+        assertThat(page.locator("#key-value")).hasText("zero");
+        page.locator("#key-database").selectOption("3");
+        choose("second");
+        page.reload();
+        assertThat(page.locator("#key-detail h2")).hasText("second");
+        assertThat(page.locator("#key-facts")).containsText("Database3");
     }
 
     @Test
@@ -143,9 +201,55 @@ class ConsoleFaultsBrowserTest {
         }
         assertThat(page.locator("#rate")).hasText("–");
         assertThat(page.locator(".uptime")).isHidden();
+        for (String panel : List.of("#hot", "#slow", "#topology")) {
+            assertThat(page.locator(panel)).hasCSS("opacity", "0.5");
+        }
         page.unroute(EVERYTHING);
         assertThat(page.locator("#state")).containsText("live", SLOWLY);
         assertThat(page.locator(".curve")).hasCount(2, new LocatorAssertions.HasCountOptions().setTimeout(20_000));
+    }
+
+    @Test
+    void aKeyThatGetsNoReplyIsNotLive() {
+        pages.call("SET k v");
+        open("keys");
+        choose("k");
+        page.route("**/key?*", held::add);
+        assertThat(page.locator("#state")).containsText("no response", SLOWLY);
+    }
+
+    /// The replies are those of a loading server, because a real one finishes too soon.
+    @Test
+    void aLoadingServerIsNotLiveAndItsSearchGoesOnAfterwards() {
+        pages.call("SET k v");
+        open("keys");
+        String loading = "{\"error\": \"LOADING Redis is loading the dataset in memory\"}";
+        page.route("**/info", route -> {
+            String info = route.fetch().text().replace("\"loading\":\"0\"", "\"loading\":\"1\"");
+            route.fulfill(new Route.FulfillOptions().setBody(info));
+        });
+        page.route("**/health", route -> route.fulfill(new Route.FulfillOptions().setStatus(503).setBody(loading)));
+        page.route("**/keys?*", route -> route.fulfill(new Route.FulfillOptions().setStatus(400).setBody(loading)));
+        enter("#key-pattern", "k*");
+        assertThat(page.locator("#state")).hasText("loading");
+        page.unrouteAll();
+        assertThat(page.locator("#key-note")).containsText("1 key for k*");
+    }
+
+    @Test
+    void aSearchStartsAgainAfterARestart() {
+        pages.call("DEBUG POPULATE 150 old");
+        open("keys");
+        assertThat(page.locator("#key-note")).containsText("so far");
+        // No poll notices the restart, so the next step of the scan has to.
+        page.route("**/info", held::add);
+        page.waitForCondition(() -> !held.isEmpty());
+        pages.close();
+        pages = new AdminHarness("--enable-debug-command", "yes", "--admin-port", String.valueOf(pages.port()));
+        pages.call("DEBUG POPULATE 50 new");
+        page.locator("#key-more").click();
+        assertThat(page.locator("#key-note")).containsText(Pattern.compile("^50 keys, as of"));
+        assertThat(page.locator("#key-list .name").allTextContents()).allMatch(name -> name.startsWith("new:"));
     }
 
     @Test
@@ -218,6 +322,31 @@ class ConsoleFaultsBrowserTest {
         choose("k");
         page.getByText("Show the rest").click();
         assertThat(page.locator("#key-value")).containsText("xend");
+    }
+
+    /// Each quote takes six bytes in a response, so the value needs several pages.
+    @ParameterizedTest
+    @ValueSource(strings = {"HSET k N TEXT", "RPUSH k TEXT", "SADD k TEXT", "ZADD k N TEXT", "XADD k * a 1 b TEXT c last"})
+    void extendingAnItemKeepsEveryRowAndShowsThemWhole(String command) {
+        for (int i = 0; i < 100; i++) {
+            String numbered = command.replace("N", String.valueOf(i));
+            pages.call(numbered.replace("TEXT", "'%03d%send'".formatted(i, "\"".repeat(15_000))));
+        }
+        open("keys");
+        choose("k");
+        page.getByText("Show the rest").nth(95).click();
+        assertThat(page.locator("#key-value")).containsText("\"end", SLOWLY);
+        assertThat(page.locator("#key-value tr").allTextContents()).hasSize(100).doesNotHaveDuplicates()
+                .allMatch(row -> row.endsWith("\"end") || row.endsWith("\"endc last"));
+    }
+
+    @Test
+    void aStreamEntryThatFitsNoPageSaysWhatItLacks() {
+        pages.call("XADD k * a " + "x".repeat(5 << 20) + " b 2 c 3");
+        open("keys");
+        choose("k");
+        page.getByText("Show the rest").click();
+        assertThat(page.locator("#key-value .cut").last()).containsText("2 more fields", SLOWLY);
     }
 
     @Test

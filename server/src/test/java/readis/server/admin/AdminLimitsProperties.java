@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -59,6 +60,22 @@ class AdminLimitsProperties {
         }
     }
 
+    /// The limits on listpacks make one scan return the whole value.
+    @Property
+    @Law("SRV-14")
+    void anItemThatFitsAPageArrivesWhole(@ForAll("additions") String command, @ForAll boolean isListpack) {
+        String limit = isListpack ? "1000000" : "64";
+        try (AdminHarness pages = new AdminHarness("--hash-max-listpack-value", limit, "--set-max-listpack-value", limit)) {
+            List<String> texts = IntStream.range(10, 40).mapToObj(i -> i + "<".repeat(50_000)).toList();
+            texts.forEach(text -> pages.call(command.replace("#", text)));
+            List<Object> items = readAll(pages, "/key").stream()
+                    .flatMap(page -> page.getJSONArray("items").toList().stream()).toList();
+            assertThat(items.size()).isEqualTo(texts.size());
+            String all = items.toString();
+            assertThat(texts.stream().filter(all::contains).count()).as("the whole items").isEqualTo(texts.size());
+        }
+    }
+
     private static List<JSONObject> readAll(AdminHarness pages, String path) {
         List<JSONObject> all = new ArrayList<>();
         String cursor = "";
@@ -97,6 +114,11 @@ class AdminLimitsProperties {
     @Provide
     static Arbitrary<String> letters() {
         return Arbitraries.of("\0", "€<", "😀", "\udcff");
+    }
+
+    @Provide
+    static Arbitrary<String> additions() {
+        return Arbitraries.of("RPUSH k #", "SADD k #", "HSET k # v", "ZADD k 1 #", "XADD k * f # g v");
     }
 
     @Provide

@@ -58,4 +58,11 @@ class AdminMutantsTest {
         PlantedBug.in("KeyContents").replace("next < length ?", "next + 1 < length ?")
                 .assertCaughtBy(PageCursorProperties.class, "thePagesOfAValueAreTheValue");
     }
+
+    @Test
+    @Rejects("SRV-14")
+    void aPageCutsItsLastItem() {
+        PlantedBug.in("admin.Excerpt").replace("left < 0 && shown.size() > 1", "false")
+                .assertCaughtBy("AdminLimitsProperties#anItemThatFitsAPageArrivesWhole");
+    }
 }

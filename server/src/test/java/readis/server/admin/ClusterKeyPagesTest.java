@@ -65,13 +65,13 @@ class ClusterKeyPagesTest {
         }
     }
 
-    private static AdminHarness node(Path folder, int busPort) {
+    static AdminHarness node(Path folder, int busPort) {
         return new AdminHarness("--dir", folder.toString(), "--cluster-enabled", "yes",
                 "--cluster-port", String.valueOf(busPort), "--cluster-node-timeout", "3600000",
                 "--repl-diskless-sync-delay", "0");
     }
 
-    private static void awaitCluster(List<AdminHarness> nodes) {
+    static void awaitCluster(List<AdminHarness> nodes) {
         await(() -> {
             advance(nodes);
             return nodes.stream().allMatch(node -> node.call("CLUSTER INFO").toString().contains("cluster_state:ok"));

@@ -4,62 +4,52 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.BoundingBox;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import readis.wcag.Wcag;
+import readis.chromium.InstalledChromium;
+import readis.chromium.Wcag;
 
 /// The viewer in Chromium, on real runs. Each test leaves a screenshot in `target/screenshots`.
 @Tag("ci")
 class ViewerBrowserTest {
 
-    private static Playwright playwright;
-    private static Browser browser;
+    private static final String SPLIT_BRAIN = """
+            sentinel a b | s1 s2 s3
+            partition a | b s1 s2 s3
+            wait 5s
+            b> SET j 1
+            a> SET k 1
+            heal
+            wait 14s
+            """;
 
-    private final Page page = browser.newPage();
-    private final Locator current = page.locator(".current");
+    @AutoClose
+    private static final InstalledChromium browser = new InstalledChromium();
+
     private final List<String> errors = new ArrayList<>();
+    private final Page page = browser.newPage(errors);
+    private final Locator current = page.locator(".current");
     private final List<String> requests = new ArrayList<>();
     @TempDir
     private Path folder;
-
-    @BeforeAll
-    static void launch() {
-        Path chromium = Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                .flatMap(bin -> Stream.of("chromium", "chromium-browser", "google-chrome").map(name -> Path.of(bin, name)))
-                .filter(Files::isExecutable).findFirst()
-                .orElseThrow(() -> new IllegalStateException("There is no Chromium on the PATH: apt-get install chromium"));
-        playwright = Playwright.create(
-                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-        browser = playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(chromium));
-    }
-
-    @AfterAll
-    static void quit() {
-        playwright.close();
-    }
 
     @AfterEach
     void thePageIsSelfContainedAndReportsNoError(TestInfo test) {
@@ -71,7 +61,6 @@ class ViewerBrowserTest {
     }
 
     private void open(String script) throws IOException {
-        page.onPageError(errors::add);
         page.onConsoleMessage(message -> errors.add(message.text()));
         page.onRequest(request -> requests.add(request.url()));
         Path file = Files.writeString(folder.resolve("run.html"), Simulation.run(Script.parse(script)).html());
@@ -94,6 +83,30 @@ class ViewerBrowserTest {
     private static double centre(Locator element) {
         BoundingBox box = element.boundingBox();
         return box.x + box.width / 2;
+    }
+
+    @Test
+    void aLossIsShownWithTheOffsetAndTheValuesOfOneMoment() throws IOException {
+        open(SPLIT_BRAIN);
+        find("lost it");
+        List<String> offsets = page.locator("#states .node").all().stream().limit(2)
+                .map(node -> node.textContent().replaceAll("(?s).*offset ", "")).toList();
+        assertThat(page.locator("#values div").first()).hasText("j = 1");
+        assertThat(offsets.getFirst()).isEqualTo(offsets.getLast());
+    }
+
+    /// The size of the book's frame on a small phone.
+    @Test
+    void aLossReportCanBeReadInASmallFrame() throws IOException {
+        page.setViewportSize(341, 523);
+        open(SPLIT_BRAIN);
+        find("lost it");
+        press("ArrowRight", "");
+        press("ArrowLeft", "a acknowledged SET k 1");
+        Locator detail = page.locator("#detail");
+        assertThat(detail).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(0.99));
+        assertThat(detail.evaluate("box => box.scrollHeight - box.clientHeight")).isEqualTo(0);
+        assertThat(current.boundingBox().y + current.boundingBox().height).isLessThanOrEqualTo(detail.boundingBox().y + 1);
     }
 
     @Test

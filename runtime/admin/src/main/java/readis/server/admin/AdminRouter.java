@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import readis.server.network.AddressText;
@@ -48,6 +49,8 @@ final class AdminRouter {
 
     private final AdminServices services;
     private final AccessGuard guard;
+    /// Shows the console that the server has restarted. INFO's `run_id` would not do, because a user may lack INFO.
+    private final String run = UUID.randomUUID().toString();
 
     AdminRouter(AdminServices services) {
         this.services = services;
@@ -65,6 +68,7 @@ final class AdminRouter {
     /// @throws IOException if the connection is lost, so that the HTTP server releases it
     void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
+            exchange.getResponseHeaders().set("Readis-Run", run);
             send(exchange, answered(exchange));
         } catch (IOException gone) {
             LOG.verbose("Admin pages: {}", gone.getMessage());

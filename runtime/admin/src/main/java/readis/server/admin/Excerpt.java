@@ -83,6 +83,17 @@ final class Excerpt {
         return list(items, show, 0);
     }
 
+    /// Like [#list], but ends before an item that does not fit, so that the next page can show it whole. Only an item that
+    /// is too large for a page of its own is truncated to fit.
+    <T> List<Object> page(List<T> items, Function<T, Object> show) {
+        int before = left;
+        List<Object> shown = list(items, show);
+        boolean isLastCut = left < 0 && shown.size() > 1;
+        // A page is the only list of its response, and a caller may try another in its place.
+        left = before;
+        return isLastCut ? shown.subList(0, shown.size() - 1) : shown;
+    }
+
     /// Like [#list], but truncates earlier items to leave space for the later ones. For the result of a SCAN, whose cursor
     /// cannot return to an omitted item.
     <T> List<Object> all(List<T> items, Function<T, Object> show) {

@@ -6,6 +6,8 @@ import static readis.server.admin.KeyPages.items;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
@@ -13,13 +15,14 @@ import readis.protocol.Reply;
 /// One page of a key's value, read with commands whose cost is proportional to their output.
 ///
 /// The cursor depends on the type: an index for strings, lists and sorted sets, the HSCAN or SSCAN cursor, or the last
-/// stream ID. `0` marks the end.
+/// stream ID. `0` marks the end. A cursor such as `6:2` leaves out the first two items that the scan finds at 6.
 final class KeyContents {
 
     private static final int DEFAULT_COUNT = 100;
     private static final int MAX_ITEMS = 1000;
     /// A string gets a larger excerpt, because it is the only item.
     private static final int PIECE = 4096;
+    private static final Pattern INSIDE_A_RESULT = Pattern.compile("(\\d+):(\\d{1,9})");
 
     private final AdminClient client;
     private final Bytes key;
@@ -75,7 +78,7 @@ final class KeyContents {
     private Map<String, Object> list() {
         long length = length("LLEN");
         long from = place();
-        List<Object> shown = excerpt.texts(items(answer(client.ask("LRANGE", key, from, from + count - 1))));
+        List<Object> shown = excerpt.page(items(answer(client.ask("LRANGE", key, from, from + count - 1))), this::text);
         return ordered("length", length, "items", shown, "cursor", cursor(from + shown.size(), length));
     }
 
@@ -83,32 +86,52 @@ final class KeyContents {
         long length = length("ZCARD");
         long from = place();
         Reply found = answer(client.ask("ZRANGE", key, from, from + count - 1, "WITHSCORES"));
-        List<Object> shown = excerpt.list(pairs(items(found)), excerpt::group);
+        List<Object> shown = excerpt.page(pairs(items(found)), excerpt::group);
         return ordered("length", length, "items", shown, "cursor", cursor(from + shown.size(), length));
     }
 
-    /// SCAN may return more than requested, and returns a small value whole. `omitted` counts what did not fit.
+    /// A scan's cursor cannot point into the middle of a result, so a result that does not fit is requested again, with a
+    /// lower count. Even a count of 1 gives a whole bucket, or all of a small value. Then the cursor counts the items shown.
     private Map<String, Object> scanned(String size, String command, int group) {
         long length = length(size);
-        Bytes cursor = query.text("cursor").orElse(Bytes.of("0"));
-        List<Reply> found = items(answer(client.ask(command, key, cursor, "COUNT", count)));
-        List<Reply> texts = items(found.get(1));
-        List<Object> shown = group == 1 ? excerpt.all(texts, member -> excerpt.text(Excerpt.bytes(member)))
-                : excerpt.all(pairs(texts), excerpt::group);
-        return ordered("length", length, "items", shown, "omitted", texts.size() / group - shown.size(),
-                "cursor", Excerpt.bytes(found.get(0)));
+        String cursor = query.text("cursor").map(Bytes::toString).orElse("0");
+        Matcher inside = INSIDE_A_RESULT.matcher(cursor);
+        String start = inside.matches() ? inside.group(1) : cursor;
+        int skipped = inside.matches() ? Integer.parseInt(inside.group(2)) : 0;
+        long step = inside.matches() ? 1 : count;
+        while (true) {
+            List<Reply> found = items(answer(client.ask(command, key, start, "COUNT", step)));
+            List<Reply> texts = items(found.get(1)).stream().skip((long) skipped * group).toList();
+            List<Object> shown = group == 1 ? excerpt.page(texts, this::text) : excerpt.page(pairs(texts), excerpt::group);
+            boolean isWhole = shown.size() == texts.size() / group;
+            if (isWhole || step == 1) {
+                return ordered("length", length, "items", shown,
+                        "cursor", isWhole ? Excerpt.bytes(found.get(0)) : start + ":" + (skipped + shown.size()));
+            }
+            step = Math.max(1, Math.min(step, shown.size()) / 2);
+        }
     }
 
-    /// Entries as `[id, [field, value, ...]]`.
     private Map<String, Object> stream() {
         long length = length("XLEN");
         Object start = query.text("cursor").<Object>map(last -> Bytes.of("(" + last)).orElse("-");
         List<Reply> entries = items(answer(client.ask("XRANGE", key, start, "+", "COUNT", count)));
-        List<Object> shown = excerpt.list(entries, entry ->
-                List.of(Excerpt.bytes(items(entry).get(0)), excerpt.texts(items(items(entry).get(1)))));
+        List<Object> shown = excerpt.page(entries, this::entry);
         boolean isAll = shown.size() == entries.size() && entries.size() < count;
         return ordered("length", length, "items", shown,
                 "cursor", isAll ? "0" : Excerpt.bytes(items(entries.get(shown.size() - 1)).get(0)));
+    }
+
+    /// `[id, [field, value, ...]]`. If the entry is too large for a page, a third element counts the values left out.
+    private Object entry(Reply entry) {
+        Bytes id = Excerpt.bytes(items(entry).get(0));
+        List<Reply> words = items(items(entry).get(1));
+        List<Object> shown = excerpt.texts(words);
+        return shown.size() == words.size() ? List.of(id, shown) : List.of(id, shown, words.size() / 2 - shown.size() / 2);
+    }
+
+    private Object text(Reply item) {
+        return excerpt.text(Excerpt.bytes(item));
     }
 
     private static List<List<Reply>> pairs(List<Reply> texts) {

@@ -7,6 +7,8 @@ const TOKEN = 'readis-admin-token';
 const READ_LIMIT = 7000;
 const COMMAND_LIMIT = 12000;
 let login = null;
+// Identifies the run of the server that answered last. A restart changes it.
+export let serverRun = null;
 
 // A token has only printable ASCII characters. Any other is wrong, and might make `fetch` throw.
 function headers() {
@@ -19,14 +21,16 @@ async function send(path, options) {
   try {
     const response = await fetch(path, {...options, headers: {...headers(), ...options.headers},
       signal: AbortSignal.timeout(isCommand ? COMMAND_LIMIT : READ_LIMIT)});
-    return {response, body: await response.json()};
+    const body = await response.json();
+    serverRun = response.headers.get('Readis-Run');
+    return {response, body};
   } catch {
     throw new Error('No response from the server.' + (isCommand ? ' The command may have run, or may still take effect.' : ''));
   }
 }
 
 // Whether the server refused this one request, as opposed to being unable to serve any.
-export const isRefusal = failed => [400, 403, 404].includes(failed.status) && !failed.message.startsWith('BUSY ');
+export const isRefusal = failed => [400, 403, 404].includes(failed.status) && !/^(BUSY|LOADING) /.test(failed.message);
 
 async function answer(path, options) {
   const {response, body} = await send(path, options);

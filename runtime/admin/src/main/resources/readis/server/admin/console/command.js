@@ -9,14 +9,27 @@ const MAX_LINES = 200;
 const MAX_ITEMS = 1000;
 const MAX_CHARACTERS = 16384;
 const BEYOND_LIMIT = 'the console receives at most 4 MB, so use redis-cli for the rest';
-const SELECT = /^(?:xray\s+)?select\s+["']?(0|[1-9]\d{0,8})["']?$/i;
+const SELECT = /^(?:xray\s+)?["']?select["']?\s/i;
 const earlier = [];
 let place = 0;
 let database = 0;
+// While a SELECT awaits its reply: a promise of its database, or of null if it fails.
+let selecting = null;
 
 export function begin() {
   byId('command-form').addEventListener('submit', event => { event.preventDefault(); submit(); });
   byId('command-line').addEventListener('keydown', recall);
+  ['paste', 'drop', 'beforeinput'].forEach(type => byId('command-line').addEventListener(type, refuseSeveralLines));
+}
+
+// The field would replace line breaks by spaces, and so make one command's name an argument of another.
+function refuseSeveralLines(event) {
+  const {value, selectionStart, selectionEnd} = event.target;
+  const text = (event.clipboardData ?? event.dataTransfer)?.getData('text') ?? event.data ?? '';
+  if (/[\r\n]/.test((value.slice(0, selectionStart) + text + value.slice(selectionEnd)).trim())) {
+    event.preventDefault();
+    addEntry(element('pre', {class: 'failed'}, 'The text has several lines, and was not inserted. Paste one command at a time.'));
+  }
 }
 
 // Puts a command into the line, for a person to look at and run.
@@ -30,8 +43,11 @@ export function prefill(line, inDatabase) {
 
 function select(chosen) {
   database = chosen;
-  byId('prompt').textContent = database === 0 ? '>' : `[${database}]>`;
+  selecting = null;
+  byId('prompt').textContent = promptOf(database);
 }
+
+const promptOf = number => number === 0 ? '>' : `[${number}]>`;
 
 function recall(event) {
   const step = {ArrowUp: -1, ArrowDown: 1}[event.key];
@@ -51,39 +67,54 @@ async function submit() {
   place = earlier.length;
   byId('command-line').value = '';
   const waiting = element('p', {class: 'nothing'}, 'Waiting for the reply …');
-  const entry = element('div', {class: 'entry'}, element('p', {class: 'typed'}, byId('prompt').textContent, ' ',
-    visible(line)), waiting);
-  const log = byId('transcript');
-  log.append(entry);
-  entry.scrollIntoView({block: 'end'});
-  while (log.children.length > MAX_LINES) {
-    log.firstChild.remove();
-  }
+  const prompt = element('span', {}, promptOf(database));
+  const entry = addEntry(element('p', {class: 'typed'}, prompt, ' ', visible(line)), waiting);
   try {
     const isTraced = byId('command-xray').checked;
-    const reply = await runUnderPrompt(line, isTraced ? `XRAY ${line}` : line);
+    const sent = isTraced ? `XRAY ${line}` : line;
+    const {reply} = await (SELECT.test(line) ? runSelect(sent) : runAfterSelect(sent, prompt));
     const isWay = isTraced && reply.type === 'map';
     entry.append(element('pre', {}, shown(isWay ? innerReply(reply) : reply, '')), isWay ? drawWay(reply) : '');
   } catch (failed) {
     entry.append(element('pre', {class: 'failed'}, failed.message));
   }
   waiting.remove();
-  log.lastChild.scrollIntoView({block: 'end'});
+  byId('transcript').lastChild.scrollIntoView({block: 'end'});
 }
 
-// SELECT changes the prompt at once, so that a late reply cannot move a command that was typed under it. A reply corrects the
-// prompt only if nothing has been typed since: after a refused SELECT, or one under another name.
-async function runUnderPrompt(line, sent) {
-  const [before, typed] = [database, earlier.length];
-  const isSelect = SELECT.test(line);
-  const expected = isSelect ? Number(line.match(SELECT)[1]) : database;
-  select(expected);
-  const {db, reply} = await run(sent, isSelect ? 0 : database);
-  const isUntouched = database === expected && earlier.length === typed && byId('command-line').value === '';
-  if (isUntouched && db !== expected) {
-    select(isSelect || reply.type === 'error' ? before : db);
+function addEntry(...children) {
+  const log = byId('transcript');
+  const entry = log.appendChild(element('div', {class: 'entry'}, children));
+  entry.scrollIntoView({block: 'end'});
+  while (log.children.length > MAX_LINES) {
+    log.firstChild.remove();
   }
-  return reply;
+  return entry;
+}
+
+// A successful SELECT moves the prompt, unless another database has been asked for in the meantime.
+function runSelect(sent) {
+  const answer = run(sent);
+  const isOk = reply => (reply.type === 'map' ? innerReply(reply) : reply).type === 'status';
+  const own = selecting = answer.then(({db, reply}) => isOk(reply) ? db : null, () => null);
+  own.then(db => own === selecting && select(db ?? database));
+  return answer;
+}
+
+// A command that is typed before the reply to a SELECT is meant for that database, so it waits.
+async function runAfterSelect(sent, prompt) {
+  const typed = earlier.length;
+  const db = await (selecting ?? database);
+  if (db === null) {
+    throw new Error('Not sent, because the SELECT before it failed.');
+  }
+  prompt.textContent = promptOf(db);
+  const answer = await run(sent, db);
+  // SELECT may have another name. Its reply must not move a command that has been typed since.
+  if (answer.reply.type !== 'error' && database === db && earlier.length === typed && byId('command-line').value === '') {
+    select(answer.db);
+  }
+  return answer;
 }
 
 // A reply as lines; those of an array are numbered, and `indent` stands before all but the first.

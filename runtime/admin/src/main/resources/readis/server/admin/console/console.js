@@ -1,6 +1,6 @@
 // The console page: chooses what is shown, and asks the server again and again while somebody looks.
 
-import {get, isRefusal} from './api.js';
+import {get, isRefusal, serverRun} from './api.js';
 import * as clients from './clients.js';
 import * as command from './command.js';
 import {byId, clock, duration, element, nothing, show} from './dom.js';
@@ -17,6 +17,8 @@ let round = 0;
 let started = false;
 // When the server last answered all requests of a round.
 let answeredAt = null;
+// The run of the server whose data the overview shows.
+let shownRun = null;
 
 const page = () => {
   const name = location.hash.slice(1).split('/')[0];
@@ -56,7 +58,8 @@ async function report(work) {
     await work;
   } catch (failed) {
     const date = answeredAt ? ` This page was last updated at ${clock(answeredAt)}.` : '';
-    state('down', failed.status ? 'unavailable' : 'no response', failed.message + date);
+    const name = !failed.status ? 'no response' : failed.message.startsWith('LOADING ') ? 'loading' : 'unavailable';
+    state('down', name, failed.message + date);
     overview.miss();
     round = 0;
   }
@@ -108,6 +111,14 @@ async function look() {
   if (!started) {
     await begin();
   }
+  if (!info || info.Persistence?.loading === '1') {
+    // It fails while the server is loading, and while it is busy, when a user who may not run INFO still gets NOPERM.
+    await get('health');
+  }
+  if (shownRun !== serverRun) {
+    shownRun = serverRun;
+    round = 0;
+  }
   if (info) {
     drawHeader(info);
     overview.sample(info);
@@ -118,9 +129,6 @@ async function look() {
     await keys.follow();
   } else if (page() === 'clients') {
     await panel(['client-table'], clients.draw());
-  }
-  if (!info) {
-    await get('health'); // A user who may not run INFO gets NOPERM from a busy server too.
   }
   answeredAt = Date.now();
   state('up', 'live');
@@ -142,7 +150,9 @@ document.addEventListener('keydown', event => {
     location.hash = `#${PAGES[event.key - 1]}`;
   } else if (event.key === '/') {
     event.preventDefault();
-    location.hash = '#keys';
+    if (page() !== 'keys') {
+      location.hash = '#keys';
+    }
     byId('keys').hidden = false;
     byId('key-pattern').focus();
   }

@@ -52,6 +52,18 @@ export function visible(value, hasLines = false) {
   return nodes;
 }
 
+const END_OF_A_NAME = /.{12}$/su;
+
+// A name for one line. If it is too long, the style sheet cuts its middle, because names often differ only at their ends.
+export function shortened(name) {
+  const end = typeof name === 'string' && name.length > 24 && name.slice(-48).match(END_OF_A_NAME)[0];
+  const parts = end ? [name.slice(0, -end.length), end] : [name];
+  return element('span', {class: 'shortened'}, parts.map(part => element('span', {}, visible(part))));
+}
+
+// The address of a key on the page of keys.
+export const linkTo = (name, database) => `#keys/${database}/${encodeURIComponent(JSON.stringify(name))}`;
+
 const NAMED = {'\n': '\\n', '\r': '\\r', '\t': '\\t', '\u0007': '\\a', '\b': '\\b'};
 
 function escape(letter) {

@@ -1,7 +1,7 @@
 // The list of keys: finds them by pattern, type and database. value.js shows the selected one.
 
-import {get, isRefusal} from './api.js';
-import {amount, byId, bytes, clock, count, duration, element, escaped, show, typeMark, unescapedPattern, visible}
+import {get, isRefusal, serverRun} from './api.js';
+import {amount, byId, bytes, clock, count, duration, element, escaped, shortened, show, typeMark, unescapedPattern}
   from './dom.js';
 import * as value from './value.js';
 
@@ -41,7 +41,9 @@ export function reload() {
 
 // Called every second: reads the selected key again, and resumes a search that the server did not answer.
 export async function follow() {
-  if (search?.isInterrupted) {
+  if (search && isFromAnEarlierRun(search)) {
+    start(search);
+  } else if (search?.isInterrupted) {
     more(search);
   }
   await value.follow();
@@ -51,8 +53,15 @@ export async function follow() {
 function find() {
   FIELDS.forEach(id => sessionStorage.setItem(id, byId(id).value));
   const [typed, type, database] = FIELDS.map(id => byId(id).value);
-  search = {typed, pattern: unescapedPattern(typed), type, database: Number(database), cursor: '0', names: new Set(),
-    checked: 0, startedAt: Date.now()};
+  return start({typed, type, database: Number(database)});
+}
+
+// After a restart, the keys found may be gone, and the cursor means nothing, because the hash function has a new seed.
+const isFromAnEarlierRun = own => own.run && own.run !== serverRun;
+
+function start({typed, type, database}) {
+  search = {typed, pattern: unescapedPattern(typed), type, database, cursor: '0', names: new Set(), checked: 0,
+    startedAt: Date.now()};
   value.keepOnlyIn(search.database);
   byId('key-list').replaceChildren();
   byId('key-more').hidden = true;
@@ -79,6 +88,7 @@ async function more(own) {
 async function lookUp(own) {
   show('key-note', 'Searching …');
   const key = await value.factsOf(own.pattern.replace(/\\(.)/gsu, '$1'), own.database);
+  own.run = serverRun;
   if (own === search && key && ['', key.type].includes(own.type)) {
     show('key-list', row(key));
   }
@@ -96,6 +106,10 @@ async function scan(own) {
     if (own !== search) {
       return;
     }
+    if (isFromAnEarlierRun(own)) {
+      return start(own);
+    }
+    own.run = serverRun;
     const fresh = page.keys.filter(({key}) => !own.names.has(nameOf(key)));
     fresh.forEach(({key}) => own.names.add(nameOf(key)));
     byId('key-list').append(...fresh.map(row));
@@ -116,7 +130,7 @@ const nameOf = key => key.text ?? key;
 function row({key, type, ttl, memory}) {
   return element('li', {}, element('button', {type: 'button', 'aria-current': value.isSelected(nameOf(key)) && 'true',
     click: event => choose(nameOf(key), event.currentTarget)},
-    typeMark(type), element('span', {class: 'name'}, visible(key)),
+    typeMark(type), element('span', {class: 'name'}, shortened(key)),
     element('span', {class: 'fact'}, ttl >= 0 ? `${duration(ttl)} · ` : '', bytes(memory))));
 }
 

@@ -2,7 +2,8 @@
 
 import {get, plain, run} from './api.js';
 import {bar, chart, peak, sparkline} from './charts.js';
-import {amount, byId, bytes, clock, count, duration, element, nothing, show, table, typeMark, visible} from './dom.js';
+import {amount, byId, bytes, clock, count, duration, element, linkTo, nothing, shortened, show, table, typeMark, visible}
+  from './dom.js';
 import {drawTopology} from './topology.js';
 
 // How much the curves show: as much as is known, and so many seconds.
@@ -122,31 +123,32 @@ export async function drawMemory(info) {
     largest = [...largest, ...page.largest].sort((a, b) => b.bytes - a.bytes).slice(0, 8);
     cursor = page.cursor;
   } while (cursor !== '0' && ++steps < SAMPLE / SAMPLE_STEP);
-  showTypes(types, seen, cursor === '0' ? seen : all, database);
-  showLargest(largest, database);
+  const of = cursor === '0' ? amount(seen, 'key') : `A sample of ${count(seen)}${all ? ` of ${count(all)}` : ''} keys`;
+  const source = `${of} in database ${database}`;
+  showTypes(types, seen, source);
+  showLargest(largest, database, source);
 }
 
-function showTypes(types, seen, all, database) {
+function showTypes(types, seen, source) {
   const order = Object.entries(types).sort((a, b) => b[1].bytes - a[1].bytes);
   const sum = order.reduce((total, [, {bytes}]) => total + bytes, 0);
-  const of = seen === all ? amount(all, 'key') : `A sample of ${count(seen)}${all ? ` of ${count(all)}` : ''} keys`;
   show('memory', bar(order.map(([type, size]) => [type, size.bytes, `${type}: ${bytes(size.bytes)}`])),
     table(['Type', 'Share', 'Keys', 'Per key'], order.map(([type, size]) => element('tr', {},
       element('td', {}, typeMark(type)), element('td', {class: 'number'}, `${(100 * size.bytes / (sum || 1)).toFixed(1)} %`),
       element('td', {class: 'number'}, `${(100 * size.keys / seen).toFixed(1)} %`),
       element('td', {class: 'number'}, bytes(size.bytes / size.keys)))), 'Memory by type'),
-    element('p', {class: 'note'}, `${of} in database ${database}${before ? memoryUse(before) : ''}. As of ${clock()}.`));
+    element('p', {class: 'note'}, `${source}${before ? memoryUse(before) : ''}. As of ${clock()}.`));
 }
 
 const memoryUse = now => `, of ${bytes(Number(now.used_memory))} used; `
   + (Number(now.maxmemory) ? `the limit is ${bytes(Number(now.maxmemory))}` : 'there is no limit');
 
-const keyLink = (key, database) => element('a', {href: `#keys/${database}/${encodeURIComponent(JSON.stringify(key.text ?? key))}`},
-  visible(key));
+const keyLink = (key, database) => element('a', {href: linkTo(key.text ?? key, database)}, shortened(key));
 
-function showLargest(largest, database) {
+function showLargest(largest, database, source) {
   show('largest', ranks(largest.map(({key, type, bytes: size}) =>
-    ({key, type, database, size, text: `${type} · ${bytes(size)}`}))), element('p', {class: 'note'}, `As of ${clock()}.`));
+    ({key, type, database, size, text: `${type} · ${bytes(size)}`}))),
+  element('p', {class: 'note'}, `${source}. As of ${clock()}.`));
 }
 
 // Keys with a figure each, the largest first; the lines below them compare the sizes.

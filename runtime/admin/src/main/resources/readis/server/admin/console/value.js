@@ -2,7 +2,7 @@
 
 import {get, isRefusal} from './api.js';
 import {prefill} from './command.js';
-import {amount, byId, bytes, clock, duration, element, escaped, nothing, quoted, show, typeMark, visible} from './dom.js';
+import {amount, byId, bytes, clock, duration, element, escaped, linkTo, quoted, show, typeMark, visible} from './dom.js';
 
 // How much is shown at first: items of a collection, bytes of a string. "Show more" doubles it.
 const ITEMS = 100;
@@ -10,11 +10,14 @@ const STRING_BYTES = 4096;
 // The server's limits for one request.
 const MAX_ITEMS = 1000;
 const MAX_BYTES = 4 << 20;
+// "Show the rest" also extends the items after its own, until the value has this many characters.
+const MAX_EXTENDED = 16 << 20;
 // A large value is read less often than every second, so that following it takes about 100 KB per second.
 const BYTES_PER_MS = 100;
 const NOT_FOUND = 404;
 
-// The key in the pane, or null. `scale` multiplies how much is shown, and `itemBytes` is where its items are cut.
+// The key in the pane, or null. `scale` multiplies how much is shown. `itemBytes` is where its items are cut, at least up to
+// the item with the index `lastExtended`.
 let selected = null;
 
 const addressOf = (name, database) => `key?db=${database}&key=${escaped(name)}`;
@@ -32,11 +35,19 @@ export function keepOnlyIn(database) {
     show('key-detail');
     byId('keys').classList.remove('has-detail');
   }
+  showAddress();
+}
+
+// So that a reload of the page shows the same key.
+function showAddress() {
+  if (location.hash.startsWith('#keys')) {
+    history.replaceState(null, '', selected ? linkTo(selected.name, selected.database) : '#keys');
+  }
 }
 
 // Shows a key, and calls `onMissing` whenever it does not exist.
 export function select(name, database, onMissing) {
-  const key = selected = {name, database, onMissing, scale: 1, itemBytes: '', reads: 0, dueAt: 0};
+  const key = selected = {name, database, onMissing, scale: 1, itemBytes: '', lastExtended: 0, reads: 0, dueAt: 0};
   const word = quoted(name);
   const commands = [['Delete', `DEL ${word}`], ['Expire', `EXPIRE ${word} 60`], ['Rename', `RENAME ${word} `]];
   show('key-detail', element('button', {type: 'button', class: 'back', click: back}, '← All keys'),
@@ -51,6 +62,7 @@ export function select(name, database, onMissing) {
         }}, 'Show more'))));
   byId('keys').classList.add('has-detail');
   byId('key-detail').scrollIntoView({block: 'nearest'});
+  showAddress();
   return load();
 }
 
@@ -59,9 +71,16 @@ function back() {
   byId('key-list').querySelector('[aria-current]')?.focus();
 }
 
-export const follow = () => selected && Date.now() >= selected.dueAt && load();
+// Reads the selected key if that is due, and throws if the server cannot answer.
+export async function follow() {
+  const value = selected && Date.now() >= selected.dueAt && await load();
+  if (value instanceof Error && !isRefusal(value)) {
+    throw value;
+  }
+}
 
-// Reads the selected key and shows it, unless a later read has started. After a failure, `follow` tries again.
+// Reads the selected key and shows it, unless a later read has started. Returns the value or the error. After a failure,
+// `follow` tries again.
 export async function load() {
   const key = selected;
   if (!key) {
@@ -70,7 +89,7 @@ export async function load() {
   const own = ++key.reads;
   const value = await read(key).catch(failed => failed);
   if (key !== selected || own !== key.reads) {
-    return;
+    return value;
   }
   if (value instanceof Error) {
     key.dueAt = 0;
@@ -82,23 +101,29 @@ export async function load() {
   } else {
     draw(key, value);
   }
+  return value;
 }
 
 // Always reads from the start, because a kept cursor would skip items after another client has removed some.
-async function read({name, database, scale, itemBytes}) {
-  const address = `${addressOf(name, database)}&count=${Math.min(scale * ITEMS, MAX_ITEMS)}`;
+// `extended` counts the items that were read with `itemBytes`.
+async function read({name, database, scale, itemBytes, lastExtended}) {
+  const address = `${addressOf(name, database)}&count=${Math.min(Math.ceil(scale * ITEMS), MAX_ITEMS)}`;
   const value = await get(`${address}&bytes=${itemBytes}`);
   const part = value.type === 'string' ? 'text' : 'items';
   const wanted = scale * (part === 'text' ? STRING_BYTES : ITEMS);
-  while (scale > 1 && value.cursor !== '0' && value[part].length < wanted) {
-    const size = part === 'text' ? Math.min(wanted - value.text.length + 4, MAX_BYTES) : itemBytes;
+  let characters = JSON.stringify(value[part]).length;
+  value.extended = value[part].length;
+  while ((scale > 1 || part === 'items') && value.cursor !== '0' && value[part].length < wanted) {
+    const isExtended = value[part].length <= lastExtended || characters < MAX_EXTENDED;
+    const size = part === 'text' ? Math.min(wanted - value.text.length + 4, MAX_BYTES) : isExtended ? itemBytes : '';
     const next = await get(`${address}&bytes=${size}&cursor=${escaped(value.cursor)}`);
     if (next.type !== value.type) {
       break;
     }
     value[part] = value[part].concat(next[part]);
     value.cursor = next.cursor;
-    value.omitted += next.omitted;
+    value.extended += isExtended ? next[part].length : 0;
+    characters += JSON.stringify(next[part]).length;
   }
   return value;
 }
@@ -112,38 +137,43 @@ function draw(key, value) {
     ['Expires', value.ttl < 0 ? 'never' : `in ${duration(value.ttl)}`], ['As of', clock()]]
     .map(([title, text]) => element('div', {}, element('dt', {}, title), element('dd', {}, text))));
   // An unchanged value is not redrawn, which would drop the focus and any selected text.
-  const contents = JSON.stringify([value.type, value.text, value.items, value.omitted, key.itemBytes]);
+  const contents = JSON.stringify([value.type, value.text, value.items, key.itemBytes]);
   if (contents !== key.contents) {
     show('key-value', value.type === 'string' ? element('pre', {}, visible(value.text, true))
       : element('table', {'data-type': value.type}, element('tbody', {},
-        value.items.map((item, index) => itemRow(value.type, item, index)))),
-    value.omitted ? nothing(`${amount(value.omitted, 'more item')} did not fit: use redis-cli.`) : []);
+        value.items.map((item, index) => itemRow(value, item, index)))));
   }
   Object.assign(key, {contents, shownScale: key.scale, dueAt: Date.now() + contents.length / BYTES_PER_MS});
 }
 
-// An item's text. If the server has cut it, a button asks for longer items.
-function whole(text) {
+const tooLong = text => element('i', {class: 'cut'}, `(use redis-cli for ${text})`);
+
+// A text of the item at `index`. If the server has cut it, a button asks for longer items.
+function withRest(text, index, {items, extended}) {
   if (typeof text !== 'object') {
     return visible(text);
   }
   const needed = Math.min(text.length, MAX_BYTES);
-  return [...visible(text), ' ', needed <= selected.itemBytes ? element('i', {class: 'cut'}, '(use redis-cli for the rest)')
+  return [...visible(text), ' ', index < extended && needed <= selected.itemBytes ? tooLong('the rest')
     : element('button', {type: 'button', click: () => {
-      selected.itemBytes = needed;
+      // Longer items make shorter pages, and the table must keep all its rows.
+      selected.scale = Math.max(selected.scale, items.length / ITEMS);
+      selected.itemBytes = Math.max(selected.itemBytes, needed);
+      selected.lastExtended = Math.max(selected.lastExtended, index);
       load();
     }}, 'Show the rest')];
 }
 
-function itemRow(type, item, index) {
-  const text = value => element('td', {class: 'code'}, whole(value));
-  switch (type) {
+function itemRow(value, item, index) {
+  const whole = text => withRest(text, index, value);
+  const text = part => element('td', {class: 'code'}, whole(part));
+  switch (value.type) {
     case 'list': return element('tr', {}, element('td', {class: 'index'}, index), text(item));
     case 'hash': return element('tr', {}, element('th', {scope: 'row', class: 'code'}, whole(item[0])), text(item[1]));
     case 'zset': return element('tr', {}, element('td', {class: 'index'}, item[1]), text(item[0]));
     case 'stream': return element('tr', {}, element('td', {class: 'index'}, item[0]), element('td', {class: 'code'},
       item[1].flatMap((word, place) => place % 2 === 0 ? [element('b', {}, whole(word)), ' ']
-        : [...whole(word), element('br')])));
+        : [...whole(word), element('br')]), item[2] ? tooLong(amount(item[2], 'more field')) : []));
     default: return element('tr', {}, text(item));
   }
 }

@@ -1,4 +1,4 @@
-package readis.wcag;
+package readis.chromium;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,8 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
-/// Checks a page against those criteria of WCAG 2.2 AA that a program can test. The browser tests of the viewer, the console
-/// and the site each compile this file.
+/// Checks a page against those criteria of WCAG 2.2 AA that a program can test.
 public final class Wcag {
 
     private static final String VIOLATIONS = """
