@@ -74,7 +74,8 @@ final class Links {
     }
 
     private boolean hasAnchor(Path file, String anchor) {
-        return Optional.ofNullable(pages.get(file)).filter(page -> page.hasAnchor(anchor)).isPresent();
+        return Optional.ofNullable(pages.get(file)).filter(page -> page.hasAnchor(anchor)).isPresent()
+                || source.hasMember(file, anchor);
     }
 
     /// Where the site has, or will have, a file or folder of the project.

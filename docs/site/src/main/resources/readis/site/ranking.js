@@ -6,6 +6,8 @@ const SEPARATOR = /[^\p{L}\p{N}]+/u;
 // lunr's own list of stop words includes commands, such as GET.
 const STOP_WORDS = new Set(("a an and are at be by can do does for from happen happens how i in is it my of on or the to " +
   "what when where which why with work works").split(" "));
+// Words that a question adds to a term without changing its subject.
+const EVERYDAY_WORDS = "redis readis run use need mean explain about exactly really actually";
 // Sections that use a concept without explaining it: quizzes, tasks, lists of links, and the glossary's whole tables.
 const PRACTICE = /^(Check your understanding|Predict|Your turn|Task |Design problems|Break it|Exercises|Further reading)/;
 const PRACTICE_PAGES = /^(exercises|stages|codecrafters|interview|syllabuses|weeks|glossary)\b/;
@@ -85,16 +87,27 @@ const entryOf = ([link, heading, meaning, taughtIn]) => ({
 });
 
 // The glossary's entries that a query names. If no name is the query, a name also matches in another form ("rehash"), or
-// together with words of its entry ("SCAN cursor", but not "text cursor").
+// together with words of its entry ("SCAN cursor", but not "text cursor") or everyday words. A name of several words is specific
+// enough to match among any others.
 function entriesNamed(query, entries) {
   const phrase = phraseOf(query);
+  const extraTerms = name => termsOf(query).filter(term => !termsOf(name + " " + EVERYDAY_WORDS).includes(term));
   const rules = [
     name => name.toLowerCase() === query.toLowerCase(),
     name => phraseOf(name) === phrase,
     (name, entry) => phrase.includes(phraseOf(name)) && termsOf(query).every(term => entry.phrase.includes(` ${term} `)),
+    name => phrase.includes(phraseOf(name)) && (termsOf(name).length > 1 || extraTerms(name).length === 0),
   ];
   return rules.map(rule => entries.filter(entry => entry.names.some(name => rule(name, entry))))
     .find(found => found.length > 0) ?? [];
+}
+
+// The row of the law whose ID is the query, such as REP-5, as a section of its own.
+function lawsNamed(query, sections) {
+  const id = query.toUpperCase();
+  const table = /^[A-Z]{3}-\d+$/.test(id)
+    && sections.find(({ link, text }) => link.startsWith("laws.html#") && text.includes(id + " "));
+  return table ? [{ ...table, link: "laws.html#" + id, heading: id, text: table.text.slice(table.text.indexOf(id + " ")) }] : [];
 }
 
 // Takes the rows of search.js, and returns a function from a query to its best sections and glossary entries.
@@ -130,7 +143,7 @@ function searcher(rows, glossary) {
       .sort((a, b) => b.score - a.score).map(({ ref }) => sections[ref]);
     const named = entriesNamed(query, entries);
     // An entry is followed by the section that teaches its term.
-    const ranked = [...named, ...matches].slice(0, MOST_HITS)
+    const ranked = [...lawsNamed(query, sections), ...named, ...matches].slice(0, MOST_HITS)
       .flatMap(hit => [hit, ...sections.filter(({ link }) => link === hit.taughtIn)]);
     // In small letters, "failover" is the concept, and the command follows its explanation.
     const isConcept = query === query.toLowerCase() && named.some(({ names }) => names.includes(query));

@@ -66,23 +66,27 @@ const root = document.documentElement.dataset.root;
 const field = document.getElementById("search");
 const found = document.getElementById("found");
 
+// A script must run only once, but one that has failed to load is requested again.
+const scripts = {};
 function load(name) {
-  return new Promise((onload, onerror) =>
-    document.head.append(Object.assign(document.createElement("script"), { src: root + "assets/" + name, onload, onerror })));
+  return scripts[name] ??= new Promise((onload, onerror) =>
+    document.head.append(Object.assign(document.createElement("script"), { src: root + "assets/" + name, onload, onerror })))
+    .catch(failure => { delete scripts[name]; throw failure; });
 }
 
 // The text is large, so it is loaded and indexed only when the reader begins to search.
 let index;
-function loadIndex() {
-  return index ??= Promise.all(["lunr.js", "ranking.js", "search.js"].map(load)).then(() => searcher(window.book, window.glossary));
+async function loadIndex() {
+  await Promise.all(["lunr.js", "ranking.js", "search.js"].map(load));
+  return index ??= searcher(window.book, window.glossary);
 }
 
 // The index of the source is loaded only when a query could be a name.
 let memberIndex;
 async function findMembers(query) {
   if (!/^[\w.#:]+(\(.*)?$/.test(query)) return [];
-  memberIndex ??= load("members.js").then(() => memberSearcher(window.members));
-  return (await memberIndex)(query);
+  await load("members.js");
+  return (memberIndex ??= memberSearcher(window.members))(query);
 }
 
 const MOST_MEMBERS = 20;
@@ -104,23 +108,24 @@ function membersRow(members) {
 }
 
 async function search() {
-  const find = await loadIndex();
   const query = field.value.trim();
-  const members = await findMembers(query);
+  const [find, members] = await Promise.all([loadIndex(), findMembers(query)]).catch(() => [null, []]);
   if (query !== field.value.trim()) return;
-  const sections = find(query)
+  const sections = (find?.(query) ?? [])
     .map(section => ({ ...section, title: section.heading ? section.page + " › " + section.heading : section.page }));
   const areMembersFirst = (looksLikeCode(query) && members[0]?.isWholeName) || sections.length === 0;
   const best = areMembersFirst ? [...members.slice(0, MOST_MEMBERS), ...sections] : sections;
   found.replaceChildren(...best.map(resultItem));
   if (!areMembersFirst && members.length > 0) found.append(membersRow(members));
-  if (query && best.length === 0) found.append(Object.assign(document.createElement("li"), { textContent: "Nothing found." }));
+  const excuse = find ? "Nothing found." : "The search index could not be loaded. Press Enter to try again.";
+  if (query && best.length === 0) found.append(Object.assign(document.createElement("li"), { textContent: excuse }));
   // The first results take a moment, in which the reader may have clicked elsewhere.
   found.hidden = !query || !field.parentNode.contains(document.activeElement);
-  document.getElementById("found-count").textContent = query && `Results: ${best.length}`;
+  document.getElementById("found-count").textContent = query && (find ? `Results: ${best.length}` : excuse);
 }
 
-field.addEventListener("focus", loadIndex);
+// A failure is reported by the search that needs the index.
+field.addEventListener("focus", () => loadIndex().catch(() => {}));
 field.addEventListener("input", search);
 field.addEventListener("keydown", async event => {
   if (event.key !== "Enter") return;

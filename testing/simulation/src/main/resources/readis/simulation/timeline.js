@@ -127,7 +127,7 @@ function labelOf({kind, node, text}, abbreviate) {
 function timeline(run) {
   const abbreviate = abbreviator(run);
   let world = {states: new Map(), values: new Map(), paused: [], cuts: new Set()};
-  const entries = withDepartures(withValuesBeforeReports(run.events)).map((event, index) => {
+  const entries = withDepartures(withStatesBeforeReports(run.events)).map((event, index) => {
     const category = categoryOf(event, world);
     world = worldAfter(world, event);
     return {...event, index, category, world, label: labelOf(event, abbreviate)};
@@ -138,14 +138,14 @@ function timeline(run) {
   return entries;
 }
 
-/** Values are read after a round, but a report such as a lost write is made during it, and describes the new values. */
-function withValuesBeforeReports(events) {
+/** States and values are read after a round, but a report such as a lost write is made during it, and describes them. */
+function withStatesBeforeReports(events) {
   const ordered = [];
   let report = -1;
   for (const event of events) {
     if (report >= 0 && (event.time !== ordered[report].time || event.kind === 'STEP')) report = -1;
     if (report < 0 && ['LOST', 'STALE', 'VIOLATION'].includes(event.kind)) report = ordered.length;
-    if (report >= 0 && event.kind === 'VALUES') ordered.splice(report++, 0, event);
+    if (report >= 0 && ['STATE', 'VALUES'].includes(event.kind)) ordered.splice(report++, 0, event);
     else ordered.push(event);
   }
   return ordered;

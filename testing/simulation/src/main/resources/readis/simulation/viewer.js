@@ -47,13 +47,14 @@ function describe({time, world, from, node, text}) {
 function select(position) {
   const isStep = Math.abs(position - current) === 1;
   current = Math.max(0, Math.min(position, rows.length - 1));
+  // This comes first, because a longer description can leave less room for the rows.
+  describe(rows[current]);
   Object.assign(byId('rows').style, {height: `${rows.length * rowHeight()}px`, paddingTop: 0});
   const top = current * rowHeight();
   const lowest = top + rowHeight() - scroller.clientHeight;
   if (scroller.scrollTop > top || scroller.scrollTop < lowest) {
     scroller.scrollTop = isStep ? Math.max(lowest, Math.min(scroller.scrollTop, top)) : top - scroller.clientHeight / 4;
   }
-  describe(rows[current]);
   render();
 }
 

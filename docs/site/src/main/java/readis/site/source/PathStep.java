@@ -2,6 +2,8 @@ package readis.site.source;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.commonmark.node.Code;
 import org.commonmark.node.Heading;
@@ -21,6 +23,15 @@ record PathStep(int number, String title, List<Reading> readings) {
         List<Node> note() {
             return Stream.iterate(line.getPrevious(), block -> !(block instanceof Heading || isReadLine(block)),
                     Node::getPrevious).toList().reversed();
+        }
+
+        /// Whether the note means this overload, by "the private `f`" or "the `f` that takes a `parameter`".
+        boolean singlesOut(Member method) {
+            String note = note().stream().map(Tables::text).collect(Collectors.joining(" "));
+            String header = method.text().replaceFirst("(?s)\\{.*", "");
+            return (header.contains("private ") && note.contains("private " + method.simpleName()))
+                    || Pattern.compile(Pattern.quote(method.simpleName()) + " that takes (?:an? )?(\\w+)").matcher(note).results()
+                            .anyMatch(parameter -> header.matches("(?s).* " + parameter.group(1) + "[,)].*"));
         }
 
         String type() {
@@ -45,11 +56,14 @@ record PathStep(int number, String title, List<Reading> readings) {
     }
 
     /// For a page with a short path, which has no page of its own: links each name to read to its place in the file.
-    static void linkNames(BookPage page) {
+    static void linkNames(BookPage page, SourceIndex index) {
         for (Node line : Tables.all(Paragraph.class, page.document()).stream().filter(PathStep::isReadLine).toList()) {
-            String file = Tables.all(Link.class, line).getFirst().getDestination();
-            for (Code name : namesIn(line)) {
-                Link link = new Link(file, null);
+            Link file = Tables.all(Link.class, line).getFirst();
+            Reading reading = new Reading(0, BookLinks.fileOf(page, file), namesIn(line), line);
+            for (Code name : reading.names()) {
+                String anchor = index.named(reading.file(), name.getLiteral()).stream().filter(reading::singlesOut)
+                        .findFirst().map(overload -> "#" + overload.anchor()).orElse("");
+                Link link = new Link(file.getDestination() + anchor, null);
                 name.insertBefore(link);
                 link.appendChild(name);
             }

@@ -89,7 +89,7 @@ public final class SourceBrowser {
         edited = EditedFiles.in(tree);
         for (BookPage page : pages.values()) {
             bookLinks.connect(page, titles.apply(page));
-            GuidedPath.of(page, index).ifPresentOrElse(paths::add, () -> PathStep.linkNames(page));
+            GuidedPath.of(page, index).ifPresentOrElse(paths::add, () -> PathStep.linkNames(page, index));
             laws.linkIn(page);
         }
         paths.sort(Comparator.comparing(path -> order.indexOf(path.readme())));
@@ -118,6 +118,11 @@ public final class SourceBrowser {
     /// The anchor of the member that the text of a link names in a file.
     public Optional<String> anchor(Path file, String text) {
         return bookLinks.named(file, text).stream().findFirst().map(Member::anchor);
+    }
+
+    public boolean hasMember(Path file, String anchor) {
+        return index.file(file).stream().flatMap(source -> index.members(source).stream())
+                .anyMatch(member -> member.anchor().equals(anchor));
     }
 
     /// The address of a guided path's own page, if `anchor` is that of the path's section in the README `file`.
