@@ -107,21 +107,32 @@ function membersRow(members) {
   return row;
 }
 
-async function search() {
-  const query = field.value.trim();
-  const [find, members] = await Promise.all([loadIndex(), findMembers(query)]).catch(() => [null, []]);
-  if (query !== field.value.trim()) return;
-  const sections = (find?.(query) ?? [])
+const notice = textContent => Object.assign(document.createElement("li"), { textContent });
+
+// The items to show for a query, and a summary for a screen reader.
+async function resultsFor(query) {
+  const find = await loadIndex();
+  const members = await findMembers(query);
+  const sections = find(query)
     .map(section => ({ ...section, title: section.heading ? section.page + " › " + section.heading : section.page }));
   const areMembersFirst = (looksLikeCode(query) && members[0]?.isWholeName) || sections.length === 0;
   const best = areMembersFirst ? [...members.slice(0, MOST_MEMBERS), ...sections] : sections;
-  found.replaceChildren(...best.map(resultItem));
-  if (!areMembersFirst && members.length > 0) found.append(membersRow(members));
-  const excuse = find ? "Nothing found." : "The search index could not be loaded. Press Enter to try again.";
-  if (query && best.length === 0) found.append(Object.assign(document.createElement("li"), { textContent: excuse }));
+  const items = best.map(resultItem);
+  if (!areMembersFirst && members.length > 0) items.push(membersRow(members));
+  if (query && best.length === 0) items.push(notice("Nothing found."));
+  return [items, `Results: ${best.length}`];
+}
+
+const NOT_LOADED = "The search index could not be loaded. Press Enter to try again.";
+
+async function search() {
+  const query = field.value.trim();
+  const [items, summary] = await resultsFor(query).catch(() => [[notice(NOT_LOADED)], NOT_LOADED]);
+  if (query !== field.value.trim()) return;
+  found.replaceChildren(...items);
   // The first results take a moment, in which the reader may have clicked elsewhere.
   found.hidden = !query || !field.parentNode.contains(document.activeElement);
-  document.getElementById("found-count").textContent = query && (find ? `Results: ${best.length}` : excuse);
+  document.getElementById("found-count").textContent = query && summary;
 }
 
 // A failure is reported by the search that needs the index.
