@@ -87,8 +87,8 @@ const entryOf = ([link, heading, meaning, taughtIn]) => ({
 });
 
 // The glossary's entries that a query names. If no name is the query, a name also matches in another form ("rehash"), or
-// together with words of its entry ("SCAN cursor", but not "text cursor") or everyday words. A name of several words is specific
-// enough to match among any others.
+// together with words of its entry ("SCAN cursor", but not "text cursor") or everyday words. A name of several words is
+// specific enough to match among any others.
 function entriesNamed(query, entries) {
   const phrase = phraseOf(query);
   const extraTerms = name => termsOf(query).filter(term => !termsOf(name + " " + EVERYDAY_WORDS).includes(term));
@@ -107,7 +107,8 @@ function lawsNamed(query, sections) {
   const id = query.toUpperCase();
   const table = /^[A-Z]{3}-\d+$/.test(id)
     && sections.find(({ link, text }) => link.startsWith("laws.html#") && text.includes(id + " "));
-  return table ? [{ ...table, link: "laws.html#" + id, heading: id, text: table.text.slice(table.text.indexOf(id + " ")) }] : [];
+  if (!table) return [];
+  return [{ ...table, link: "laws.html#" + id, heading: id, text: table.text.slice(table.text.indexOf(id + " ")) }];
 }
 
 // Takes the rows of search.js, and returns a function from a query to its best sections and glossary entries.

@@ -29,9 +29,9 @@ record PathStep(int number, String title, List<Reading> readings) {
         boolean singlesOut(Member method) {
             String note = note().stream().map(Tables::text).collect(Collectors.joining(" "));
             String header = method.text().replaceFirst("(?s)\\{.*", "");
+            Pattern takes = Pattern.compile(Pattern.quote(method.simpleName()) + " that takes (?:an? )?(\\w+)");
             return (header.contains("private ") && note.contains("private " + method.simpleName()))
-                    || Pattern.compile(Pattern.quote(method.simpleName()) + " that takes (?:an? )?(\\w+)").matcher(note).results()
-                            .anyMatch(parameter -> header.matches("(?s).* " + parameter.group(1) + "[,)].*"));
+                    || takes.matcher(note).results().anyMatch(found -> header.matches("(?s).* " + found.group(1) + "[,)].*"));
         }
 
         String type() {

@@ -28,7 +28,8 @@ function refuseSeveralLines(event) {
   const text = (event.clipboardData ?? event.dataTransfer)?.getData('text') ?? event.data ?? '';
   if (/[\r\n]/.test((value.slice(0, selectionStart) + text + value.slice(selectionEnd)).trim())) {
     event.preventDefault();
-    addEntry(element('pre', {class: 'failed'}, 'The text has several lines, and was not inserted. Paste one command at a time.'));
+    addEntry(element('pre', {class: 'failed'},
+      'The text has several lines, and was not inserted. Paste one command at a time.'));
   }
 }
 
