@@ -123,7 +123,7 @@ class NodeGroupTest {
         } finally {
             refused.destroy();
         }
-        assertThat(refused.exitValue()).isOne();
+        assertThat(refused.exitValue()).isEqualTo(78);
         assertThat(savedRole).hasContent(saved);
 
         Files.delete(savedRole);
@@ -214,6 +214,42 @@ class NodeGroupTest {
         Process cluster = start(shards);
         await(() -> Files.readString(folder.resolve("log")).contains("The cluster is ready."));
         end(cluster);
+    }
+
+    @Test
+    void aGroupTurnsItsAofOnAgainByFollowingTheAdvice() throws IOException {
+        int one = FreePorts.next();
+        int two = FreePorts.next();
+        Process withoutAof = start(pair(one, two));
+        awaitLink(two);
+        for (int port : List.of(one, two)) {
+            call(port, "BGREWRITEAOF");
+            await(() -> call(port, "INFO persistence").toString().contains("aof_rewrite_in_progress:0"));
+        }
+        call(one, "SET order paid");
+        await(() -> call(two, "GET order").equals(Reply.bulk("paid")));
+        end(withoutAof);
+        Path file = Files.writeString(folder.resolve("aof.yaml"), Files.readString(pair(one, two)) + "appendonly: yes\n");
+        Process refused = start(file);
+        try {
+            await(() -> !refused.isAlive());
+        } finally {
+            refused.destroy();
+        }
+        assertThat(refused.exitValue()).isEqualTo(78);
+
+        for (String line : Files.readAllLines(folder.resolve("log"))) {
+            if (line.contains("move the older AOF away")) {
+                assertThat(Processes.run(new ProcessBuilder("sh", "-c", line.substring(line.indexOf("mv '")))).status())
+                        .isZero();
+            }
+        }
+
+        Process withAof = start(file);
+        awaitLink(two);
+        assertThat(call(one, "GET order")).isEqualTo(Reply.bulk("paid"));
+        await(() -> call(two, "INFO persistence").toString().contains("aof_rewrite_in_progress:0"));
+        end(withAof);
     }
 
     private Path pair(int master, int replica) throws IOException {

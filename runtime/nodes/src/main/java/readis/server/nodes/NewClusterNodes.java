@@ -14,10 +14,13 @@ final class NewClusterNodes {
     }
 
     /// @param now in Unix milliseconds, for the names in the advice
-    /// @throws UnrecoverableException if a node of a shard has stored keys and no cluster configuration file
+    /// @throws UnrecoverableException if a node of a shard has stored keys outside a cluster
     static void requireEmpty(List<NodeConfigFile> nodes, long now) {
+        // A node that was in a cluster earlier still has its old slots. With one shard, they cover every key.
+        boolean isDivided = nodes.stream().map(file -> file.node().shard()).distinct().count() > 1;
         List<NodeConfigFile> occupied = nodes.stream().filter(file -> !file.node().shard().isEmpty())
-                .filter(file -> !hasClusterFile(file) && hasKeys(file.persistence())).toList();
+                .filter(file -> !hasClusterFile(file) || (isDivided && file.ranOutsideCluster()))
+                .filter(file -> hasKeys(file.persistence())).toList();
         if (!occupied.isEmpty()) {
             String moves = occupied.stream().flatMap(file -> file.persistence().dataFiles().stream())
                     .map(path -> MoveCommand.aside(path, now)).collect(Collectors.joining("; "));

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import readis.persistence.FileDisk;
 import readis.persistence.FileReplacement;
+import readis.protocol.Bytes;
 import readis.protocol.SurrogateEscape;
 import readis.server.config.ConfigurationLine;
 import readis.server.config.ConfigurationText;
@@ -35,6 +36,8 @@ final class NodeConfigFile {
     private final List<NodeSettings> group;
     private final Optional<Path> previousFile;
     private final List<ConfigurationLine> previous;
+    /// The content that [#write] replaces.
+    private final Optional<byte[]> replaced;
     /// The values of `replicaof`; empty for a master and in a cluster, which keeps roles in `nodes.conf`.
     private final List<String> master;
     /// The same according to the YAML alone.
@@ -46,6 +49,7 @@ final class NodeConfigFile {
         this.group = group;
         previousFile = roleFiles().stream().findFirst();
         previous = previousFile.map(ConfigurationLine::ofFile).orElse(List.of());
+        replaced = Files.exists(path()) ? Optional.of(Files.readAllBytes(path())) : Optional.empty();
         declared = node.shard().isEmpty() && node.isReplica() && replicaOf(node.lines()).isEmpty()
                 ? address(declaredMaster()) : replicaOf(node.lines());
         master = node.shard().isEmpty() ? chooseMaster() : List.of();
@@ -68,6 +72,11 @@ final class NodeConfigFile {
         NodeSettings last = previousFile.isEmpty() ? node
                 : new NodeSettings(node.port(), node.isReplica(), node.shard(), previous);
         return new NodePersistence(last, node);
+    }
+
+    /// Whether there was a last run, and the node was in no cluster then.
+    boolean ranOutsideCluster() {
+        return previousFile.isPresent() && !persistence().last().value("cluster-enabled").orElse("").equalsIgnoreCase("yes");
     }
 
     List<String> masterAddress() {
@@ -183,6 +192,13 @@ final class NodeConfigFile {
             Files.setPosixFilePermissions(path(), PosixFilePermissions.fromString("rw-------"));
         }
         FileReplacement.write(new FileDisk(), path(), SurrogateEscape.encode(text));
+    }
+
+    /// Undoes [#write] after a failed start, so that the file describes the run that left the node's data.
+    void restore() throws IOException {
+        if (replaced.isPresent()) {
+            FileReplacement.write(new FileDisk(), path(), Bytes.owning(replaced.get()));
+        }
     }
 
     /// Defaults first, then the YAML's settings, then what the YAML cannot override.

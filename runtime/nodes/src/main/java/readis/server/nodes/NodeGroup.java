@@ -33,7 +33,7 @@ public final class NodeGroup {
         files.forEach(NodeGroup::prepare);
         roles.warnings().forEach(warning -> System.out.println("Warning: " + warning));
         MixedPersistence.warnings(settings).forEach(warning -> System.out.println("Warning: " + warning));
-        return new NodeGroup().start(yaml, settings, files.stream().map(NodeConfigFile::path).toList());
+        return new NodeGroup().start(yaml, settings, files);
     }
 
     private static NodeConfigFile read(NodeSettings node, List<NodeSettings> settings) {
@@ -61,11 +61,12 @@ public final class NodeGroup {
                 FileFailure.reason(cause)));
     }
 
-    private int start(Path yaml, List<NodeSettings> settings, List<Path> files) throws IOException, InterruptedException {
+    private int start(Path yaml, List<NodeSettings> settings, List<NodeConfigFile> files)
+            throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::stop));
         try {
-            for (int i = 0; i < settings.size(); i++) {
-                nodes.add(new NodeProcess(settings.get(i), files.get(i), yaml));
+            for (NodeConfigFile file : files) {
+                nodes.add(new NodeProcess(file, yaml));
             }
             if (!settings.getFirst().shard().isEmpty()) {
                 Thread.ofVirtual().name("formation").start(() -> formCluster(settings));

@@ -18,16 +18,18 @@ final class NodeProcess {
     private static final int EXIT_SECONDS = 5;
 
     private final NodeSettings settings;
+    private final NodeConfigFile file;
     private final Process process;
     private final CompletableFuture<Boolean> started = new CompletableFuture<>();
 
     /// Starts the node with its configuration `file`, which was generated from `yaml`.
-    NodeProcess(NodeSettings settings, Path file, Path yaml) throws IOException {
-        this.settings = settings;
+    NodeProcess(NodeConfigFile file, Path yaml) throws IOException {
+        this.file = file;
+        settings = file.node();
         // A cluster node saves its role in nodes.conf instead.
         String parent = settings.shard().isEmpty() ? ParentProcess.GROUP : ParentProcess.STAYS;
         List<String> command = new ArrayList<>(ServerCommandLine.reporting(parent));
-        command.add(file.toString());
+        command.add(file.path().toString());
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put(ParentProcess.GROUP_FILE, yaml.toAbsolutePath().toString());
         process = builder.start();
@@ -93,6 +95,13 @@ final class NodeProcess {
     int await() throws InterruptedException {
         int status = process.waitFor();
         System.out.printf("%5s | has exited%s%n", settings.port(), status == 0 ? "" : " with status " + status);
+        if (!awaitReady()) {
+            try {
+                file.restore();
+            } catch (IOException failed) {
+                System.out.printf("%5s | cannot restore %s: %s%n", settings.port(), file.path(), failed.getMessage());
+            }
+        }
         return status;
     }
 }

@@ -1,12 +1,16 @@
 package readis.server.nodes;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +50,20 @@ class NewClusterNodesTest {
         assertThatCode(() -> check(settings, files)).doesNotThrowAnyException();
     }
 
+    @ParameterizedTest
+    @CsvSource({"no, b, true", "yes, b, false", "no, 'a, role: replica', false"})
+    void anOldClusterFileCountsOnlyIfItsSlotsCoverTheKeys(String wasInCluster, String secondShard, boolean isRefused)
+            throws IOException {
+        Files.createDirectories(folder.resolve("7000"));
+        Files.writeString(folder.resolve("7000/generated.conf"), "cluster-enabled " + wasInCluster);
+
+        Throwable refusal = catchThrowable(
+                () -> check("shard: a}, {port: 7001, shard: " + secondShard, "dump.rdb nodes.conf"));
+
+        assertThat(Optional.ofNullable(refusal).map(Throwable::getClass))
+                .isEqualTo(isRefused ? Optional.of(UnrecoverableException.class) : Optional.empty());
+    }
+
     private void check(String settings, String files) throws IOException {
         for (String name : files.split(" ", -1)) {
             Path file = folder.resolve("7000").resolve(name);
@@ -54,6 +72,10 @@ class NewClusterNodesTest {
         }
         String yaml = "dir: '%s'\nnodes: [{port: 7000, %s}]".formatted(folder.toString().replace("'", "''"), settings);
         List<NodeSettings> group = NodeSettings.ofFile(Files.writeString(folder.resolve("nodes.yaml"), yaml)).orElseThrow();
-        NewClusterNodes.requireEmpty(List.of(new NodeConfigFile(group.getFirst(), group)), 1);
+        List<NodeConfigFile> nodes = new ArrayList<>();
+        for (NodeSettings node : group) {
+            nodes.add(new NodeConfigFile(node, group));
+        }
+        NewClusterNodes.requireEmpty(nodes, 1);
     }
 }
