@@ -64,15 +64,13 @@ public final class SnapshotClaim {
     }
 
     /// A promotion cannot be refused, so the server takes another file if it must.
-    void promoted() {
+    public void promoted() {
         avoidOthers();
-        if (!becomeMaster()) {
-            avoidOthers(); // The other server has started just now.
-        }
+        becomeMaster();
     }
 
     /// Changes `dbfilename` if another running server uses the snapshot.
-    void avoidOthers() {
+    public void avoidOthers() {
         Path file = saves.file();
         if (isTakenByAnother() || saves.hasFileName() && !claim.holds(file) && isPairedWithForeignAof.test(file)) {
             String name = unclaimedName(port.getAsInt());
