@@ -13,10 +13,11 @@ import readis.report.FileNames;
 import readis.report.Student;
 import readis.report.SubmittedFiles;
 import readis.report.SubmittedFiles.Entry;
+import readis.report.platform.Platform;
 
 /// What a submission consists of, however it was packed or exported.
 ///
-/// @param hash of its files' names and bytes, without their folders; empty if it cannot be read
+/// @param hash of its files' names and bytes, without their folders and a platform's receipt; empty if it cannot be read
 /// @param isOnlyDocuments whether it has files, and none of them can be a program
 record Contents(String hash, boolean isOnlyDocuments) {
 
@@ -32,7 +33,7 @@ record Contents(String hash, boolean isOnlyDocuments) {
             }
             List<Entry> files = submitted.files().stream().filter(Entry::isFile).toList();
             MessageDigest digest = CsvFile.newSha256();
-            for (Entry file : files) {
+            for (Entry file : files.stream().filter(any -> !isReceipt(any.name())).toList()) {
                 digest.update((file.name().replaceFirst("(?s).*/", "") + "\0").getBytes(StandardCharsets.UTF_8));
                 submitted.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
             }
@@ -41,6 +42,10 @@ record Contents(String hash, boolean isOnlyDocuments) {
         } catch (IOException unreadable) {
             return Optional.empty();
         }
+    }
+
+    private static boolean isReceipt(String name) {
+        return Platform.all().anyMatch(platform -> platform.isReceipt(FileNames.encode(name)));
     }
 
     /// `server.py.txt` is code that an editor has misnamed.

@@ -51,6 +51,17 @@ class DoubtsTest {
     }
 
     @Test
+    void theMarkInBlackboardsReceiptIsNoChangeOfTheSubmission() throws IOException {
+        String roster = "Last Name,First Name,Username,Lab\nKim,Ben,ben,%s\n";
+        String attempt = "Lab_ben_attempt_2026-03-01-17-45-09";
+        assertThat(instructor.grade(roster.formatted("Needs Grading"),
+                Map.of(attempt + "_A.java", "unclear", attempt + ".txt", "Current Grade: Needs Grading"))).isFalse();
+        instructor.regrades = true;
+        assertThat(instructor.grade(roster.formatted(0),
+                Map.of(attempt + "_A.java", "unclear", attempt + ".txt", "Current Grade: 0"))).isTrue();
+    }
+
+    @Test
     void aScoreForCorrectedFilesSettlesTheExportedOnes() throws IOException {
         grade("", "", DOUBTFUL);
         assertThat(grade("", "", Map.of("Participant 2/A.java", "still unclear"))).isFalse();
