@@ -9,7 +9,6 @@ import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import readis.report.sandbox.Sandbox;
 
 /// Reaps the processes that [Daemons] has adopted, such as the checker's watchdogs. A process that has ended counts
 /// towards the process limit until its parent waits for it, and the JDK waits only for those that it has started.
