@@ -44,10 +44,10 @@ class DataLossWarningsTest {
 
     /// The heap of a [SteppedServer] is 1024 MB.
     @Test
-    void eachMaxmemoryAboveAThirdOfTheHeapIsReportedOnce() {
-        assertThat(setMaxmemory("341mb")).isEmpty();
-        assertThat(setMaxmemory("342mb")).singleElement().asString().contains("341mb", "-Xmx1026m");
-        assertThat(setMaxmemory("2gb")).singleElement().asString().contains("-Xmx6144m");
+    void eachMaxmemoryAboveTwoThirdsOfTheHeapIsReportedOnce() {
+        assertThat(setMaxmemory("682mb")).isEmpty();
+        assertThat(setMaxmemory("683mb")).singleElement().asString().contains("is 683 MB", "only 682 MB", "-Xmx");
+        assertThat(setMaxmemory("2gb")).singleElement().asString().contains("is 2048 MB", "only 682 MB");
         assertThat(setMaxmemory("0")).isEmpty();
     }
 
