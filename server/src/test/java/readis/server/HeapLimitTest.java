@@ -35,6 +35,21 @@ class HeapLimitTest {
         assertThat(used()).isBetween(LIMIT - 20_000L, LIMIT + 20_000L);
     }
 
+    /// A table that shrinks allocates its successor first, so evicting a tagged key can add to the count.
+    @Test
+    void aCacheIsNotRefusedWhenEvictionTakesMemory() {
+        heap.ask("CONFIG SET maxmemory 1gb maxmemory-policy volatile-ttl");
+        for (int key = 0; key < 2000; key++) {
+            heap.ask("SET tagged:" + key + " v EX 100");
+            assertThat(heap.ask("TAG tagged:" + key + " t")).isEqualTo(Reply.integer(1));
+        }
+        fillTo(LIMIT - MB);
+        for (int key = 0; key < 30_000; key++) {
+            assertThat(heap.ask("SET key:" + key + " v EX 1000")).isEqualTo(Reply.OK);
+        }
+        assertThat(used()).isBetween(LIMIT - 100_000L, LIMIT + 100_000L);
+    }
+
     @Test
     void betweenTheMarksItRefusesWhatMaxmemoryWould() {
         heap.ask("RPUSH jobs a");

@@ -83,7 +83,8 @@ public final class HeapLimit implements Subsystem {
         if (!needsCount(command) || session.isReplay()) {
             return Verdict.PASS;
         }
-        beganAboveLimit = isAbove(limit, count());
+        // A cache can be slightly above the limit: eviction takes time, and can itself take memory.
+        beganAboveLimit = count() > limit && !eviction.keepsLimit();
         boolean refuses = beganAboveLimit
                 && (transactions.has(session, command, request, DENYOOM) || !fits(0) && requestGrows(session, command));
         return refuses ? REFUSED : Verdict.PASS;
@@ -105,11 +106,6 @@ public final class HeapLimit implements Subsystem {
         return bytes;
     }
 
-    /// A cache that is still evicting is not refused, as under `maxmemory`.
-    private boolean isAbove(long mark, long bytes) {
-        return bytes > mark && !eviction.isUnfinished();
-    }
-
     private boolean requestGrows(Session session, Command command) {
         return command.name().equals("exec") ? transactions.hasQueued(session, HeapLimit::grows) : grows(command);
     }
@@ -128,7 +124,7 @@ public final class HeapLimit implements Subsystem {
             boolean isRunaway = bytes > ceiling && bytes - usedBeforeScript > SCRIPT_ALLOWANCE;
             return isRunaway && grows(command) ? REFUSED : Verdict.PASS;
         }
-        boolean isFull = isAbove(ceiling, bytes) || beganAboveLimit && command.has(DENYOOM);
+        boolean isFull = (bytes > ceiling && !eviction.isUnfinished()) || (beganAboveLimit && command.has(DENYOOM));
         if (isFull && !scriptAllowsOom.getAsBoolean()) {
             return REFUSED;
         }
