@@ -289,6 +289,42 @@ class NodeGroupTest {
         end(cluster);
     }
 
+    /// The new shard's nodes come first and last in the file, so that neither end is a member of the cluster.
+    @Test
+    void aShardThatIsAddedToAClusterTakesNoSlots() throws IOException {
+        List<Integer> ports = FreePorts.next(3);
+        int old = ports.get(1);
+        String yaml = """
+                dir: %s
+                requirepass: "two words"
+                repl-diskless-sync-delay: 0
+                nodes: [%s]
+                """;
+        Path file = Files.writeString(folder.resolve("cluster.yaml"),
+                yaml.formatted(folder, "{port: %s, shard: a}".formatted(old)));
+        Process small = start(file);
+        try {
+            await(() -> Files.readString(folder.resolve("log")).contains("The cluster is ready."));
+            assertThat(List.of(call(old, "SET ann 1"), call(old, "SET bob 2"), call(old, "SET b 3"))).containsOnly(Reply.OK);
+        } finally {
+            small.destroy();
+            small.onExit().join();
+        }
+        Files.delete(folder.resolve("log"));
+        String nodes = "{port: %s, shard: b}, {port: %s, shard: a}, {port: %s, shard: b, role: replica}";
+
+        Process large = start(Files.writeString(file, yaml.formatted(folder, nodes.formatted(ports.toArray()))));
+        try {
+            await(() -> Files.readString(folder.resolve("log")).contains("The cluster is ready."));
+            assertThat(List.of(call(old, "GET ann"), call(old, "GET bob"), call(old, "GET b")))
+                    .containsExactly(Reply.bulk("1"), Reply.bulk("2"), Reply.bulk("3"));
+            assertThat(folder.resolve("log")).content().contains("Node %s joins without slots".formatted(ports.getFirst()),
+                    ports.getLast() + "   replica of " + ports.getFirst());
+        } finally {
+            end(large);
+        }
+    }
+
     @Test
     void aClusterThatLacksANodeSaysWhich() throws IOException {
         List<Integer> ports = FreePorts.next(3);

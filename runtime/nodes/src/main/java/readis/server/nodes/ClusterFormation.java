@@ -25,6 +25,7 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
     /// About five seconds.
     private static final int POLLS_PER_REPORT = 250;
     private static final int WORDS_WITHOUT_SLOTS = 8;
+    private static final String ALL_SLOTS = "cluster_slots_assigned:" + HashSlot.COUNT + "\r";
 
     /// Checks that the nodes are still running.
     @FunctionalInterface
@@ -55,8 +56,8 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
                 .toList();
     }
 
-    /// Returns when the cluster state is `ok` and every replica is synchronized. Idempotent: an existing cluster is left
-    /// unchanged, and a partly formed one is completed.
+    /// Returns when the cluster state is `ok` and every replica is synchronized. Idempotent: an existing cluster keeps its
+    /// slots where they are, and a partly formed one is completed.
     public void complete() throws IOException, InterruptedException {
         try {
             form();
@@ -108,58 +109,77 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
 
-    /// Sends CLUSTER MEET for each node that knows no other.
+    /// Sends CLUSTER MEET for each node that knows no other. Only a new cluster has slots to divide: a master that took
+    /// slots from an existing one would make their owners delete the keys.
     private void join() throws IOException, InterruptedException {
         List<Integer> ports = ports();
         List<Integer> alone = new ArrayList<>();
-        for (int i = 0; i < ports.size(); i++) {
-            String info = info(ports.get(i));
-            if (info.contains("cluster_known_nodes:1\r")) {
-                alone.add(ports.get(i));
-                prepare(i, info);
-            }
+        List<Integer> members = new ArrayList<>();
+        for (int port : ports) {
+            String info = info(port);
+            boolean isAlone = info.contains("cluster_known_nodes:1\r") && !info.contains(ALL_SLOTS);
+            (isAlone ? alone : members).add(port);
         }
         for (int port : alone) {
-            int other = port == ports.getFirst() ? ports.getLast() : ports.getFirst();
-            if (other != port) {
+            prepare(port, members.isEmpty());
+        }
+        int contact = members.isEmpty() ? ports.getFirst() : members.getFirst();
+        for (int port : alone) {
+            if (port != contact) {
                 NodeEndpoint node = endpoint(port);
-                ask(other, "CLUSTER", "MEET", node.host(), String.valueOf(node.peerPort()), String.valueOf(node.busPort()));
+                ask(contact, "CLUSTER", "MEET", node.host(), String.valueOf(node.peerPort()),
+                        String.valueOf(node.busPort()));
             }
         }
         for (int port : alone.isEmpty() ? alone : ports) {
-            await(port, "cluster_size:" + shards.size() + "\r");
+            await(port, ALL_SLOTS);
             await(port, "cluster_known_nodes:" + ports.size() + "\r");
         }
     }
 
-    /// Assigns a distinct config epoch, which avoids collision resolution, and a master's slots.
-    private void prepare(int index, String info) throws IOException {
-        int port = ports().get(index);
+    /// Assigns a distinct config epoch, which avoids collision resolution, and in a new cluster a master's slots.
+    private void prepare(int port, boolean isNewCluster) throws IOException {
+        int index = ports().indexOf(port);
+        String info = info(port);
         if (info.contains("cluster_my_epoch:0\r")) {
             ask(port, "CLUSTER", "SET-CONFIG-EPOCH", String.valueOf(index + 1));
         }
-        if (index < shards.size() && info.contains("cluster_slots_assigned:0\r")) {
+        if (index >= shards.size() || !info.contains("cluster_slots_assigned:0\r")) {
+            return;
+        }
+        if (isNewCluster) {
             List<Integer> borders = borders(shards.size());
             ask(port, "CLUSTER", "ADDSLOTSRANGE", String.valueOf(borders.get(index)),
                     String.valueOf(borders.get(index + 1) - 1));
+        } else {
+            System.out.printf("Node %s joins without slots, because the cluster already exists. To move some to it, wait "
+                    + "until the cluster is ready, and run: redis-cli --cluster rebalance %s:%s "
+                    + "--cluster-use-empty-masters%n", port, endpoint(port).host(), port);
         }
     }
 
     /// Makes replicas of those nodes of the shard that are masters without slots.
-    private void replicate(Shard shard) throws IOException {
+    private void replicate(Shard shard) throws IOException, InterruptedException {
         String master = self(shard.master());
+        String id = master.substring(0, master.indexOf(' '));
         for (int replica : shard.replicas()) {
             String self = self(replica);
             if (isMaster(master) && isMaster(self) && self.split(" ").length == WORDS_WITHOUT_SLOTS) {
-                ask(replica, "CLUSTER", "REPLICATE", master.substring(0, master.indexOf(' ')));
+                for (int poll = 1; nodes(replica).lines().noneMatch(line -> line.startsWith(id)); poll++) {
+                    pause(poll, replica, "to meet its master");
+                }
+                ask(replica, "CLUSTER", "REPLICATE", id);
             }
         }
     }
 
     /// The node's own line of CLUSTER NODES.
     private String self(int port) throws IOException {
-        String nodes = ((Reply.Bulk) ask(port, "CLUSTER", "NODES")).value().toString();
-        return nodes.lines().filter(line -> line.contains("myself")).findFirst().orElseThrow();
+        return nodes(port).lines().filter(line -> line.contains("myself")).findFirst().orElseThrow();
+    }
+
+    private String nodes(int port) throws IOException {
+        return ((Reply.Bulk) ask(port, "CLUSTER", "NODES")).value().toString();
     }
 
     private static boolean isMaster(String node) {
