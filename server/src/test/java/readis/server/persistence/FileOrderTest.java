@@ -201,6 +201,18 @@ class FileOrderTest {
         assertThat(start("no").run("GET k")).isEqualTo("new");
     }
 
+    /// After a downgrade, an earlier version writes its own record, and leaves this version's outdated.
+    @Test
+    void anOutdatedRecordDoesNotHideThatOfAnEarlierVersion() {
+        start("yes").run("SET k old", "SAVE");
+        byte[] outdated = disk.contents().get(RECORD).toArray();
+        start("no").run("SET k new", "SAVE");
+        disk.put(AOF.resolve("appendonly.aof.manifest.order"), disk.contents().get(RECORD).toArray());
+        disk.put(RECORD, outdated);
+
+        assertRefused("yes", "move the older AOF away");
+    }
+
     private void moveAofAway() {
         disk.list(AOF).forEach(name -> disk.delete(AOF.resolve(name)));
     }

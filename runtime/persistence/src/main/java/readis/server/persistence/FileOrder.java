@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32;
 import readis.persistence.Disk;
@@ -80,13 +81,13 @@ final class FileOrder {
         snapshot = saves.file();
         try {
             Optional<AofExtent> extent = ownAof();
-            // Earlier versions kept one record, whose name has no `dbfilename`.
-            Path file = disk.exists(recordFile(snapshot)) ? recordFile(snapshot) : besideManifest(SUFFIX);
-            if (extent.isEmpty() || !disk.exists(file)) {
-                return Optional.empty();
+            // Earlier versions kept one record, whose name has no `dbfilename`. After a downgrade, it is the current one.
+            for (Path file : List.of(recordFile(snapshot), besideManifest(SUFFIX))) {
+                if (atStart == Order.NEITHER && extent.isPresent() && disk.exists(file)) {
+                    String current = readFingerprint();
+                    atStart = read(file).map(stored -> stored.orderOf(extent.get(), current)).orElse(Order.NEITHER);
+                }
             }
-            String current = readFingerprint();
-            atStart = read(file).map(stored -> stored.orderOf(extent.get(), current)).orElse(Order.NEITHER);
             return refusal();
         } catch (IOException | UncheckedIOException unreadable) {
             // That is no evidence. If the start needs the file, loading reports the error.
