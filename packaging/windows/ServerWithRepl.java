@@ -6,6 +6,8 @@ final class ServerWithRepl {
     /// The status lines of `readis.server.process.ParentProcess`.
     private static final String READY = "readis: ready on port ";
     private static final String CANNOT_SAVE = "readis: cannot save";
+    /// Logged if Readis has the port. The next line has the options for a separate server.
+    private static final Pattern RUNNING = Pattern.compile("A server is already running on port (\\d+)\\.");
     /// Follows the last line.
     private static final String ENDED = "";
 
@@ -21,8 +23,8 @@ final class ServerWithRepl {
         BlockingQueue<String> reports = watch(server, new PrintStream(log.toFile(), StandardCharsets.UTF_8));
         String first = reports.take();
         if (!first.startsWith(READY)) {
-            Files.copy(log, System.err);
-            throw new IllegalStateException("the server did not start, see above. If its port is taken, use --port N");
+            System.err.print(RUNNING.matcher(Files.readString(log)).replaceAll("$0 To connect to it: ./readis cli -p $1"));
+            throw new IllegalStateException("the server did not start, see above");
         }
         String port = first.substring(READY.length());
         Launcher.say("serving on port %s until you leave; log: %s".formatted(port, log));

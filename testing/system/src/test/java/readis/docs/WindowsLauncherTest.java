@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
@@ -31,6 +32,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.build.NotOnWindows;
 import readis.docs.ToyClone.Outcome;
+import readis.protocol.command.Gate;
+import readis.server.EmbeddedServer;
+import readis.server.config.ConfigurationLine;
 
 /// `readis.cmd`. Its Java part runs on every system.
 @Tag("ci")
@@ -281,6 +285,22 @@ class WindowsLauncherTest {
         makeHandoutOfThisClassPath();
         Outcome outcome = ToyClone.finish(clone.compiled("lib/launch", "Repl", "--port", "many"), "");
         assertThat(outcome.output()).contains("FATAL CONFIG FILE ERROR", "the server did not start");
+    }
+
+    @Test
+    void aSecondStartOffersTheClientFirstAndThenASeparateServer() throws Exception {
+        makeHandoutOfThisClassPath();
+        List<ConfigurationLine> settings = ConfigurationLine.ofArguments(
+                List.of("--port", "0", "--dir", clone.root().toString()));
+        try (EmbeddedServer first = EmbeddedServer.start(InstantSource.system(), settings, (_, _, _) -> Gate.Verdict.PASS)) {
+            String port = String.valueOf(first.port());
+            String advice = ToyClone.finish(clone.compiled("lib/launch", "Repl", "--port", port), "").output();
+            assertThat(advice).containsSubsequence("./readis cli -p " + port, "add: ");
+
+            String options = advice.substring(advice.indexOf("add: ") + "add: ".length()).lines().findFirst().orElseThrow();
+            Outcome second = ToyClone.finish(clone.compiled("lib/launch", "Repl", options.split(" ", -1)), "PING\n");
+            assertThat(second.output()).contains("PONG");
+        }
     }
 
     private void makeHandoutOfThisClassPath() throws IOException {
