@@ -66,6 +66,11 @@ final class OutputLog {
         return hasOutput ? plain(Stream.of(beginning, gap, List.copyOf(end)).flatMap(List::stream)) : "";
     }
 
+    /// A [#text] without the lines that mark each start.
+    static String withoutHeadings(String text) {
+        return text.replaceAll("(?m)^-- run \\d+ of the program --\n", "");
+    }
+
     /// The last lines, after the heads of the stack traces that they do not show.
     synchronized String excerpt(String lastLines) {
         return traces.heads().stream().filter(head -> !shows(lastLines, head))
