@@ -325,6 +325,33 @@ class NodeGroupTest {
         }
     }
 
+    /// A node replies LOADING only after the first 2 MB of its snapshot.
+    @Test
+    void aRestartedClusterWaitsForANodeThatIsLoading() throws IOException {
+        int one = FreePorts.next();
+        Path file = Files.writeString(folder.resolve("cluster.yaml"), """
+                dir: %s
+                requirepass: "two words"
+                rdbcompression: no
+                key-load-delay: 500000
+                nodes: [{port: %s, shard: a}, {port: %s, shard: b}]
+                """.formatted(folder, one, FreePorts.next()));
+        Path log = folder.resolve("log");
+        for (int run = 0; run < 2; run++) {
+            Files.deleteIfExists(log);
+            Process cluster = start(file);
+            try {
+                await(() -> Files.readString(log).matches("(?s).*(cluster is ready|failed to form).*"));
+                assertThat(log).content().doesNotContain("failed to form");
+                for (int key = 0; key < 8; key++) {
+                    assertThat(call(one, "SETRANGE {b}" + key + " 1000000 v")).isNotInstanceOf(Reply.Error.class);
+                }
+            } finally {
+                end(cluster);
+            }
+        }
+    }
+
     @Test
     void aClusterThatLacksANodeSaysWhich() throws IOException {
         List<Integer> ports = FreePorts.next(3);

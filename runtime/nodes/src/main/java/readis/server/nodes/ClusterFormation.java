@@ -83,7 +83,7 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
         }
     }
 
-    private boolean isBehind(int port) throws IOException {
+    private boolean isBehind(int port) throws IOException, InterruptedException {
         String state = ((Reply.Bulk) ask(port, "INFO", "replication")).value().toString();
         return state.contains("role:slave") && !state.contains("master_link_status:up");
     }
@@ -138,7 +138,7 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
     }
 
     /// Assigns a distinct config epoch, which avoids collision resolution, and in a new cluster a master's slots.
-    private void prepare(int port, boolean isNewCluster) throws IOException {
+    private void prepare(int port, boolean isNewCluster) throws IOException, InterruptedException {
         int index = ports().indexOf(port);
         String info = info(port);
         if (info.contains("cluster_my_epoch:0\r")) {
@@ -174,11 +174,11 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
     }
 
     /// The node's own line of CLUSTER NODES.
-    private String self(int port) throws IOException {
+    private String self(int port) throws IOException, InterruptedException {
         return nodes(port).lines().filter(line -> line.contains("myself")).findFirst().orElseThrow();
     }
 
-    private String nodes(int port) throws IOException {
+    private String nodes(int port) throws IOException, InterruptedException {
         return ((Reply.Bulk) ask(port, "CLUSTER", "NODES")).value().toString();
     }
 
@@ -205,12 +205,22 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
         }
     }
 
-    private String info(int port) throws IOException {
+    private String info(int port) throws IOException, InterruptedException {
         return ((Reply.Bulk) ask(port, "CLUSTER", "INFO")).value().toString();
     }
 
-    private Reply ask(int port, String... words) throws IOException {
-        return endpoint(port).ask(words);
+    /// Waits while the node is loading its own files or its master's snapshot.
+    private Reply ask(int port, String... words) throws IOException, InterruptedException {
+        for (int poll = 1; true; poll++) {
+            try {
+                return endpoint(port).ask(words);
+            } catch (IOException failed) {
+                if (!String.valueOf(failed.getMessage()).contains("LOADING")) {
+                    throw failed;
+                }
+                pause(poll, port, "to load its data");
+            }
+        }
     }
 
     /// A cluster with the same number of replicas per master.
