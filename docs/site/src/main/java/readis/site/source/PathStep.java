@@ -31,7 +31,8 @@ record PathStep(int number, String title, List<Reading> readings) {
             String header = method.text().replaceFirst("(?s)\\{.*", "");
             Pattern takes = Pattern.compile(Pattern.quote(method.simpleName()) + " that takes (?:an? )?(\\w+)");
             return (header.contains("private ") && note.contains("private " + method.simpleName()))
-                    || takes.matcher(note).results().anyMatch(found -> header.matches("(?s).* " + found.group(1) + "[,)].*"));
+                    || takes.matcher(note).results()
+                            .anyMatch(found -> header.matches("(?s).* " + found.group(1) + "[,)].*"));
         }
 
         String type() {
