@@ -11,6 +11,7 @@ import readis.observability.ClientNames;
 import readis.protocol.Bytes;
 import readis.protocol.command.Session;
 import readis.server.process.Log;
+import readis.server.process.MemoryReserve;
 
 /// All connected clients, in the order in which they connected, and the memory of their buffers.
 ///
@@ -55,14 +56,20 @@ public final class Clients implements ClientNames {
     }
 
     /// Records the current buffer sizes of `client`.
+    ///
+    /// @throws OutOfMemoryError if they are large and have grown until the heap is nearly full; the client must be closed
     public void weigh(Client client, ClientBuffers buffers) {
         boolean isReplica = client.state().role() == ClientType.REPLICA;
-        bufferBytes += client.weigh(isReplica ? 0 : buffers.total());
+        long growth = client.weigh(isReplica ? 0 : buffers.total());
+        bufferBytes += growth;
         if (isReplica && connected.containsKey(client.id())) {
             replicaBuffers.put(client.id(), buffers.total());
         }
         inputPeak.note(buffers.input() + buffers.spare() + buffers.words());
         outputPeak.note(buffers.capacity());
+        if (growth > 0) {
+            MemoryReserve.requireRoomAfter(buffers.total());
+        }
     }
 
     /// Ages the recent peaks to `now`, in Unix ms.

@@ -63,6 +63,11 @@ public final class EventLoop {
         ready = List.of();
     }
 
+    /// Forgets the events that an error has kept [#serveReady] from finishing.
+    void dropEvents() {
+        ready = List.of();
+    }
+
     /// Serves the sockets that are ready now from within a handler, whose input buffer is left untouched.
     public void serveNested() {
         ByteBuffer outer = input;
