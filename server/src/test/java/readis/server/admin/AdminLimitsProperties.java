@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -73,6 +74,18 @@ class AdminLimitsProperties {
             assertThat(items.size()).isEqualTo(texts.size());
             String all = items.toString();
             assertThat(texts.stream().filter(all::contains).count()).as("the whole items").isEqualTo(texts.size());
+        }
+    }
+
+    /// As with HSCAN, a field that is there all the time is returned. Here each one fills a page.
+    @Example
+    void aDeletionBetweenPagesHidesNoOtherField() {
+        try (AdminHarness pages = new AdminHarness("--hash-max-listpack-value", "1000000")) {
+            Stream.of("a", "b", "c").forEach(field -> pages.call("HSET k " + field + " " + "<".repeat(400_000)));
+            String address = "/key?key=k&bytes=4000000&cursor=";
+            String cursor = pages.get(address).getString("cursor");
+            pages.call("HDEL k a");
+            assertThat(pages.get(address + cursor).query("/items/0/0")).isEqualTo("b");
         }
     }
 

@@ -15,14 +15,15 @@ import readis.protocol.Reply;
 /// One page of a key's value, read with commands whose cost is proportional to their output.
 ///
 /// The cursor depends on the type: an index for strings, lists and sorted sets, the HSCAN or SSCAN cursor, or the last
-/// stream ID. `0` marks the end. A cursor such as `6:2` leaves out the first two items that the scan finds at 6.
+/// stream ID. `0` marks the end. A cursor such as `6:2:3fa1` leaves out the first two items that the scan finds at 6, if
+/// their names still have that checksum.
 final class KeyContents {
 
     private static final int DEFAULT_COUNT = 100;
     private static final int MAX_ITEMS = 1000;
     /// A string gets a larger excerpt, because it is the only item.
     private static final int PIECE = 4096;
-    private static final Pattern INSIDE_A_RESULT = Pattern.compile("(\\d+):(\\d{1,9})");
+    private static final Pattern INSIDE_A_RESULT = Pattern.compile("(\\d+):(\\d{1,9}):\\w+");
 
     private final AdminClient client;
     private final Bytes key;
@@ -97,19 +98,28 @@ final class KeyContents {
         String cursor = query.text("cursor").map(Bytes::toString).orElse("0");
         Matcher inside = INSIDE_A_RESULT.matcher(cursor);
         String start = inside.matches() ? inside.group(1) : cursor;
-        int skipped = inside.matches() ? Integer.parseInt(inside.group(2)) : 0;
+        int counted = inside.matches() ? Integer.parseInt(inside.group(2)) : 0;
         long step = inside.matches() ? 1 : count;
         while (true) {
             List<Reply> found = items(answer(client.ask(command, key, start, "COUNT", step)));
-            List<Reply> texts = items(found.get(1)).stream().skip((long) skipped * group).toList();
+            List<Reply> result = items(found.get(1));
+            // A write or a step of rehashing may have changed the result. Repeating an item is better than missing one.
+            int skipped = cursor.equals(cursorInside(start, result, group, counted)) ? counted : 0;
+            List<Reply> texts = result.stream().skip((long) skipped * group).toList();
             List<Object> shown = group == 1 ? excerpt.page(texts, this::text) : excerpt.page(pairs(texts), excerpt::group);
             boolean isWhole = shown.size() == texts.size() / group;
             if (isWhole || step == 1) {
-                return ordered("length", length, "items", shown,
-                        "cursor", isWhole ? Excerpt.bytes(found.get(0)) : start + ":" + (skipped + shown.size()));
+                return ordered("length", length, "items", shown, "cursor",
+                        isWhole ? Excerpt.bytes(found.get(0)) : cursorInside(start, result, group, skipped + shown.size()));
             }
             step = Math.max(1, Math.min(step, shown.size()) / 2);
         }
+    }
+
+    private static String cursorInside(String start, List<Reply> result, int group, int shown) {
+        List<Bytes> names = IntStream.range(0, Math.min(shown, result.size() / group))
+                .mapToObj(item -> Excerpt.bytes(result.get(item * group))).toList();
+        return start + ":" + shown + ":" + Integer.toHexString(names.hashCode());
     }
 
     private Map<String, Object> stream() {
