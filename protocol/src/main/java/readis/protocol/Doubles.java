@@ -24,11 +24,6 @@ public final class Doubles {
     private static final Pattern INFINITE = Pattern.compile("[+-]?inf(inity)?", Pattern.CASE_INSENSITIVE);
 
     private static final double LARGEST_WHOLE = 0x1p62;
-    private static final long LARGEST_EXACT = 1L << 53;
-    /// A `long` below this has room for one more digit.
-    private static final long FULL = 100_000_000_000_000_000L;
-    private static final double[] POWERS_OF_TEN =
-            {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17, 1e18, 1e19};
 
     private Doubles() {
     }
@@ -51,17 +46,17 @@ public final class Doubles {
         return sign + (number == 0 ? "0" : formatPositive(Math.abs(number)));
     }
 
-    /// The text of `number` with 17 significant digits, those that are 0 at the end left out: C's `%.17g`, which Redis
-    /// still uses in a few places.
-    public static String format17(double number) {
-        boolean isShortWhole = number == (long) number && Math.abs(number) < 1e17;
+    /// The text of `number` with `precision` significant digits, at most 17, and without trailing zeros: C's `%g`. Redis
+    /// still uses `%.17g` in a few places, and `cjson` uses `%.14g`.
+    public static String formatGeneral(double number, int precision) {
+        boolean isShortWhole = number == (long) number && Math.abs(number) < Math.pow(10, precision);
         if (isShortWhole || !Double.isFinite(number)) {
             return format(number);
         }
-        BigDecimal rounded = new BigDecimal(number).round(new MathContext(17, RoundingMode.HALF_EVEN));
+        BigDecimal rounded = new BigDecimal(number).round(new MathContext(precision, RoundingMode.HALF_EVEN));
         int exponent = rounded.precision() - rounded.scale() - 1;
         BigDecimal shown = rounded.stripTrailingZeros();
-        if (exponent >= -4 && exponent < 17) {
+        if (exponent >= -4 && exponent < precision) {
             return shown.toPlainString();
         }
         String digits = shown.unscaledValue().abs().toString();
@@ -86,7 +81,7 @@ public final class Doubles {
     /// `0x1.8p3`; no blanks, no `nan`. Empty as well when it is too large to be a double, or so small that it becomes 0
     /// (Redis: `getDoubleFromObject`).
     public static OptionalDouble typed(Bytes text) {
-        OptionalDouble simple = simple(text);
+        OptionalDouble simple = ShortDecimal.parse(text);
         if (simple.isPresent()) {
             return simple;
         }
@@ -101,7 +96,7 @@ public final class Doubles {
     /// The number that `spelled` begins to be when no limit is set: infinite when it is too large, 0 when it is too small;
     /// otherwise as [#typed(Bytes)].
     public static OptionalDouble unlimited(String spelled) {
-        OptionalDouble simple = simple(Bytes.ofLatin1(spelled));
+        OptionalDouble simple = ShortDecimal.parse(Bytes.ofLatin1(spelled));
         if (simple.isPresent()) {
             return simple;
         }
@@ -119,58 +114,6 @@ public final class Doubles {
         boolean hexadecimal = HEXADECIMAL.matcher(spelled).matches();
         String significand = spelled.split(hexadecimal ? "[pP]" : "[eE]")[0];
         return !significand.matches(".*[1-9a-fA-F].*");
-    }
-
-    /// The number that `text` spells with up to 18 significant digits, perhaps a point and perhaps a short exponent, as
-    /// most scores are written.
-    private static OptionalDouble simple(Bytes text) {
-        int exponent = shortExponent(text);
-        int length = exponent == 0 ? text.length() : text.length() - "e+1".length();
-        boolean signed = length > 0 && (text.at(0) == '-' || text.at(0) == '+');
-        int digits = 0;
-        int point = -1;
-        long sum = 0;
-        for (int i = signed ? 1 : 0; i < length; i++) {
-            int digit = text.at(i) - '0';
-            if (digit >= 0 && digit <= 9 && sum < FULL) {
-                sum = sum * 10 + digit;
-                digits++;
-            } else if (text.at(i) == '.' && point < 0) {
-                point = digits;
-            } else {
-                return OptionalDouble.empty();
-            }
-        }
-        int decimals = (point < 0 ? 0 : digits - point) - exponent;
-        if (digits == 0 || decimals < 0 || decimals >= POWERS_OF_TEN.length) {
-            return OptionalDouble.empty();
-        }
-        double number = quotient(sum, POWERS_OF_TEN[decimals]);
-        return OptionalDouble.of(signed && text.at(0) == '-' ? -number : number);
-    }
-
-    /// The exponent at the end of `text` if it has a sign and one digit, as in `1.23451234567e+4`; otherwise 0.
-    private static int shortExponent(Bytes text) {
-        int last = text.length() - 1;
-        if (last < 2 || text.at(last - 2) != 'e' || text.at(last) < '0' || text.at(last) > '9') {
-            return 0;
-        }
-        int digit = text.at(last) - '0';
-        return text.at(last - 1) == '+' ? digit : text.at(last - 1) == '-' ? -digit : 0;
-    }
-
-    /// The double nearest to `digits / powerOfTen`. Above 2^53 the conversion of `digits` rounds too, so the first estimate
-    /// is corrected by its remainder, which `fma` computes exactly. The correction errs by less than 2^-50 of the last
-    /// bit, and a quotient that is not a tie is at least 5^-19 / 2 of that bit away from one: the sum rounds correctly.
-    private static double quotient(long digits, double powerOfTen) {
-        double rounded = (double) digits;
-        double estimate = rounded / powerOfTen;
-        if (digits <= LARGEST_EXACT) {
-            // Without the processor's instruction, `fma` is computed with BigDecimal.
-            return estimate;
-        }
-        double remainder = Math.fma(-estimate, powerOfTen, rounded) + (double) (digits - (long) rounded);
-        return estimate + remainder / powerOfTen;
     }
 
     private static String formatPositive(double number) {

@@ -25,7 +25,7 @@ class DoublesProperties {
 
     @Property
     void readsEvenWithoutExponentWhatJavaReads(@ForAll("doubles") double number, @ForAll("short") BigDecimal digits) {
-        assertThat(Doubles.typed(Bytes.of(Doubles.format17(number)))).isEqualTo(
+        assertThat(Doubles.typed(Bytes.of(Doubles.formatGeneral(number, 17)))).isEqualTo(
                 Double.isNaN(number) ? OptionalDouble.empty() : OptionalDouble.of(number));
         assertThat(Doubles.typed(Bytes.of(digits.toPlainString()))).hasValue(digits.doubleValue());
     }
@@ -36,7 +36,7 @@ class DoublesProperties {
             @ForAll @IntRange(min = -24, max = 24) int exponent) {
         BigDecimal decimal = new BigDecimal("98765432198765432198".substring(0, digits) + "e" + exponent);
         double number = Double.parseDouble(decimal.toString());
-        List<String> texts = List.of(decimal.toPlainString(), Doubles.format(number), Doubles.format17(number));
+        List<String> texts = List.of(decimal.toPlainString(), Doubles.format(number), Doubles.formatGeneral(number, 17));
         for (String text : texts) {
             assertThat(Doubles.typed(Bytes.of(text))).as(text).hasValue(number);
         }

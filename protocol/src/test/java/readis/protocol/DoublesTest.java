@@ -49,7 +49,7 @@ class DoublesTest {
         "0.00001, 1.0000000000000001e-05", "-1e-10, -1e-10", "5e-324, 4.9406564584124654e-324",
         "1e100, 1.0000000000000000e+100", "Infinity, inf"})
     void writes17DigitsAsPrintfDoes(double number, String text) {
-        assertThat(Doubles.format17(number)).isEqualTo(text.replace(".0000000000000000e", "e"));
+        assertThat(Doubles.formatGeneral(number, 17)).isEqualTo(text.replace(".0000000000000000e", "e"));
     }
 
     @Test

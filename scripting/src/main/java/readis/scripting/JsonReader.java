@@ -1,7 +1,5 @@
 package readis.scripting;
 
-import java.util.Locale;
-import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import readis.protocol.Bytes;
@@ -14,7 +12,7 @@ import readis.protocol.Doubles;
 final class JsonReader {
 
     private static final Pattern NUMBER = Pattern.compile(
-            "[-+]?(0[xX](?<hex>[0-9a-fA-F]+\\.?[0-9a-fA-F]*|\\.[0-9a-fA-F]+)([pP][-+]?[0-9]+)?|([0-9]+\\.?[0-9]*|\\.[0-9]+)"
+            "[-+]?(0[xX]([0-9a-fA-F]+\\.?[0-9a-fA-F]*|\\.[0-9a-fA-F]+)([pP][-+]?[0-9]+)?|([0-9]+\\.?[0-9]*|\\.[0-9]+)"
             + "([eE][-+]?[0-9]+)?|[iI][nN][fF]([iI][nN][iI][tT][yY])?|[nN][aA][nN](\\([0-9a-zA-Z_]*\\))?)");
     private static final String SIMPLE = "{}[],:";
     private static final String[] SIMPLE_NAMES =
@@ -189,37 +187,15 @@ final class JsonReader {
                 || text.regionMatches(true, first, "nan", 0, 3));
     }
 
-    /// Digits with perhaps a point are read without the regular expression, which would take most of the time.
     private void number() {
-        int end = position + 1;
-        while (at(end) == '.' || at(end) >= '0' && at(end) <= '9') {
-            end++;
-        }
-        OptionalDouble plain =
-                Character.isLetter(at(end)) ? OptionalDouble.empty() : Doubles.unlimited(text.substring(position, end));
-        if (plain.isPresent()) {
-            number = plain.getAsDouble();
-            take("T_NUMBER", end - position);
-            return;
-        }
         Matcher matcher = NUMBER.matcher(text).region(position, text.length());
         if (!matcher.lookingAt()) {
             token = "invalid number";
             return;
         }
-        number = parse(matcher.group().toLowerCase(Locale.ROOT), matcher.group("hex") != null);
+        // Of what the pattern matches, `unlimited` rejects only the spellings of NaN.
+        number = Doubles.unlimited(matcher.group()).orElse(Double.NaN);
         take("T_NUMBER", matcher.end() - position);
-    }
-
-    private static double parse(String spelled, boolean hexadecimal) {
-        boolean negative = spelled.startsWith("-");
-        if (spelled.contains("inf")) {
-            return negative ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
-        }
-        if (spelled.contains("nan")) {
-            return Double.NaN;
-        }
-        return Double.parseDouble(hexadecimal && !spelled.contains("p") ? spelled + "p0" : spelled);
     }
 
     private void string() {

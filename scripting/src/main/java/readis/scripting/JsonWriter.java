@@ -1,10 +1,8 @@
 package readis.scripting;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.HexFormat;
 import readis.protocol.Bytes;
+import readis.protocol.Doubles;
 
 /// Values of Lua as JSON: `cjson.encode`.
 ///
@@ -151,32 +149,12 @@ final class JsonWriter {
 
     private String number(double number) {
         if (!Double.isNaN(number) && !Double.isInfinite(number)) {
-            return general(number, settings.digits);
+            return Doubles.formatGeneral(number, settings.digits);
         }
         return switch (settings.strangeWritten) {
             case REFUSED -> throw LuaError.placed("Cannot serialise number: must not be NaN or Inf");
             case TAKEN -> Double.isNaN(number) ? "nan" : number > 0 ? "inf" : "-inf";
             case NULL -> "null";
         };
-    }
-
-    /// A number in up to so many digits: C's `%.14g`.
-    static String general(double number, int digits) {
-        if (number == 0) {
-            return 1 / number < 0 ? "-0" : "0";
-        }
-        if (number == (long) number && Math.abs(number) < Math.pow(10, digits)) {
-            return Long.toString((long) number);
-        }
-        BigDecimal rounded = new BigDecimal(number).round(new MathContext(digits, RoundingMode.HALF_EVEN));
-        int exponent = rounded.precision() - rounded.scale() - 1;
-        BigDecimal shown = rounded.stripTrailingZeros();
-        if (exponent >= -4 && exponent < digits) {
-            return shown.toPlainString();
-        }
-        String all = shown.unscaledValue().abs().toString();
-        String fraction = all.length() > 1 ? "." + all.substring(1) : "";
-        return (number < 0 ? "-" : "") + all.charAt(0) + fraction + (exponent < 0 ? "e-" : "e+")
-                + (Math.abs(exponent) < 10 ? "0" : "") + Math.abs(exponent);
     }
 }

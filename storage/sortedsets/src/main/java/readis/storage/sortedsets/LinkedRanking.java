@@ -125,7 +125,7 @@ final class LinkedRanking implements Ranking {
     @Override
     public long scan(long cursor, ScanVisitor visitor) {
         return nodes.scan(cursor,
-                (member, node) -> visitor.visit(member, Bytes.ofLatin1(Doubles.format17(node.score()))));
+                (member, node) -> visitor.visit(member, Bytes.ofLatin1(Doubles.formatGeneral(node.score(), 17))));
     }
 
     @Override
