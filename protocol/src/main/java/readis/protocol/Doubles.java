@@ -131,13 +131,9 @@ public final class Doubles {
         return digits.charAt(0) + fraction + (exponent < 0 ? "e-" : "e+") + Math.abs(exponent);
     }
 
-    /// Java writes at least two digits, and so `4.9e-324` where `5e-324` would do. Only a subnormal number is so
-    /// imprecise that it makes a difference.
+    /// Java writes at least two digits, and so `4.9e-324` where `5e-324` would do.
     private static BigDecimal shortest(double number) {
         BigDecimal decimal = BigDecimal.valueOf(number).stripTrailingZeros();
-        if (number >= Double.MIN_NORMAL) {
-            return decimal;
-        }
         BigDecimal oneDigit = decimal.round(new MathContext(1));
         return oneDigit.doubleValue() == number ? oneDigit.stripTrailingZeros() : decimal;
     }

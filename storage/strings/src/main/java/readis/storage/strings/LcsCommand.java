@@ -120,13 +120,9 @@ final class LcsCommand {
     private static int[][] lengths(Bytes one, Bytes other) {
         int[][] lengths = new int[one.length() + 1][other.length() + 1];
         for (int i = 1; i <= one.length(); i++) {
-            int[] above = lengths[i - 1];
-            int[] row = lengths[i];
-            byte letter = one.at(i - 1);
-            int length = 0;
             for (int j = 1; j <= other.length(); j++) {
-                length = letter == other.at(j - 1) ? above[j - 1] + 1 : Math.max(above[j], length);
-                row[j] = length;
+                lengths[i][j] = one.at(i - 1) == other.at(j - 1) ? lengths[i - 1][j - 1] + 1
+                        : Math.max(lengths[i - 1][j], lengths[i][j - 1]);
             }
         }
         return lengths;

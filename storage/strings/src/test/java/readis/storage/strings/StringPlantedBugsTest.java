@@ -33,7 +33,7 @@ class StringPlantedBugsTest {
     @Test
     @Rejects("STO-13")
     void onlyTheFirstStringMaySkipAByte() {
-        PlantedBug.in(LcsCommand.class).replace("Math.max(above[j], length)", "above[j]")
+        PlantedBug.in(LcsCommand.class).replace("Math.max(lengths[i - 1][j], lengths[i][j - 1])", "lengths[i - 1][j]")
                 .assertCaughtBy(LcsProperties.class, "findsALongestCommonSubsequence");
     }
 
