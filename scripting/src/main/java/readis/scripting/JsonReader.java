@@ -11,9 +11,10 @@ import readis.protocol.Doubles;
 /// the text.
 final class JsonReader {
 
-    private static final Pattern NUMBER = Pattern.compile(
-            "[-+]?(0[xX]([0-9a-fA-F]+\\.?[0-9a-fA-F]*|\\.[0-9a-fA-F]+)([pP][-+]?[0-9]+)?|([0-9]+\\.?[0-9]*|\\.[0-9]+)"
-            + "([eE][-+]?[0-9]+)?|[iI][nN][fF]([iI][nN][iI][tT][yY])?|[nN][aA][nN](\\([0-9a-zA-Z_]*\\))?)");
+    private static final Pattern NUMBER = Pattern.compile("[-+]?(?:"
+            + "0[xX](?:\\p{XDigit}+\\.?\\p{XDigit}*|\\.\\p{XDigit}+)(?:[pP][-+]?\\d+)?"
+            + "|(?:\\d+\\.?\\d*|\\.\\d+)(?:[eE][-+]?\\d+)?"
+            + "|(?i:inf(?:inity)?|nan(?:\\(\\w*\\))?))");
     private static final String SIMPLE = "{}[],:";
     private static final String[] SIMPLE_NAMES =
             {"T_OBJ_BEGIN", "T_OBJ_END", "T_ARR_BEGIN", "T_ARR_END", "T_COMMA", "T_COLON"};
@@ -23,6 +24,7 @@ final class JsonReader {
     private final Stack stack;
     private final JsonSettings settings;
     private final String text;
+    private final Matcher numbers;
     private int position;
     private int depth;
 
@@ -36,6 +38,7 @@ final class JsonReader {
         this.stack = stack;
         this.settings = settings;
         this.text = text.toLatin1();
+        this.numbers = NUMBER.matcher(this.text);
     }
 
     static int decode(Stack stack, JsonSettings settings) {
@@ -188,14 +191,13 @@ final class JsonReader {
     }
 
     private void number() {
-        Matcher matcher = NUMBER.matcher(text).region(position, text.length());
-        if (!matcher.lookingAt()) {
+        if (!numbers.region(position, text.length()).lookingAt()) {
             token = "invalid number";
             return;
         }
         // Of what the pattern matches, `unlimited` rejects only the spellings of NaN.
-        number = Doubles.unlimited(matcher.group()).orElse(Double.NaN);
-        take("T_NUMBER", matcher.end() - position);
+        number = Doubles.unlimited(numbers.group()).orElse(Double.NaN);
+        take("T_NUMBER", numbers.end() - position);
     }
 
     private void string() {
