@@ -33,6 +33,7 @@ public final class BenchCommand implements Callable<Integer> {
     private static final int SMALL_SOAK = 50_000;
     private static final int LARGE_SOAK = 1_000_000;
     private static final int USUAL_REQUESTS = 100_000;
+    private static final int MIXED_WRITES = 3_000_000;
     private static final int HASHES = 100_000;
     /// What redis-benchmark runs by itself.
     private static final String WHOLE_SET = "ping_inline,ping_mbulk,set,get,incr,lpush,rpush,lpop,rpop,sadd,hset,spop,zadd,"
@@ -40,6 +41,8 @@ public final class BenchCommand implements Callable<Integer> {
     private static final int SETTLING_SECONDS = 6;
     private static final List<String> NOTHING_KEPT = List.of("--save", "", "--appendonly", "no");
     private static final List<String> LOG_KEPT = List.of("--save", "", "--appendonly", "yes", "--appendfsync", "everysec");
+    private static final List<String> NEVER_REWRITTEN =
+            List.of("--save", "", "--appendonly", "yes", "--auto-aof-rewrite-percentage", "0");
 
     @CommandLine.Option(names = "--rounds", paramLabel = "N", defaultValue = "3",
             description = "Measured rounds per server (${DEFAULT-VALUE}).")
@@ -80,7 +83,7 @@ public final class BenchCommand implements Callable<Integer> {
     private boolean tls;
 
     @CommandLine.Option(names = "--disk",
-            description = "Also time saving and loading a million strings, and writes to large values during BGSAVE.")
+            description = "Also time saving and loading data of all types, and writes to large values during BGSAVE.")
     private boolean disk;
 
     @CommandLine.Option(names = "--replica",
@@ -236,9 +239,10 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private void disk(Path folder) throws IOException, InterruptedException {
-        Filling filling = Filling.strings(STRINGS);
-        DiskTrial redis = new DiskTrial(() -> redis(folder, NOTHING_KEPT));
-        DiskTrial readis = new DiskTrial(() -> readis(folder, NOTHING_KEPT));
+        Filling filling = Filling.mixed(MIXED_WRITES);
+        Path aof = folder.resolve("aof");
+        DiskTrial redis = new DiskTrial(() -> redis(folder, NOTHING_KEPT), () -> redis(aof, NEVER_REWRITTEN));
+        DiskTrial readis = new DiskTrial(() -> readis(folder, NOTHING_KEPT), () -> readis(aof, NEVER_REWRITTEN));
         redis.prepare(filling);
         readis.prepare(filling);
         for (int round = 0; round < rounds; round++) {

@@ -17,7 +17,7 @@ import readis.server.nodes.LocalServer;
 /// its process took to start.
 final class DiskTrial {
 
-    private static final Pattern LOADED = Pattern.compile("DB loaded from disk: ([0-9.]+) seconds");
+    private static final Pattern LOADED = Pattern.compile("DB loaded from (?:disk|incr file \\S+): ([0-9.]+) seconds");
     private static final long PATIENCE_MILLIS = 10;
     private static final int SAVES = 3;
 
@@ -27,22 +27,29 @@ final class DiskTrial {
     }
 
     private final Launch launch;
+    private final Launch launchWithAof;
     private final List<Double> savings = new ArrayList<>();
     private final List<Double> loadings = new ArrayList<>();
+    private final List<Double> replays = new ArrayList<>();
 
-    DiskTrial(Launch launch) {
+    /// @param launchWithAof uses another folder, and never rewrites its AOF
+    DiskTrial(Launch launch, Launch launchWithAof) {
         this.launch = launch;
+        this.launchWithAof = launchWithAof;
     }
 
-    /// Leaves `filling` in a file.
+    /// Leaves `filling` in a snapshot, and in an AOF.
     void prepare(Filling filling) throws IOException {
         try (LocalServer contestant = launch.start(); BlockingClient client = new BlockingClient(contestant.port())) {
             filling.into(client);
             client.ask("SAVE");
         }
+        try (LocalServer contestant = launchWithAof.start(); BlockingClient client = new BlockingClient(contestant.port())) {
+            filling.into(client);
+        }
     }
 
-    /// One process more: it loads the file, and saves it again.
+    /// One process loads the snapshot and saves it again. Another loads the AOF.
     void round() throws IOException, InterruptedException {
         try (LocalServer contestant = launch.start()) {
             loadings.add(secondsOfLoading(contestant));
@@ -51,6 +58,9 @@ final class DiskTrial {
                     savings.add(secondsOfSaving(client));
                 }
             }
+        }
+        try (LocalServer contestant = launchWithAof.start()) {
+            replays.add(secondsOfLoading(contestant));
         }
     }
 
@@ -81,8 +91,10 @@ final class DiskTrial {
                 | time for %s | Readis / redis-server |
                 |---|---|
                 | SAVE | %.2f |
-                | loading at the start | %.2f |
+                | loading the snapshot | %.2f |
+                | loading the AOF | %.2f |
                 """, filling.name(), Comparison.median(readis.savings) / Comparison.median(redis.savings),
-                Comparison.median(readis.loadings) / Comparison.median(redis.loadings));
+                Comparison.median(readis.loadings) / Comparison.median(redis.loadings),
+                Comparison.median(readis.replays) / Comparison.median(redis.replays));
     }
 }

@@ -53,6 +53,24 @@ record Filling(String name, int count, IntFunction<Request> request) {
         return new Filling(String.format(Locale.ROOT, "%,d hashes of ten fields", count), count, Filling::hash);
     }
 
+    /// Writes to all types. Each type of collection has many small values and one large one, and some strings have a TTL.
+    static Filling mixed(int count) {
+        return new Filling(String.format(Locale.ROOT, "%,d writes to all types", count), count, number -> {
+            RandomGenerator random = new SplittableRandom(number);
+            String key = random.nextInt(3) == 0 ? "large" : String.valueOf(random.nextInt(count / 100));
+            String word = Long.toHexString(random.nextLong() >>> random.nextInt(40));
+            return switch (random.nextInt(8)) {
+                case 0 -> Request.of("SET", "string:" + number, word, "EX", "86400");
+                case 1, 2 -> Request.of("SET", "string:" + random.nextInt(count / 10), word);
+                case 3 -> Request.of("HSET", "hash:" + key, "field:" + number, word);
+                case 4 -> Request.of("RPUSH", "list:" + key, word);
+                case 5 -> Request.of("SADD", "set:" + key, word);
+                case 6 -> Request.of("ZADD", "zset:" + key, String.valueOf(random.nextInt(1_000_000) / 100.0), word);
+                default -> Request.of("XADD", "stream:" + key, "*", "field", word);
+            };
+        });
+    }
+
     private static Request hash(int number) {
         String[] words = new String[2 + 2 * FIELDS];
         words[0] = "HSET";
