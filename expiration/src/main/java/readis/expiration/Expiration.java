@@ -94,6 +94,9 @@ public final class Expiration implements Subsystem {
 
     @Override
     public void report(InfoPage page) {
+        if (!page.wants("Stats") && !page.wants("Keyspace")) {
+            return;
+        }
         page.add("Stats", "expired_subkeys", keyspace.partDeaths() - forgottenFields);
         page.add("Stats", "expired_keys", keyspace.deaths() - forgottenKeys);
         page.add("Stats", "expired_stale_perc", InfoPage.decimals(activeExpiry.stalePercent(), 2));

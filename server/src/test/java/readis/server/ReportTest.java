@@ -36,6 +36,22 @@ class ReportTest {
         assertThat(info("nonsense")).isEmpty();
     }
 
+    /// A subsystem that skips its report must know all the sections that it adds to.
+    @Test
+    void aSectionAloneHasTheFieldsThatItHasAmongAll() {
+        call("SET", "k", "v");
+        info("all");
+        for (String section : info("all").split("\r\n\r\n", -1)) {
+            String name = section.substring("# ".length()).lines().findFirst().orElseThrow();
+            assertThat(fieldsOf(info(name))).isEqualTo(fieldsOf(section));
+        }
+    }
+
+    /// Those of the first section: INFO modules also shows each module's own.
+    private static List<String> fieldsOf(String text) {
+        return text.lines().takeWhile(line -> !line.isEmpty()).map(line -> line.replaceFirst(":.*", "")).toList();
+    }
+
     @Test
     void percentilesOfWhatCommandsTook() {
         call("SET", "k", "v");

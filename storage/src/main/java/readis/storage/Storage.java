@@ -94,6 +94,9 @@ public final class Storage implements Subsystem {
 
     @Override
     public void report(InfoPage page) {
+        if (!page.wants("Clients") && !page.wants("Stats")) {
+            return;
+        }
         keyspace.blockedClients().report(page);
         page.add("Stats", "keyspace_hits", keyspace.hits());
         page.add("Stats", "keyspace_misses", keyspace.misses());

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
 public final class InfoPage {
 
     private final Map<String, Map<String, String>> sections = new LinkedHashMap<>();
-    private final Predicate<String> wanted;
+    private final Function<String, Boolean> wanted;
     /// The answers of `wanted`, which is asked once per section and not for each of 200 figures.
     private final Map<String, Boolean> decided = new HashMap<>();
 
@@ -26,12 +27,12 @@ public final class InfoPage {
 
     /// @param wanted whether a section is to be shown; what is added to others is dropped
     public InfoPage(Predicate<String> wanted) {
-        this.wanted = wanted;
+        this.wanted = wanted::test;
     }
 
     /// Whether a section is to be shown: figures that cost much need not be measured for others.
     public boolean wants(String section) {
-        return decided.computeIfAbsent(section, wanted::test);
+        return decided.computeIfAbsent(section, wanted);
     }
 
     /// Adds a figure to a section, which comes into being with its first figure.
@@ -53,7 +54,7 @@ public final class InfoPage {
 
     /// A value may be a user's text, such as a host name. With a line break, it could forge another field.
     private static String oneLine(Object value) {
-        return String.valueOf(value).replace('\r', ' ').replace('\n', ' ');
+        return value instanceof Number ? value.toString() : String.valueOf(value).replace('\r', ' ').replace('\n', ' ');
     }
 
     /// Replaces the separators in a name (Redis: `getSafeInfoString`).

@@ -23,7 +23,7 @@ public interface Subsystem {
         return true;
     }
 
-    /// Adds its figures to INFO.
+    /// Adds its figures to INFO. If that takes more than a few lines, it first asks whether the page wants their sections.
     default void report(InfoPage page) {
     }
 

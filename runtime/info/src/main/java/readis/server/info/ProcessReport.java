@@ -1,16 +1,19 @@
 package readis.server.info;
 
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import readis.protocol.command.InfoPage;
 import readis.protocol.command.Subsystem;
 
 /// The INFO fields for the CPU time of the process and of the calling command thread. Fields read from `/proc` are omitted
-/// outside Linux.
+/// outside Linux. A file is read at most once per tick, because that takes three system calls or more.
 public final class ProcessReport implements Subsystem {
 
     private static final long PAGE = 4096;
@@ -22,26 +25,38 @@ public final class ProcessReport implements Subsystem {
     /// The bytes of a file that are read. They include every field that is used.
     private static final int BEGINNING = 400;
 
+    private final Path proc;
+    private final Map<String, Optional<String[]>> readInThisTick = new HashMap<>();
+
+    ProcessReport(Path proc) {
+        this.proc = proc;
+    }
+
+    @Override
+    public void tick() {
+        readInThisTick.clear();
+    }
+
     @Override
     public void report(InfoPage page) {
         if (!page.wants("CPU")) {
             return;
         }
-        words("/proc/self/stat").ifPresent(words -> {
+        words("self/stat").ifPresent(words -> {
             page.add("CPU", "used_cpu_sys", seconds(words[SYSTEM_TIME]));
             page.add("CPU", "used_cpu_user", seconds(words[USER_TIME]));
             page.add("CPU", "used_cpu_sys_children", seconds(words[CHILDREN + SYSTEM_TIME]));
             page.add("CPU", "used_cpu_user_children", seconds(words[CHILDREN + USER_TIME]));
         });
-        words("/proc/thread-self/stat").ifPresent(words -> {
+        words("thread-self/stat").ifPresent(words -> {
             page.add("CPU", "used_cpu_sys_main_thread", seconds(words[SYSTEM_TIME]));
             page.add("CPU", "used_cpu_user_main_thread", seconds(words[USER_TIME]));
         });
     }
 
     /// The resident set size in bytes.
-    static OptionalLong residentBytes() {
-        return words("/proc/self/statm").map(words -> OptionalLong.of(Long.parseLong(words[1]) * PAGE))
+    OptionalLong residentBytes() {
+        return words("self/statm").map(words -> OptionalLong.of(Long.parseLong(words[1]) * PAGE))
                 .orElse(OptionalLong.empty());
     }
 
@@ -49,9 +64,13 @@ public final class ProcessReport implements Subsystem {
         return InfoPage.decimals(Long.parseLong(ticks) / TICKS_PER_SECOND, 6);
     }
 
+    private Optional<String[]> words(String file) {
+        return readInThisTick.computeIfAbsent(file, this::read);
+    }
+
     /// The first fields of a `/proc` file. For `stat`, those after the program name, which may contain spaces.
-    private static Optional<String[]> words(String file) {
-        try (InputStream input = new FileInputStream(file)) {
+    private Optional<String[]> read(String file) {
+        try (InputStream input = Files.newInputStream(proc.resolve(file))) {
             String text = new String(input.readNBytes(BEGINNING), StandardCharsets.ISO_8859_1);
             return Optional.of(text.substring(text.lastIndexOf(')') + 1).strip().split(" "));
         } catch (IOException missing) {

@@ -73,10 +73,12 @@ public final class ServerReport implements Subsystem {
             reportProcess(page);
             reportListeners(page);
         }
-        page.add("Clients", "connected_clients", clients.countServed());
-        page.add("Clients", "maxclients", settings.maxClients().value());
-        page.add("Clients", "client_recent_max_input_buffer", clients.inputPeak());
-        page.add("Clients", "client_recent_max_output_buffer", clients.outputPeak());
+        if (page.wants("Clients")) {
+            page.add("Clients", "connected_clients", clients.countServed());
+            page.add("Clients", "maxclients", settings.maxClients().value());
+            page.add("Clients", "client_recent_max_input_buffer", clients.inputPeak());
+            page.add("Clients", "client_recent_max_output_buffer", clients.outputPeak());
+        }
         statistics.report(page);
     }
 

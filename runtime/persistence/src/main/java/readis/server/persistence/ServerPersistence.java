@@ -348,6 +348,9 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
 
     @Override
     public void report(InfoPage page) {
+        if (!page.wants("Persistence") && !page.wants("Memory")) {
+            return;
+        }
         loading.report(page);
         snapshots.report(page);
         saving.report(page);
