@@ -14,11 +14,11 @@ import java.util.Optional;
 public final class EncodedReplies extends AbstractList<Reply> {
 
     /// Collects replies as objects, or as bytes once there are [#MANY]. It reverts to objects at the first reply that
-    /// depends on the protocol version or holds a long string, which is cheaper as an object.
+    /// depends on the protocol version or holds a string so long that the output shares it instead of copying it.
     public static final class Builder {
 
         private static final int MANY = 64;
-        private static final int LONG = 1024;
+        private static final int LONG = ChunkQueue.CHUNK;
 
         private enum Form { FEW_OBJECTS, ENCODED, OBJECTS }
 

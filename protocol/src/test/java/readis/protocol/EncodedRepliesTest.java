@@ -51,13 +51,20 @@ class EncodedRepliesTest {
     @Test
     void withOneThatHasTwoFormsAllStayObjects() {
         for (Reply other : List.of(Reply.NULL, new Reply.Double(1.5), Reply.array(Reply.NULL),
-                Reply.bulk("x".repeat(5000)))) {
+                Reply.bulk("x".repeat(ChunkQueue.CHUNK)))) {
             for (int place : List.of(0, 5000)) {
                 List<Reply> mixed = new ArrayList<>(ALIKE);
                 mixed.add(place, other);
                 assertThat(gathered(mixed)).isEqualTo(mixed).isNotInstanceOf(EncodedReplies.class);
             }
         }
+    }
+
+    @Test
+    void aStringThatTheOutputWouldCopyIsEncodedToo() {
+        List<Reply> mixed = new ArrayList<>(ALIKE);
+        mixed.add(5000, Reply.bulk("x".repeat(ChunkQueue.CHUNK - 1)));
+        assertThat(gathered(mixed)).isEqualTo(mixed).isInstanceOf(EncodedReplies.class);
     }
 
     @Test
@@ -69,8 +76,8 @@ class EncodedRepliesTest {
 
     @Test
     void aStringThatStandsElsewhereIsAddedLikeAReply() {
-        byte[] source = ("<" + "abc".repeat(1000) + ">").getBytes(StandardCharsets.US_ASCII);
-        for (int length : List.of(0, 3, 1000, 3000)) {
+        byte[] source = ("<" + "abc".repeat(10_000) + ">").getBytes(StandardCharsets.US_ASCII);
+        for (int length : List.of(0, 3, 1000, 30_000)) {
             List<Reply> wanted = Collections.nCopies(200, Reply.bulk(Bytes.copyOf(source, 1, length)));
             for (EncodedReplies.Builder gathered : List.of(new EncodedReplies.Builder(), new EncodedReplies.Builder(200))) {
                 wanted.forEach(_ -> gathered.addBulk(source, 1, length));
