@@ -70,7 +70,8 @@ class WholeBookBrowserTest extends BrowserSuite {
                 page.navigate(file.toUri().toString());
                 for (int width : PHONE_WIDTHS) {
                     page.setViewportSize(width, PHONE_HEIGHT);
-                    hidden.addAll((List<?>) page.evaluate(HIDDEN_WITHOUT_A_SIGN));
+                    // Unlike evaluate, this has a timeout. The script waits for frames, which Chromium may never draw.
+                    hidden.addAll((List<?>) page.waitForFunction(HIDDEN_WITHOUT_A_SIGN).jsonValue());
                 }
             }
         }
