@@ -14,11 +14,13 @@ import java.util.Optional;
 public final class EncodedReplies extends AbstractList<Reply> {
 
     /// Collects replies as objects, or as bytes once there are [#MANY]. It reverts to objects at the first reply that
-    /// depends on the protocol version or holds a string so long that the output shares it instead of copying it.
+    /// depends on the protocol version or holds a string that is cheaper as an object.
     public static final class Builder {
 
         private static final int MANY = 64;
-        private static final int LONG = ChunkQueue.CHUNK;
+        private static final int LONG = 1024;
+        /// The average bytes per reply below which long strings count as rare.
+        private static final int SMALL_AVERAGE = 256;
 
         private enum Form { FEW_OBJECTS, ENCODED, OBJECTS }
 
@@ -56,7 +58,7 @@ public final class EncodedReplies extends AbstractList<Reply> {
 
         /// Adds a string from `source`. In a long array it is copied once, without creating an object.
         public Builder addBulk(byte[] source, int offset, int stringLength) {
-            if (form != Form.ENCODED || stringLength >= LONG) {
+            if (form != Form.ENCODED || !isWorthCopying(stringLength)) {
                 return add(Reply.bulk(Bytes.copyOf(source, offset, stringLength)));
             }
             ReplyEncoder.encodeBulk(source, offset, stringLength, encoded);
@@ -76,9 +78,16 @@ public final class EncodedReplies extends AbstractList<Reply> {
             ReplyEncoder.encode(reply, RespVersion.RESP2, encoded);
         }
 
-        private static boolean hasOneForm(Reply reply) {
+        /// An object shares a long string, whereas encoding copies it, and a script then decodes a second copy. But a rare
+        /// one costs less than turning all other replies into objects, unless the output would share it too.
+        private boolean isWorthCopying(int length) {
+            return length < LONG
+                    || length < ChunkQueue.CHUNK && form == Form.ENCODED && encoded.length() < (long) size * SMALL_AVERAGE;
+        }
+
+        private boolean hasOneForm(Reply reply) {
             return switch (reply) {
-                case Reply.Bulk(Bytes value) -> value.length() < LONG;
+                case Reply.Bulk(Bytes value) -> isWorthCopying(value.length());
                 case Reply.Int(long _) -> true;
                 case Reply.Array(EncodedReplies _) -> true;
                 case Reply.Array(List<Reply> items) -> haveOneForm(items);
@@ -87,7 +96,7 @@ public final class EncodedReplies extends AbstractList<Reply> {
         }
 
         /// A plain loop: it runs for each of a million entries.
-        private static boolean haveOneForm(List<Reply> items) {
+        private boolean haveOneForm(List<Reply> items) {
             for (Reply item : items) {
                 if (!hasOneForm(item)) {
                     return false;

@@ -61,10 +61,21 @@ class EncodedRepliesTest {
     }
 
     @Test
-    void aStringThatTheOutputWouldCopyIsEncodedToo() {
+    void aRareStringThatTheOutputWouldCopyIsEncodedToo() {
         List<Reply> mixed = new ArrayList<>(ALIKE);
         mixed.add(5000, Reply.bulk("x".repeat(ChunkQueue.CHUNK - 1)));
         assertThat(gathered(mixed)).isEqualTo(mixed).isInstanceOf(EncodedReplies.class);
+    }
+
+    /// A script that reads them would otherwise need heap for two more copies.
+    @Test
+    void manyLongStringsAreNotCopied() {
+        Reply page = Reply.bulk("x".repeat(4000));
+        for (int shortOnes : List.of(0, 100)) {
+            List<Reply> mixed = new ArrayList<>(ALIKE.subList(0, shortOnes));
+            mixed.addAll(Collections.nCopies(64, page));
+            assertThat(gathered(mixed)).isEqualTo(mixed).last().isSameAs(page);
+        }
     }
 
     @Test
@@ -77,7 +88,7 @@ class EncodedRepliesTest {
     @Test
     void aStringThatStandsElsewhereIsAddedLikeAReply() {
         byte[] source = ("<" + "abc".repeat(10_000) + ">").getBytes(StandardCharsets.US_ASCII);
-        for (int length : List.of(0, 3, 1000, 30_000)) {
+        for (int length : List.of(0, 3, 1000, 3000, 30_000)) {
             List<Reply> wanted = Collections.nCopies(200, Reply.bulk(Bytes.copyOf(source, 1, length)));
             for (EncodedReplies.Builder gathered : List.of(new EncodedReplies.Builder(), new EncodedReplies.Builder(200))) {
                 wanted.forEach(_ -> gathered.addBulk(source, 1, length));
