@@ -330,7 +330,7 @@ class ConsoleFaultsBrowserTest {
     void extendingAnItemKeepsEveryRowAndShowsThemWhole(String command) {
         for (int i = 0; i < 100; i++) {
             String numbered = command.replace("N", String.valueOf(i));
-            pages.call(numbered.replace("TEXT", "'%03d%send'".formatted(i, "\"".repeat(15_000))));
+            pages.call(numbered.replace("TEXT", "'%s%send'".formatted(100 + i, "\"".repeat(15_000))));
         }
         open("keys");
         choose("k");
