@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.build.NeedsLua;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -24,6 +25,7 @@ import readis.server.WireClient;
 /// It uses `appendfsync always`. Otherwise, as in Redis, writes acknowledged while the disk is full stay buffered and are
 /// lost with the process.
 @Tag("ci")
+@NeedsLua
 class AcknowledgedWritesTest {
 
     private static final int FEW = 3;
@@ -103,11 +105,11 @@ class AcknowledgedWritesTest {
         return writes + ":" + "x".repeat(random.nextInt(LONGEST_VALUE));
     }
 
-    /// Asks for more than the heap can hold.
+    /// Asks for more than the heap can hold, in a script that has already written. A read would fail alone.
     private static void exhaust(ServerProcess server) {
-        try {
-            server.call("SETRANGE large 500000 x");
-            server.call("MGET" + " large".repeat(1000));
+        try (WireClient client = WireClient.to(server.port())) {
+            client.call(Request.of("EVAL", "redis.call('SET', 'half', 'done') local copies, text = {}, string.rep('x', 1e6) "
+                    + "for i = 1, 1000 do copies[i] = text end return copies", "0"));
         } catch (UncheckedIOException | IllegalStateException gone) {
             // the server has exited, as expected
         }
