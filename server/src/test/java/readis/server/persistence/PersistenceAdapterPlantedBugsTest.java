@@ -13,7 +13,7 @@ class PersistenceAdapterPlantedBugsTest {
     @Rejects("SRV-50")
     void execWritesDespiteAFailedDisk() {
         PlantedBug.in(WriteErrorGate.class)
-                .replace("transactions.has(session, command, request, WRITE)", "command.has(WRITE)")
+                .replace("transactions.has(session, command, request, refusedFlag())", "command.has(refusedFlag())")
                 .assertCaughtBy(WriteErrorProperties.class, "noWriteRunsWhileTheDiskFails");
     }
 
