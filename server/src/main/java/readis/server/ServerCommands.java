@@ -25,6 +25,7 @@ import readis.server.config.ConfigCommands;
 import readis.server.config.Configuration;
 import readis.server.info.InfoCommand;
 import readis.server.introspection.CommandCommands;
+import readis.server.modules.Modules;
 import readis.server.persistence.ServerPersistence;
 import readis.server.process.LoopClock;
 import readis.server.process.ServerMode;
@@ -40,14 +41,14 @@ final class ServerCommands implements Subsystem {
     /// @param files forbid some changes during loading
     /// @param subsystems report to INFO, and reset their counters on CONFIG RESETSTAT
     ServerCommands(Supplier<CommandTable> table, Supplier<Configuration> configuration, ProtectedAction guardedSettings,
-            ServerPersistence files, Supplier<List<Subsystem>> subsystems, LoopClock clock,
+            ServerPersistence files, Supplier<List<Subsystem>> subsystems, Modules modules, LoopClock clock,
             Supplier<ServerMode> mode) {
         this.clock = clock;
         this.rows = Stream.of(
                 new CommandCommands(table).row(),
                 new ConfigCommands(configuration, guardedSettings, files::refusalWhileLoading,
                         () -> subsystems.get().forEach(Subsystem::resetFigures)).row(),
-                new InfoCommand(subsystems, mode).row(),
+                new InfoCommand(subsystems, modules::reportOwnSections, mode).row(),
                 Command.named("time").group("server").since("2.6.0").summary("Returns the server time.")
                         .flags(LOADING, STALE, FAST, OWN_DATABASE).tips("nondeterministic_output")
                         .runs(this::time),

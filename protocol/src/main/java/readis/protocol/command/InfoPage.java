@@ -2,11 +2,9 @@ package readis.protocol.command;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -16,9 +14,7 @@ import java.util.stream.Collectors;
 public final class InfoPage {
 
     private final Map<String, Map<String, String>> sections = new LinkedHashMap<>();
-    private final Function<String, Boolean> wanted;
-    /// The answers of `wanted`, which is asked once per section and not for each of 200 figures.
-    private final Map<String, Boolean> decided = new HashMap<>();
+    private final Predicate<String> wanted;
 
     /// A page with all sections.
     public InfoPage() {
@@ -27,12 +23,12 @@ public final class InfoPage {
 
     /// @param wanted whether a section is to be shown; what is added to others is dropped
     public InfoPage(Predicate<String> wanted) {
-        this.wanted = wanted::test;
+        this.wanted = wanted;
     }
 
     /// Whether a section is to be shown: figures that cost much need not be measured for others.
     public boolean wants(String section) {
-        return decided.computeIfAbsent(section, wanted);
+        return wanted.test(section);
     }
 
     /// Adds a figure to a section, which comes into being with its first figure.

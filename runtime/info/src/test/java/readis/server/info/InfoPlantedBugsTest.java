@@ -15,6 +15,12 @@ class InfoPlantedBugsTest {
     }
 
     @Test
+    void allAsksTheModules() {
+        PlantedBug.in(InfoCommand.class).replace("case \"all\", ", "case ")
+                .assertCaughtBy(InfoSectionProperties.class, "modulesAreAskedOnlyForAWordThatMaySelectOne");
+    }
+
+    @Test
     void aPrefixOfAModulesNameSelectsItsSection() {
         PlantedBug.in(InfoCommand.class).replace("startsWith(word + \"_\")", "startsWith(word)")
                 .assertCaughtBy(InfoSectionProperties.class, "infoShowsTheUnionOfWhatItsWordsSelect");

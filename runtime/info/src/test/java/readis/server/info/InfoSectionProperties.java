@@ -2,10 +2,13 @@ package readis.server.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -19,7 +22,6 @@ import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.InfoPage;
 import readis.protocol.command.Session;
-import readis.protocol.command.Subsystem;
 import readis.server.process.ServerMode;
 
 /// Which sections INFO shows, for every combination of the words that select them.
@@ -38,20 +40,27 @@ class InfoSectionProperties {
 
     @Property(generation = GenerationMode.EXHAUSTIVE)
     void infoShowsTheUnionOfWhatItsWordsSelect(@ForAll("words") Set<String> words) {
-        Subsystem module = new Subsystem() {
-            @Override
-            public void report(InfoPage page) {
-                page.add("tags_index", "size", 1);
-            }
-        };
-        Command info = new InfoCommand(() -> List.of(module), () -> ServerMode.STANDALONE).row();
-
-        Reply reply = info.handler().orElseThrow().handle(new Session(1, true),
-                Request.of(Stream.concat(Stream.of("INFO"), words.stream()).toArray(String[]::new)));
+        Reply reply = info(words, page -> page.add("tags_index", "size", 1));
 
         assertThat(ReplyText.of(reply).lines().filter(line -> line.startsWith("# ")).map(line -> line.substring(2)))
                 .containsExactlyInAnyOrderElementsOf(words.isEmpty() ? DEFAULT
                         : words.stream().map(SELECTED::get).flatMap(List::stream).distinct().toList());
+    }
+
+    /// Only the modules know the names of their sections, so an unknown word such as `tag` asks them too.
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    void modulesAreAskedOnlyForAWordThatMaySelectOne(@ForAll("words") Set<String> words) {
+        List<InfoPage> reports = new ArrayList<>();
+
+        info(words, reports::add);
+
+        assertThat(reports).hasSize(Collections.disjoint(words, Set.of("everything", "modules", "tags", "tag")) ? 0 : 1);
+    }
+
+    private static Reply info(Set<String> words, Consumer<InfoPage> modules) {
+        Command info = new InfoCommand(List::of, modules, () -> ServerMode.STANDALONE).row();
+        return info.handler().orElseThrow().handle(new Session(1, true),
+                Request.of(Stream.concat(Stream.of("INFO"), words.stream()).toArray(String[]::new)));
     }
 
     @Provide

@@ -21,11 +21,6 @@ public enum ServerMode {
         return this == SENTINEL ? SECTIONS_OF_SENTINEL : SECTIONS;
     }
 
-    /// Whether `section` is not a built-in INFO section.
-    public static boolean isOfModule(String section) {
-        return !SECTIONS.contains(section) && !SECTIONS_OF_SENTINEL.contains(section);
-    }
-
     /// The name in INFO and HELLO.
     @Override
     public String toString() {
