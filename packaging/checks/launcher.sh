@@ -11,8 +11,11 @@ for options in 'JAVA_TOOL_OPTIONS=-XX:+UseParallelGC -Xmx48m' '_JAVA_OPTIONS=-XX
 done
 flags=$(JDK_JAVA_OPTIONS='-XX:MaxRAMPercentage=40 -XX:+PrintFlagsFinal' "$clone/readis" --version 2>&1)
 grep -q 'MaxRAMPercentage *= 40' <<<"$flags" || fail "the launcher overrides JDK_JAVA_OPTIONS"
-flags=$(READIS_JAVA_OPTS='-XX:G1HeapRegionSize=256m -Xmx2g -XX:+PrintFlagsFinal' "$clone/readis" --version 2>&1)
-grep -q 'GCCardSizeInBytes *= 512' <<<"$flags" || fail 'large regions get small cards, with which G1 hangs'
+echo -XX:G1HeapRegionSize=256m >"$work/regions"
+for options in -XX:G1HeapRegionSize=256m @regions -XX:VMOptionsFile=regions; do
+    flags=$(cd "$work" && READIS_JAVA_OPTS="$options -Xmx2g -XX:+PrintFlagsFinal" "$clone/readis" --version 2>&1)
+    grep -q 'GCCardSizeInBytes *= 512' <<<"$flags" || fail "small cards with $options, with which G1 hangs"
+done
 
 step 'where no JVM can work'
 (mkdir "$work/deleted" && cd "$work/deleted" && rmdir "$PWD" && refused 1 'cd to another one' "$clone/readis" --version)
