@@ -1,21 +1,38 @@
 package readis.persistence;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import readis.protocol.OperatingSystem;
 
-/// The shell command with which a refused start advises the user to set a file aside.
+/// The shell commands with which a refused start advises the user to set files aside, or to copy one. On Windows they call
+/// PowerShell, so that the same line works there and in `cmd.exe`.
 public final class MoveCommand {
 
     private MoveCommand() {
     }
 
-    /// An `mv` command that appends `now` to the name of `file`.
+    /// One line of `mv` commands that append `now` to the name of each file.
     ///
-    /// @param now in Unix milliseconds; it makes the new name unique, so that nothing is overwritten
-    public static String aside(Path file, long now) {
-        return "mv %s %s".formatted(quoted(file.toString()), quoted(file + "." + now));
+    /// @param now in Unix milliseconds; it makes the new names unique, so that nothing is overwritten
+    public static String aside(List<Path> files, long now) {
+        return line(files.stream().map(file -> command("mv", file, file + "." + now)).collect(Collectors.joining("; ")));
+    }
+
+    public static String copy(Path from, Path to) {
+        return line(command("cp", from, to.toString()));
+    }
+
+    private static String command(String name, Path from, String to) {
+        String form = OperatingSystem.IS_WINDOWS ? "%s -LiteralPath %s -Destination %s" : "%s %s %s";
+        return form.formatted(name, quoted(from.toString()), quoted(to));
+    }
+
+    private static String line(String commands) {
+        return OperatingSystem.IS_WINDOWS ? "powershell -NoProfile -Command \"" + commands + "\"" : commands;
     }
 
     private static String quoted(String path) {
-        return "'" + path.replace("'", "'\\''") + "'";
+        return "'" + path.replace("'", OperatingSystem.IS_WINDOWS ? "''" : "'\\''") + "'";
     }
 }

@@ -252,6 +252,49 @@ class NodeGroupTest {
         end(withAof);
     }
 
+    @Test
+    void aNodeThatHasRunAloneRejoinsOnceItsKeysLieInItsSlots() throws IOException {
+        int one = FreePorts.next();
+        String common = "dir: %s\nappendonly: yes\nrequirepass: \"two words\"\n".formatted(folder);
+        Path shards = Files.writeString(folder.resolve("cluster.yaml"),
+                common + "nodes: [{port: %s, shard: a}, {port: %s, shard: b}]".formatted(one, FreePorts.next()));
+        Path alone = Files.writeString(folder.resolve("alone.yaml"), common + "nodes: [{port: %s}]".formatted(one));
+        runUntilLogged(shards, "The cluster is ready.", () -> { });
+        // The slot of bar is 5061, and that of foo 12182.
+        runUntilLogged(alone, "Ready to accept", () -> call(one, "MSET bar own foo stray"));
+
+        runUntilLogged(shards, "outside its own slots: foo.", () -> { });
+        runUntilLogged(alone, "Ready to accept", () -> call(one, "DEL foo"));
+        runUntilLogged(shards, "The cluster is ready.", () -> assertThat(call(one, "GET bar")).isEqualTo(Reply.bulk("own")));
+        runUntilLogged(alone, "must start as a cluster node", () -> { });
+    }
+
+    @Test
+    void aClusterDoesNotWaitForAReplicaThatHasLeft() throws IOException {
+        int master = FreePorts.next();
+        for (int replica : FreePorts.next(2)) {
+            Path file = Files.writeString(folder.resolve("cluster.yaml"), """
+                    dir: %s
+                    repl-diskless-sync-delay: 0
+                    requirepass: "two words"
+                    nodes: [{port: %s, shard: a}, {port: %s, shard: a, role: replica}]
+                    """.formatted(folder, master, replica));
+            runUntilLogged(file, "The cluster is ready.", () -> assertThat(isLinked(replica)).isTrue());
+        }
+    }
+
+    private void runUntilLogged(Path file, String awaited, Runnable then) throws IOException {
+        Files.deleteIfExists(folder.resolve("log"));
+        Process group = start(file);
+        try {
+            await(() -> Files.readString(folder.resolve("log")).contains(awaited));
+            then.run();
+        } finally {
+            group.destroy();
+            group.onExit().join();
+        }
+    }
+
     private Path pair(int master, int replica) throws IOException {
         return Files.writeString(folder.resolve("pair.yaml"), """
                 dir: %s

@@ -121,7 +121,10 @@ class FullSyncProperties {
             received.complete();
             replica.round();
 
-            boolean isLoaded = replica.disk.failedCalls().isEmpty();
+            // After loading, the file is read once more for its fingerprint, which the sync does not need.
+            List<String> calls = replica.disk.calls();
+            boolean isLoaded = replica.disk.failedCalls().isEmpty() || fault.first() > calls.indexOf("read dump.rdb")
+                    && replica.disk.failedCalls().equals(List.of("read dump.rdb"));
             assertThat(events).containsOnlyOnce(isLoaded ? "loaded" : "failed");
             assertThat(replica.data()).isIn(isLoaded ? List.of(NEW) : events.contains("discarding") ? List.of(OLD, Map.of())
                     : List.of(OLD));

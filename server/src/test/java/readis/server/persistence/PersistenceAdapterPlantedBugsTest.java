@@ -67,6 +67,13 @@ class PersistenceAdapterPlantedBugsTest {
     }
 
     @Test
+    @Rejects("SRV-56")
+    void aReplicaDoesNotReturnToItsOwnFile() {
+        PlantedBug.in(StartChecks.class).replace("own -> returnTo(own, isReplica)", "_ -> { }")
+                .assertCaughtBy(SharedFolderProperties.class, "oneFolderServesEveryWriteOfAFolderEach");
+    }
+
+    @Test
     @Rejects("SRV-55")
     void aFailedSaveDoesNotPreventTheExit() {
         PlantedBug.in("Shutdown").replace("return persistence.save();", "return persistence.save() || true;")

@@ -45,14 +45,15 @@ public final class LogSettings {
         return LEVEL_ALIASES.getOrDefault(name, name);
     }
 
-    /// Configures the logger; later lines override earlier ones.
-    public static void apply(List<ConfigurationLine> lines) {
+    /// Configures the logger; later lines override earlier ones. Returns the log file, if there is one.
+    public static Optional<Path> apply(List<ConfigurationLine> lines) {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "trace");
         Path folder = withoutLinks(Path.of(last("dir", lines).map(ConfigurationLine::value).orElse("")));
         Optional<ConfigurationLine> line = last("logfile", lines).filter(named -> !named.value().isEmpty());
         Optional<Path> file = line.map(named -> folder.resolve(named.value()));
         line.filter(_ -> Files.isDirectory(folder)).ifPresent(named -> checkWritable(named, file.orElseThrow()));
         System.setOut(new PrintStream(new LogOutput(file, System.out), false, StandardCharsets.UTF_8));
+        return file;
     }
 
     /// A missing folder is reported later, by the setting `dir`.

@@ -36,8 +36,7 @@ final class ClientPort {
             listener = opened;
             setting.take(String.valueOf(opened.port()));
         } catch (IOException taken) {
-            throw new IOException("Failed listening on port %s (%s): %s".formatted(wanted(), kind, taken.getMessage()),
-                    taken);
+            throw new PortUnavailableException(wanted(), kind, taken);
         }
     }
 

@@ -24,7 +24,7 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
     private static final long EXIT_DELAY_MILLIS = 500;
     /// About five seconds.
     private static final int POLLS_PER_REPORT = 250;
-    private static final int WORDS_WITHOUT_SLOTS = 8;
+    static final int WORDS_WITHOUT_SLOTS = 8;
     private static final String ALL_SLOTS = "cluster_slots_assigned:" + HashSlot.COUNT + "\r";
 
     /// Checks that the nodes are still running.
@@ -133,8 +133,22 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
         }
         for (int port : alone.isEmpty() ? alone : ports) {
             await(port, ALL_SLOTS);
-            await(port, "cluster_known_nodes:" + ports.size() + "\r");
+            for (int other : ports) {
+                awaitKnown(port, other);
+            }
         }
+    }
+
+    /// A count of the known nodes would include those that have left the group.
+    private void awaitKnown(int port, int other) throws IOException, InterruptedException {
+        String id = id(other);
+        for (int poll = 1; nodes(port).lines().noneMatch(line -> line.startsWith(id)); poll++) {
+            pause(poll, port, "to meet node " + other);
+        }
+    }
+
+    private String id(int port) throws IOException, InterruptedException {
+        return self(port).split(" ", -1)[0];
     }
 
     /// Assigns a distinct config epoch, which avoids collision resolution, and in a new cluster a master's slots.
@@ -161,14 +175,11 @@ public record ClusterFormation(List<Shard> shards, Optional<String> password, Wa
     /// Makes replicas of those nodes of the shard that are masters without slots.
     private void replicate(Shard shard) throws IOException, InterruptedException {
         String master = self(shard.master());
-        String id = master.substring(0, master.indexOf(' '));
         for (int replica : shard.replicas()) {
             String self = self(replica);
             if (isMaster(master) && isMaster(self) && self.split(" ").length == WORDS_WITHOUT_SLOTS) {
-                for (int poll = 1; nodes(replica).lines().noneMatch(line -> line.startsWith(id)); poll++) {
-                    pause(poll, replica, "to meet its master");
-                }
-                ask(replica, "CLUSTER", "REPLICATE", id);
+                awaitKnown(replica, shard.master());
+                ask(replica, "CLUSTER", "REPLICATE", id(shard.master()));
             }
         }
     }

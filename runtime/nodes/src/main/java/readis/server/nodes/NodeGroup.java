@@ -26,7 +26,7 @@ public final class NodeGroup {
     /// @return the highest exit status of any node
     public static int serve(Path yaml, List<NodeSettings> settings) throws IOException, InterruptedException {
         List<NodeConfigFile> files = settings.stream().map(node -> read(node, settings)).toList();
-        NewClusterNodes.requireEmpty(files, System.currentTimeMillis());
+        ClusterMembership.check(files, System.currentTimeMillis());
         GroupRoles roles = new GroupRoles(files);
         roles.requireNoOverwrite();
         System.out.printf("Starting %s servers. Ctrl-C stops them all.%n", settings.size());

@@ -6,12 +6,11 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import readis.persistence.Disk;
-import readis.persistence.MoveCommand;
 import readis.persistence.Notices;
 import readis.persistence.aof.AofExtent;
 import readis.persistence.aof.AppendOnlyLog;
@@ -31,10 +30,15 @@ import readis.storage.Effects;
 /// | `LOGGING` | They had the same data, and the AOF was on. | `appendonly no`, if the AOF has grown since |
 /// | `NEITHER` | They have the same data, or their order is unknown. | neither setting |
 ///
-/// A rewrite while the AOF is off logs nothing: it lets the AOF catch up with the snapshot, but never makes it newer.
+/// The order is stored as an [OrderRecord] beside the AOF's manifest: at the start, after a save, a full sync or a rewrite,
+/// and when the AOF is closed. These invariants hold:
 ///
-/// The order is stored as an [OrderRecord] beside the AOF's manifest: at the start, after a save or a rewrite, and when the
-/// AOF is closed. Each `dbfilename` has a record of its own, so that a server with another snapshot erases nothing.
+/// 1. **A record counts only while it matches both files.** So a torn or outdated one refuses nothing.
+/// 2. **Each `dbfilename` has a record of its own,** so that a server with another snapshot erases nothing.
+/// 3. **Only logging makes the AOF newer.** A rewrite while the AOF is off only lets it catch up with the snapshot.
+/// 4. **Data that replaces the data set counts as a change:** a full sync, or a restored backup that a master has loaded. So
+///    the snapshot is newer once it has been saved with that data, and not before.
+/// 5. **A server writes no record about an AOF that it has seen another server write.**
 ///
 /// Owned by the command thread.
 final class FileOrder {
@@ -42,98 +46,130 @@ final class FileOrder {
     /// More than a record has, and enough for a snapshot's header, which contains the time of the save.
     private static final int SAMPLE_BYTES = 256;
     private static final String SUFFIX = ".order";
+    /// The fingerprint of a snapshot that does not exist.
+    private static final String NO_FILE = "none";
 
+    /// Holds the snapshot and the records.
     private final Disk disk;
+    /// Counts the changes of this run.
     private final Effects effects;
+    /// Reports how far the AOF reaches.
     private final AppendOnlyLog aof;
+    /// Names the snapshot, and reports each save.
     private final Saves saves;
-    private final InstantSource clock;
+    /// Gets a warning if a record cannot be written.
     private final Notices notices;
+    /// What the record proved before this run.
     private Order atStart = Order.NEITHER;
+    /// Whether the record was about another snapshot than the one that this run found.
+    private boolean isRestored;
+    /// How many changes the snapshot contains. A file that lacked earlier writes at the start has one less.
     private long changesInSnapshot;
+    /// How many changes the AOF contained when it was last rewritten or closed, or at the last save while it was on.
     private long changesInAof;
     /// Like `changesInAof`, but a rewrite while the AOF is off does not count.
     private long changesLogged;
+    /// The count when loading ended, which tells whether this run has logged anything.
     private long changesAtStart;
     /// Whether the AOF is on. It stays true while a full sync interrupts the AOF, and is false until the first base exists.
     private boolean isLogging;
     /// Whether the AOF has been seen to belong to another server. It then says nothing about this server's snapshot.
     private boolean isForeign;
-    /// Kept until the next save, so that a file from elsewhere, such as a master's snapshot, does not match the record.
+    /// That of `snapshot` when it was last loaded or saved, so that a file from elsewhere does not match the record. Empty if
+    /// it could not be read.
     private Optional<String> fingerprint = Optional.empty();
     /// The file that was last loaded or saved. CONFIG SET may have named another one since.
     private Path snapshot;
     /// The AOF as of the last record.
     private Optional<AofExtent> recorded = Optional.empty();
+    /// The record of `snapshot` as this server last read or wrote it. Any other is the work of another server.
+    private Optional<OrderRecord> known = Optional.empty();
 
-    FileOrder(Disk disk, Effects effects, AppendOnlyLog aof, Saves saves, InstantSource clock, Notices notices) {
+    FileOrder(Disk disk, Effects effects, AppendOnlyLog aof, Saves saves, Notices notices) {
         this.disk = disk;
         this.effects = effects;
         this.aof = aof;
         this.saves = saves;
-        this.clock = clock;
         this.notices = notices;
         snapshot = saves.file();
     }
 
-    /// Reads the record. Returns why the server must not start, if `appendonly` names the older file.
-    Optional<String> check() {
-        snapshot = saves.file();
+    /// Reads the record, before the files are loaded.
+    Order check() {
+        noteSnapshot();
+        atStart = Order.NEITHER;
+        isRestored = false;
+        known = read(recordFile(snapshot));
         try {
             Optional<AofExtent> extent = ownAof();
-            // Earlier versions kept one record, whose name has no `dbfilename`. After a downgrade, it is the current one.
-            for (Path file : List.of(recordFile(snapshot), besideManifest(SUFFIX))) {
-                if (atStart == Order.NEITHER && extent.isPresent() && disk.exists(file)) {
-                    String current = readFingerprint();
-                    atStart = read(file).map(stored -> stored.orderOf(extent.get(), current)).orElse(Order.NEITHER);
-                }
+            if (extent.isPresent() && fingerprint.isPresent()) {
+                // Earlier versions kept one record, whose name has no `dbfilename`. After a downgrade, it is the current one.
+                List<OrderRecord> records = Stream.concat(known.stream(), read(besideManifest(SUFFIX)).stream()).toList();
+                String current = fingerprint.get();
+                atStart = records.stream().map(stored -> stored.orderOf(extent.get(), current))
+                        .filter(found -> found != Order.NEITHER).findFirst().orElse(Order.NEITHER);
+                isRestored = !aof.isWanted() && !current.equals(NO_FILE) && !records.isEmpty()
+                        && records.stream().noneMatch(stored -> stored.snapshot().equals(current));
             }
-            return refusal();
-        } catch (IOException | UncheckedIOException unreadable) {
+        } catch (IOException | UncheckedIOException _) {
             // That is no evidence. If the start needs the file, loading reports the error.
-            return Optional.empty();
         }
+        return atStart;
     }
 
-    /// The first advice keeps the newer data, and ends with the setting that the user has asked for.
-    private Optional<String> refusal() {
-        Path aofFolder = aof.manifestFile().getParent();
-        String moveAof = MoveCommand.aside(aofFolder, clock.millis());
-        if (aof.isWanted() && atStart == Order.SNAPSHOT_NEWER) {
-            return Optional.of("""
-                    Can't start with appendonly yes: %s has writes that are not in %s.
-                    To keep them, move the older AOF away and start again: %s
-                    To continue without those writes, move them away and start again: %s"""
-                    .formatted(snapshot, aofFolder, moveAof, MoveCommand.aside(snapshot, clock.millis())));
-        }
-        if (!aof.isWanted() && atStart == Order.AOF_NEWER) {
-            return Optional.of("""
-                    Can't start with appendonly no: %s has writes that are not in %s.
-                    To keep them, start once with --appendonly yes, and send SAVE and then CONFIG SET appendonly no.
-                    To continue without those writes, move them away and start again: %s"""
-                    .formatted(aofFolder, snapshot, moveAof));
-        }
-        return Optional.empty();
+    /// To be called when the snapshot is loaded or has been written.
+    void noteSnapshot() {
+        snapshot = saves.file();
+        fingerprint = readFingerprint();
     }
 
-    /// Whether another running server logs to the AOF, and `file` is its snapshot. Replacing `file` would void its record.
+    /// Whether `file` is no longer the snapshot that this server loaded or saved.
+    boolean wasReplacedByAnother(Path file) {
+        return file.equals(snapshot) && fingerprint.isPresent()
+                && readFingerprint().filter(now -> !now.equals(NO_FILE) && !now.equals(fingerprint.get())).isPresent();
+    }
+
+    /// Whether another server logs to the AOF, or has done so during this run, and `file` is its snapshot. Replacing `file`
+    /// would void its record.
     boolean isPairedWithForeignAof(Path file) {
-        try {
-            return aof.isWrittenByAnother() && read(recordFile(file)).filter(OrderRecord::isContinuedByAof).isPresent();
-        } catch (IOException noRecord) {
-            return false;
-        }
+        Optional<OrderRecord> stored = read(recordFile(file)).filter(OrderRecord::isContinuedByAof);
+        return stored.isPresent() && (aof.isWrittenByAnother() || file.equals(snapshot) && !stored.equals(known));
+    }
+
+    /// Whether the AOF was on, or newer, when the record of the snapshot `file` was written.
+    boolean isContinuedByAof(Path file) {
+        return read(recordFile(file)).filter(OrderRecord::isContinuedByAof).isPresent();
     }
 
     /// Starts to follow both files. To be called when the data is loaded and the AOF is open.
-    void begin() {
-        snapshot = saves.file();
+    void begin(boolean isReplica) {
+        if (!snapshot.equals(saves.file())) {
+            noteSnapshot();
+        }
         changesAtStart = effects.changes();
         changesInSnapshot = changesAtStart - (atStart == Order.AOF_NEWER ? 1 : 0);
         changesLogged = changesAtStart - (atStart == Order.SNAPSHOT_NEWER ? 1 : 0);
-        aofContains(changesLogged);
+        changesInAof = changesLogged;
+        if (isRestored && !isReplica) {
+            // The old record stays until a save, so that a start after a crash sees the restore too.
+            dataReplaced(false);
+        } else {
+            aofContains(changesLogged);
+        }
         aof.onComplete(this::aofContains);
         saves.onSaved(this::snapshotContains);
+    }
+
+    /// [Effects] does not count a new data set, so each file is taken to lack one more change.
+    ///
+    /// @param isSaved whether the new data is in the snapshot already
+    void dataReplaced(boolean isSaved) {
+        changesInSnapshot--;
+        changesInAof--;
+        changesLogged--;
+        if (isSaved) {
+            snapshotContains(effects.changes());
+        }
     }
 
     private void aofContains(long changes) {
@@ -148,8 +184,7 @@ final class FileOrder {
 
     private void snapshotContains(long changes) {
         changesInSnapshot = changes;
-        snapshot = saves.file();
-        fingerprint = Optional.empty();
+        noteSnapshot();
         isLogging &= aof.isWanted();
         if (isLogging) {
             changesInAof = effects.changes();
@@ -172,13 +207,12 @@ final class FileOrder {
     private void write(boolean isSameLog) {
         try {
             Optional<AofExtent> extent = ownAof();
-            if (extent.isPresent()) {
+            if (extent.isPresent() && fingerprint.isPresent()) {
                 if (isSameLog && recorded.isPresent() && recorded.get().base() != extent.get().base()) {
                     carryRecords(recorded.get(), extent.get());
                 }
                 recorded = extent;
-                fingerprint = Optional.of(fingerprint.isPresent() ? fingerprint.get() : readFingerprint());
-                store(recordFile(snapshot), order(), extent.get(), fingerprint.get());
+                known = Optional.of(store(recordFile(snapshot), order(), extent.get(), fingerprint.get()));
             }
         } catch (IOException | UncheckedIOException failed) {
             notices.warning("Can't record whether the snapshot or the AOF is newer: " + failed.getMessage());
@@ -200,16 +234,19 @@ final class FileOrder {
     }
 
     /// There is no fsync, which would stall clients: a record that is torn or outdated only fails to match the files.
-    private void store(Path file, Order order, AofExtent extent, String snapshotFingerprint) throws IOException {
-        String text = new OrderRecord(order, extent.base(), extent.bytes(), snapshotFingerprint).text();
+    private OrderRecord store(Path file, Order order, AofExtent extent, String snapshotFingerprint) throws IOException {
+        OrderRecord stored = new OrderRecord(order, extent.base(), extent.bytes(), snapshotFingerprint);
         try (Disk.Output output = disk.create(file)) {
-            output.writeAll(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)));
+            output.writeAll(ByteBuffer.wrap(stored.text().getBytes(StandardCharsets.US_ASCII)));
         }
+        return stored;
     }
 
-    private Optional<OrderRecord> read(Path file) throws IOException {
-        try (InputStream input = disk.read(file)) {
+    private Optional<OrderRecord> read(Path file) {
+        try (InputStream input = disk.exists(file) ? disk.read(file) : InputStream.nullInputStream()) {
             return OrderRecord.parse(new String(input.readNBytes(SAMPLE_BYTES), StandardCharsets.US_ASCII));
+        } catch (IOException | UncheckedIOException unreadable) {
+            return Optional.empty();
         }
     }
 
@@ -227,16 +264,20 @@ final class FileOrder {
     }
 
     /// A checksum of the snapshot's header and of its end, which contains the checksum of the whole file.
-    private String readFingerprint() throws IOException {
-        if (!saves.hasFileName() || !disk.exists(snapshot)) {
-            return "none";
+    private Optional<String> readFingerprint() {
+        try {
+            if (!saves.hasFileName() || !disk.exists(snapshot)) {
+                return Optional.of(NO_FILE);
+            }
+            CRC32 checksum = new CRC32();
+            try (InputStream input = disk.read(snapshot)) {
+                checksum.update(input.readNBytes(SAMPLE_BYTES));
+                input.skipNBytes(Math.max(0, disk.size(snapshot) - 2 * SAMPLE_BYTES));
+                checksum.update(input.readNBytes(SAMPLE_BYTES));
+            }
+            return Optional.of(Long.toHexString(checksum.getValue()));
+        } catch (IOException | UncheckedIOException unreadable) {
+            return Optional.empty();
         }
-        CRC32 checksum = new CRC32();
-        try (InputStream input = disk.read(snapshot)) {
-            checksum.update(input.readNBytes(SAMPLE_BYTES));
-            input.skipNBytes(Math.max(0, disk.size(snapshot) - 2 * SAMPLE_BYTES));
-            checksum.update(input.readNBytes(SAMPLE_BYTES));
-        }
-        return Long.toHexString(checksum.getValue());
     }
 }

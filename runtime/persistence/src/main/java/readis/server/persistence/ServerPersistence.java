@@ -20,7 +20,6 @@ import readis.persistence.aof.ReplayDoor;
 import readis.persistence.snapshot.ForklessSnapshots;
 import readis.persistence.snapshot.SaveRoom;
 import readis.persistence.snapshot.Saves;
-import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.command.Command;
 import readis.protocol.command.Directive;
@@ -69,6 +68,7 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
     private final DataDirectory directory;
     private final FileOrder order;
     private final SnapshotClaim snapshotClaim;
+    private final StartChecks checks;
     private IntSupplier port = () -> 0;
     private Runnable beforeFlush = () -> { };
 
@@ -87,11 +87,11 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
                 snapshots, () -> persistence.snapshot(true), loader::aofBaseReader, functions, loading, replay), offset);
         saving = new SaveRoom(new Saves.Surroundings(keyspace.effects(), disk, this::path, clock, NOTICES, snapshots,
                 () -> persistence.snapshot(false)));
-        order = new FileOrder(disk, keyspace.effects(), aof.log(), saving.saves(), clock, NOTICES);
-        snapshotClaim = new SnapshotClaim(disk, saving.saves(), () -> port.getAsInt(), order::isPairedWithForeignAof,
-                NOTICES);
+        order = new FileOrder(disk, keyspace.effects(), aof.log(), saving.saves(), NOTICES);
+        snapshotClaim = new SnapshotClaim(disk, saving.saves(), () -> port.getAsInt(), order, NOTICES);
+        checks = new StartChecks(disk, saving.saves(), aof.log(), snapshotClaim, order, () -> port.getAsInt(), clock);
         replicationFiles = new ReplicationFiles(disk, worker, persistence, keyspace.effects(), saving.saves(), aof.log(),
-                snapshots, loader, snapshotClaim);
+                snapshots, loader, snapshotClaim, order::dataReplaced);
     }
 
     public DataDirectory directory() {
@@ -115,68 +115,25 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
     /// @throws UnrecoverableException if the files cannot be read, or if running on them would lose data
     public void start(boolean isReplica, Runnable whenLoaded) {
         directory.makeAbsolute();
-        claimFiles(isReplica);
-        aof.log().readManifest();
-        order.check().ifPresent(ServerPersistence::refuseToStart);
+        checks.beforeLoading(isReplica);
+        saving.saves().beforeSave(snapshotClaim::beforeSave);
+        saving.saves().onReconfigured(snapshotClaim::update);
+        directory.setting().onChange(_ -> snapshotClaim.update());
         loader.start(aof.log(), saving.saves(), isReplica, () -> {
             if (!isReplica) {
-                persistence.functions().modules().skippedCommand().ifPresent(this::refuseToDropModuleData);
+                persistence.functions().modules().skippedCommand().ifPresent(checks::refuseToDropModuleData);
             }
             saving.saves().isSaved();
             aof.log().open();
             snapshotClaim.avoidOthers();
-            order.begin();
+            order.begin(isReplica);
             whenLoaded.run();
         });
     }
 
-    /// Claims the snapshot now, and again whenever CONFIG SET changes where or whether the server saves. The AOF claims
-    /// itself, but is checked here so that one refusal has the advice for both.
-    private void claimFiles(boolean isReplica) {
-        if (isAofTaken()) {
-            refuseToShare(aof.log().manifestFile());
-        }
-        if (!isReplica && !snapshotClaim.becomeMaster()) {
-            refuseToShare(saving.saves().file());
-        }
-        snapshotClaim.resumeOwnFile();
-        saving.saves().beforeSave(snapshotClaim::avoidOthers);
-        saving.saves().onReconfigured(snapshotClaim::update);
-        directory.setting().onChange(_ -> snapshotClaim.update());
-    }
-
-    /// Not permanent: a retry succeeds once the other server has stopped.
-    private void refuseToShare(Path file) {
-        String reason = """
-                Can't start: another server writes %s.
-                To give this server files of its own, add:%s""".formatted(file, optionsForOwnFiles(port.getAsInt()));
-        reason.lines().forEach(NOTICES::warning);
-        throw new UnrecoverableException(reason);
-    }
-
-    private boolean isAofTaken() {
-        return aof.log().isWanted() && aof.log().isWrittenByAnother();
-    }
-
-    /// The options with which this server, on `serverPort`, would write no file of another running one. Each begins with a
-    /// space; there may be none.
+    /// See [StartChecks#optionsForOwnFiles].
     public String optionsForOwnFiles(int serverPort) {
-        return (snapshotClaim.isTakenByAnother() ? " --dbfilename " + snapshotClaim.unclaimedName(serverPort) : "")
-                + (isAofTaken() ? " --appenddirname appendonlydir." + serverPort : "");
-    }
-
-    /// The next save or rewrite would erase that data. A replica is only a copy, and may lack its master's modules.
-    private void refuseToDropModuleData(Bytes command) {
-        refuseToStart("""
-                Can't start: the data set includes data of a module that is not loaded (command '%s').
-                To keep that data, start with --loadmodule and the module's jar or name.
-                To discard it, start once as a replica without a master: --replicaof 127.0.0.1 0 --cluster-enabled no. \
-                Then send REPLICAOF NO ONE and %s.""".formatted(command, aof.log().isWanted() ? "BGREWRITEAOF" : "SAVE"));
-    }
-
-    private static void refuseToStart(String reason) {
-        reason.lines().forEach(NOTICES::warning);
-        throw UnrecoverableException.permanent(reason);
+        return checks.optionsForOwnFiles(serverPort);
     }
 
     /// The formats of the files, and their settings.
@@ -214,6 +171,7 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
 
     /// Reads the last snapshot into memory (DEBUG RELOAD); see [DatasetLoader#reload].
     public boolean reload(boolean flushes, boolean merges) {
+        order.noteSnapshot();
         return loader.reload(saving.saves(), flushes, merges);
     }
 

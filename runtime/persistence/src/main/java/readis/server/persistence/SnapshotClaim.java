@@ -2,19 +2,29 @@ package readis.server.persistence;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
+import readis.persistence.Background;
 import readis.persistence.Disk;
 import readis.persistence.FileClaim;
 import readis.persistence.Notices;
 import readis.persistence.snapshot.Saves;
 
-/// Keeps two servers in one folder from writing the same snapshot.
+/// Keeps two servers in one folder from writing the same snapshot (SRV-56). A server that finds `dump.rdb` in use changes
+/// its `dbfilename` to its *own file*, `dump-PORT.rdb`. [StartChecks] finds that file again.
 ///
-/// A master with save points claims its snapshot. A replica does not, so that its master can always start, and neither does
-/// a server without save points. They may still write a snapshot, so they change their `dbfilename` to `dump-PORT.rdb` when
-/// they find that another server uses the file.
+/// These invariants hold:
+///
+/// 1. **One file has one writer.** A server claims its snapshot before it writes new data to it: a master with save points at
+///    its start, another master at its first save, and a replica once its master answers, or at a promotion.
+/// 2. **A replica claims nothing earlier,** so its master can always start after it. Until then, it has no data to save but
+///    what it has loaded.
+/// 3. **A claim lasts until the server exits.** Only CONFIG SET moves it to another file.
+/// 4. **A server without a claim never replaces what another server has written since its start,** even if that one has
+///    exited.
+/// 5. **An own file that a master has saved has a mark,** the empty file `dump-PORT.rdb.master`, until that server becomes a
+///    replica. Its writes may exist nowhere else.
 ///
 /// Owned by the command thread.
 public final class SnapshotClaim {
@@ -23,81 +33,174 @@ public final class SnapshotClaim {
     private final FileClaim claim;
     private final Saves saves;
     private final IntSupplier port;
-    private final Predicate<Path> isPairedWithForeignAof;
+    private final FileOrder order;
     private final Notices notices;
-    private boolean hasBeenMaster;
+    private boolean isMaster;
+    /// Whether the server has chosen its snapshot for this run, and so holds a claim.
+    private boolean hasChosen;
+    /// Whether it has changed to its own file, and neither a save nor a full sync has begun to write that.
+    private boolean isOwnFileMissing;
 
-    /// @param isPairedWithForeignAof whether a snapshot is that of a running server that claims only its AOF
-    SnapshotClaim(Disk disk, Saves saves, IntSupplier port, Predicate<Path> isPairedWithForeignAof, Notices notices) {
+    SnapshotClaim(Disk disk, Saves saves, IntSupplier port, FileOrder order, Notices notices) {
         this.disk = disk;
         this.saves = saves;
         this.port = port;
-        this.isPairedWithForeignAof = isPairedWithForeignAof;
+        this.order = order;
         this.notices = notices;
         claim = new FileClaim(disk);
     }
 
-    /// Claims the snapshot, now and at each [#update]. Returns false if another server has claimed it.
-    boolean becomeMaster() {
-        hasBeenMaster = true;
-        try {
-            update();
-            return true;
-        } catch (IllegalArgumentException taken) {
-            return false;
-        }
+    /// Claims the snapshot of a master with save points. Returns false if another server has claimed it.
+    boolean startAsMaster() {
+        isMaster = true;
+        return !saves.hasPoints() || tryToClaim();
     }
 
     /// Follows a change of `save`, `dbfilename` or `dir`.
     ///
     /// @throws IllegalArgumentException if another server has claimed the snapshot
     void update() {
+        if (!hasChosen && !(isMaster && saves.hasPoints())) {
+            return;
+        }
+        if (!isTakenByAnother()) {
+            avoidOthers();
+        }
         try {
-            if (hasBeenMaster && saves.hasPoints() && saves.hasFileName()) {
-                claim.take(saves.file());
-            } else {
-                claim.release();
-            }
+            claimFile();
         } catch (IOException taken) {
             throw new IllegalArgumentException(taken.getMessage(), taken);
         }
     }
 
-    /// A promotion cannot be refused, so the server takes another file if it must.
     public void promoted() {
-        avoidOthers();
-        becomeMaster();
+        isMaster = true;
+        choose();
     }
 
-    /// Changes `dbfilename` if another running server uses the snapshot.
-    public void avoidOthers() {
-        Path file = saves.file();
-        if (isTakenByAnother() || saves.hasFileName() && !claim.holds(file) && isPairedWithForeignAof.test(file)) {
-            String name = unclaimedName(port.getAsInt());
-            saves.cancel("another server uses that file");
-            saves.rename(name);
-            notices.warning(("Another server uses %s, so this one has changed its dbfilename to %s. To keep that name, "
-                    + "send CONFIG REWRITE, or start with --dbfilename %s").formatted(file, name, name));
+    public void demoted() {
+        isMaster = false;
+        mark(false);
+    }
+
+    /// A master in this folder has claimed its files by now, even if it started later.
+    void beforeFullSync() {
+        choose();
+        isOwnFileMissing = false;
+    }
+
+    /// A partial resync writes no file, so a replica that has just left the shared one would have none after a crash.
+    public void synchronizedWithMaster() {
+        choose();
+        if (isOwnFileMissing) {
+            saves.schedule();
         }
     }
 
-    /// Before loading: returns to the file of an earlier [change][#avoidOthers], which the next save would overwrite.
-    void resumeOwnFile() {
-        if (isTakenByAnother() && disk.exists(saves.file().resolveSibling(unclaimedName(port.getAsInt())))) {
+    void beforeSave() {
+        if (isMaster) {
+            choose();
+            mark(true);
+        } else {
             avoidOthers();
         }
+        isOwnFileMissing = false;
+    }
+
+    /// A save, a sync or a promotion cannot be refused, so the server takes another file if it must.
+    private void choose() {
+        avoidOthers();
+        if (!tryToClaim()) {
+            changeToOwnFile("Another server uses " + saves.file());
+            tryToClaim();
+        }
+    }
+
+    private boolean tryToClaim() {
+        return Background.failureOf(this::claimFile).isEmpty();
+    }
+
+    private void claimFile() throws IOException {
+        if (saves.hasFileName()) {
+            claim.take(saves.file());
+        } else {
+            claim.release();
+        }
+        hasChosen = true;
+    }
+
+    /// Changes `dbfilename` if another server uses the snapshot, or has used it since this one started.
+    void avoidOthers() {
+        Path file = saves.file();
+        if (!hasChosen && saves.hasFileName()
+                && (isTakenByAnother() || order.isPairedWithForeignAof(file) || order.wasReplacedByAnother(file))) {
+            changeToOwnFile("Another server uses " + file);
+        }
+    }
+
+    /// @param reason the beginning of the sentence in the log
+    void changeToOwnFile(String reason) {
+        Path own = ownFile(port.getAsInt());
+        saves.cancel("another server uses that file");
+        saves.rename(own.getFileName().toString());
+        isOwnFileMissing = !disk.exists(own);
+        if (isOwnFileMissing) {
+            mark(false); // The user may have moved a marked file away.
+        }
+        notices.warning("%s, so this server has changed its dbfilename to %s".formatted(reason, own.getFileName()));
+    }
+
+    /// The next save or full sync in the folder makes the change durable.
+    private void mark(boolean isWanted) {
+        if (usesOwnFile() && isMarked(saves.file()) != isWanted) {
+            Path mark = markOf(saves.file());
+            Background.failureOf(isWanted ? () -> disk.create(mark).close() : () -> disk.delete(mark))
+                    .ifPresent(failed -> notices.warning("Can't update %s: %s".formatted(mark, failed.getMessage())));
+        }
+    }
+
+    boolean isMarked(Path file) {
+        return disk.exists(markOf(file));
+    }
+
+    private static Path markOf(Path file) {
+        return file.resolveSibling(file.getFileName() + ".master");
     }
 
     boolean isTakenByAnother() {
         return saves.hasFileName() && claim.isTakenByAnother(saves.file());
     }
 
-    /// `dump-PORT.rdb`. Servers at different addresses can have the same port; the second gets `dump-PORT-2.rdb`.
-    String unclaimedName(int serverPort) {
+    boolean usesOwnFile() {
+        return saves.file().getFileName().toString().matches(".*" + portPattern(port.getAsInt()) + "\\.rdb");
+    }
+
+    /// The own file of an earlier run, if the settings name the shared one.
+    Optional<Path> earlierOwnFile() {
+        return !saves.hasFileName() || usesOwnFile() ? Optional.empty()
+                : Optional.of(ownFile(port.getAsInt())).filter(disk::exists);
+    }
+
+    /// `dump-PORT.rdb` for `dump.rdb`. Servers at different addresses can have the same port; the second gets
+    /// `dump-PORT-2.rdb`.
+    Path ownFile(int serverPort) {
+        String prefix = stem(serverPort) + "-" + serverPort;
         return Stream.iterate(1, number -> number + 1)
-                .map(number -> "dump-" + serverPort + (number == 1 ? "" : "-" + number) + ".rdb")
-                .filter(name -> !name.equals(saves.file().getFileName().toString()))
-                .filter(name -> !claim.isTakenByAnother(saves.file().resolveSibling(name))).findFirst().orElseThrow();
+                .map(number -> saves.file().resolveSibling(prefix + (number == 1 ? "" : "-" + number) + ".rdb"))
+                .filter(file -> !file.equals(saves.file()) && !claim.isTakenByAnother(file)).findFirst().orElseThrow();
+    }
+
+    /// `dump.rdb` for `dump-PORT.rdb`.
+    Path sharedFile() {
+        return saves.file().resolveSibling(stem(port.getAsInt()) + ".rdb");
+    }
+
+    private String stem(int serverPort) {
+        return saves.file().getFileName().toString().replaceFirst("(" + portPattern(serverPort) + ")?\\.rdb$", "");
+    }
+
+    private static String portPattern(int serverPort) {
+        return "-" + serverPort + "(-\\d+)?";
     }
 
     void release() {

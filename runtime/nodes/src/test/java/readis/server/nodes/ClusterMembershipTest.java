@@ -18,7 +18,7 @@ import readis.persistence.UnrecoverableException;
 import readis.server.config.NodeSettings;
 
 /// Each case has a node's settings, and the files with content in its folder.
-class NewClusterNodesTest {
+class ClusterMembershipTest {
 
     @TempDir
     private Path folder;
@@ -50,21 +50,33 @@ class NewClusterNodesTest {
         assertThatCode(() -> check(settings, files)).doesNotThrowAnyException();
     }
 
+    /// The slots are those of the other node in `nodes.conf`.
     @ParameterizedTest
-    @CsvSource({"no, b, true", "yes, b, false", "no, 'a, role: replica', false"})
-    void anOldClusterFileCountsOnlyIfItsSlotsCoverTheKeys(String wasInCluster, String secondShard, boolean isRefused)
-            throws IOException {
+    @CsvSource(delimiter = '|', textBlock = """
+            yes | 8192-16383 | role: master                                    | true
+            yes | 9000       | role: master}, {port: 7001, role: replica       | true
+            yes | ''         | role: master                                    | false
+            no  | 8192-16383 | role: master                                    | false
+            yes | 8192-16383 | shard: a}, {port: 7001, shard: b                | false
+            no  | ''         | shard: a}, {port: 7001, shard: a, role: replica | false
+            """)
+    void aNodeWithTheKeysOfOneShardAmongSeveralStaysInItsCluster(String wasInCluster, String slots, String settings,
+            boolean isRefused) throws IOException {
         Files.createDirectories(folder.resolve("7000"));
         Files.writeString(folder.resolve("7000/generated.conf"), "cluster-enabled " + wasInCluster);
+        Files.writeString(folder.resolve("7000/nodes.conf"), """
+                %s 127.0.0.1:7000@17000 myself,master - 0 0 1 connected 0-8191
+                %s 127.0.0.1:7001@17001 master - 0 0 2 connected %s
+                vars currentEpoch 2 lastVoteEpoch 0
+                """.formatted("a".repeat(40), "b".repeat(40), slots));
 
-        Throwable refusal = catchThrowable(
-                () -> check("shard: a}, {port: 7001, shard: " + secondShard, "dump.rdb nodes.conf"));
+        Throwable refusal = catchThrowable(() -> check(settings, "dump.rdb"));
 
         assertThat(Optional.ofNullable(refusal).map(Throwable::getClass))
                 .isEqualTo(isRefused ? Optional.of(UnrecoverableException.class) : Optional.empty());
     }
 
-    private void check(String settings, String files) throws IOException {
+    private void check(String settings, String files) throws IOException, InterruptedException {
         for (String name : files.split(" ", -1)) {
             Path file = folder.resolve("7000").resolve(name);
             Files.createDirectories(file.getParent());
@@ -76,6 +88,6 @@ class NewClusterNodesTest {
         for (NodeSettings node : group) {
             nodes.add(new NodeConfigFile(node, group));
         }
-        NewClusterNodes.requireEmpty(nodes, 1);
+        ClusterMembership.check(nodes, 1);
     }
 }

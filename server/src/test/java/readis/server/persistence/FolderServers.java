@@ -1,0 +1,163 @@
+package readis.server.persistence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import readis.persistence.Disk;
+import readis.persistence.LosingDisk;
+import readis.persistence.UnrecoverableException;
+import readis.protocol.Bytes;
+import readis.seed.Seed;
+import readis.server.InMemoryServer;
+import readis.server.InMemoryServers;
+import readis.server.Machine;
+import readis.server.process.ServerMode;
+
+/// Servers 0, 1 and 2 in memory, in one folder or in a folder each. Server 3 is always in a folder of its own.
+final class FolderServers {
+
+    static final int ELSEWHERE = 3;
+    static final Path SNAPSHOT = LosingDisk.root().resolve("dump.rdb");
+
+    private static final Pattern FILE_COMMAND = Pattern.compile("(mv|cp) [^']*'([^']*)' [^']*'([^']*)'");
+    private static final Pattern OPTION = Pattern.compile("--(\\w+ (no one|\\S+))");
+
+    private final InMemoryServers world = new InMemoryServers(Seed.random().nextLong());
+    private final Map<Integer, SharedDisk> folders = new HashMap<>();
+    private final Map<Integer, InMemoryServer> running = new HashMap<>();
+    private final boolean isShared;
+    private BiConsumer<Integer, Path> installed = (_, _) -> { };
+
+    FolderServers(boolean isShared) {
+        this.isShared = isShared;
+        world.network().tap(_ -> { });
+    }
+
+    static String address(int server) {
+        return "10.0.0.%s 700%s".formatted(server + 1, server);
+    }
+
+    SharedDisk folder(int server) {
+        return folders.computeIfAbsent(isShared && server != ELSEWHERE ? 0 : server, _ -> new SharedDisk());
+    }
+
+    void onInstalled(BiConsumer<Integer, Path> listener) {
+        installed = listener;
+    }
+
+    /// Returns the refusal, after checking that it has changed no file.
+    Optional<String> tryToStart(int server, List<String> settings) {
+        SharedDisk folder = folder(server);
+        Map<Path, Bytes> before = folder.files().contents();
+        List<String> lines = new ArrayList<>(List.of("port 700" + server, "appendfsync always"));
+        lines.addAll(settings);
+        try {
+            world.start(ServerMode.STANDALONE, "10.0.0." + (server + 1), folder.files(), lines, new Machine() {
+                @Override
+                public void starting(InMemoryServer started) {
+                    running.put(server, started);
+                }
+
+                @Override
+                public Disk mount(LosingDisk files) {
+                    return folder.mount(server, file -> installed.accept(server, file));
+                }
+            });
+            world.runFor(Duration.ofMillis(1)); // Its first round loads the files.
+            return Optional.empty();
+        } catch (UnrecoverableException refused) {
+            crash(server);
+            assertThat(folder.files().contents()).as("the files after a refusal").isEqualTo(before);
+            return Optional.of(refused.getMessage());
+        }
+    }
+
+    void start(int server, String... settings) {
+        assertThat(tryToStart(server, List.of(settings))).as("the refusal of server %s", server).isEmpty();
+    }
+
+    /// Starts a server, and follows the first advice of each refusal. Returns the settings with which it has started.
+    List<String> startAsAdvised(int server, List<String> settings) {
+        List<String> advised = new ArrayList<>(settings);
+        for (int attempt = 0; attempt < 3; attempt++) {
+            Optional<String> refusal = tryToStart(server, advised);
+            if (refusal.isEmpty()) {
+                return advised;
+            }
+            String advice = refusal.get().replaceFirst("(?s)To continue without.*", "");
+            runFileCommands(server, advice);
+            OPTION.matcher(advice).results().forEach(option -> advised.add(option.group(1)));
+        }
+        throw new AssertionError("The advice does not start server %s: %s".formatted(server, advised));
+    }
+
+    /// Runs each `mv` and `cp` in `advice`, on a file or a folder.
+    void runFileCommands(int server, String advice) {
+        LosingDisk files = folder(server).files();
+        for (Matcher command = FILE_COMMAND.matcher(advice); command.find();) {
+            Path from = Path.of(command.group(2));
+            Path to = Path.of(command.group(3));
+            assertThat(List.of(files.exists(from), files.exists(to))).as(command.group()).containsExactly(true, false);
+            for (Map.Entry<Path, Bytes> file : files.contents().entrySet()) {
+                if (file.getKey().startsWith(from)) {
+                    files.put(to.resolve(from.relativize(file.getKey())), file.getValue().toArray());
+                    if (command.group(1).equals("mv")) {
+                        files.delete(file.getKey());
+                    }
+                }
+            }
+        }
+    }
+
+    boolean isRunning(int server) {
+        return running.containsKey(server);
+    }
+
+    /// Sends each command, and returns the last reply.
+    String call(int server, String... commands) {
+        String reply = "";
+        for (String command : commands) {
+            reply = running.get(server).call(command).toString();
+        }
+        return reply;
+    }
+
+    Set<String> keys(int server) {
+        return running.get(server).inspector().keys(_ -> true).keySet();
+    }
+
+    String snapshotName(int server) {
+        return running.get(server).inspector().setting("dbfilename");
+    }
+
+    void stop(int server) {
+        running.get(server).send("SHUTDOWN");
+        world.runUntil(running.get(server)::isDown);
+        crash(server);
+    }
+
+    void crash(int server) {
+        running.remove(server).kill();
+        folder(server).exited(server);
+    }
+
+    /// Long enough for a chain of replicas to connect, each a second after its master.
+    void settle() {
+        world.runFor(Duration.ofMillis(3500));
+    }
+
+    /// Long enough for a write to reach the replicas that are connected.
+    void replicate() {
+        world.runFor(Duration.ofMillis(20));
+    }
+}

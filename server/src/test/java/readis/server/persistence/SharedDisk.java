@@ -1,0 +1,58 @@
+package readis.server.persistence;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import readis.persistence.CarelessDisk;
+import readis.persistence.Disk;
+import readis.persistence.LosingDisk;
+
+/// A folder in memory with claims, for servers that are told apart by a number.
+final class SharedDisk {
+
+    private final LosingDisk files = new LosingDisk();
+    private final Map<Path, Integer> claims = new HashMap<>();
+
+    LosingDisk files() {
+        return files;
+    }
+
+    Optional<Integer> holder(Path file) {
+        return Optional.ofNullable(claims.get(file));
+    }
+
+    /// Claims end with the process.
+    void exited(int server) {
+        claims.values().removeIf(holder -> holder == server);
+    }
+
+    /// @param installed gets each file that `server` has put in place
+    Disk mount(int server, Consumer<Path> installed) {
+        return new CarelessDisk(files) {
+            @Override
+            public Optional<Closeable> claim(Path file) {
+                return claims.putIfAbsent(file, server) == null ? Optional.of(() -> claims.remove(file)) : Optional.empty();
+            }
+
+            @Override
+            public boolean isClaimed(Path file) {
+                return claims.containsKey(file);
+            }
+
+            @Override
+            public void rename(Path from, Path to) throws IOException {
+                super.rename(from, to);
+                installed.accept(to);
+            }
+
+            @Override
+            public void deleteAbandonedDrafts(Path directory) {
+                // A draft may be that of another running server.
+            }
+        };
+    }
+}

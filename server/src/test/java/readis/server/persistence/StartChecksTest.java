@@ -1,0 +1,195 @@
+package readis.server.persistence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static readis.server.persistence.FolderServers.ELSEWHERE;
+import static readis.server.persistence.FolderServers.SNAPSHOT;
+import static readis.server.persistence.FolderServers.address;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import readis.persistence.LosingDisk;
+
+/// The refusals of a start in a shared folder, and what their advice leads to.
+class StartChecksTest {
+
+    private static final String FOLLOWS_0 = "replicaof " + address(0);
+    private static final String AOF = "appendonly yes";
+    private static final String NO_SAVE_POINTS = "save \"\"";
+
+    private final FolderServers servers = new FolderServers(true);
+    private final LosingDisk files = servers.folder(0).files();
+
+    private String refusal(int server, String... settings) {
+        return servers.tryToStart(server, List.of(settings)).orElseThrow();
+    }
+
+    /// Server 0 has stopped, and server 1 has taken over and saved a write.
+    private void failOver(String... settingsOfMaster) {
+        servers.start(0, settingsOfMaster);
+        servers.start(1, FOLLOWS_0);
+        servers.settle();
+        servers.stop(0);
+        servers.call(1, "REPLICAOF NO ONE", "SET order paid", "SAVE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"replicaof no one", "replicaof 10.0.0.1 7000", AOF})
+    void theAdviceKeepsWhatAPromotedServerHasSaved(String setting) {
+        failOver(AOF);
+        servers.stop(1);
+
+        assertThat(refusal(1, setting)).contains("--dbfilename dump-7001.rdb");
+        servers.startAsAdvised(1, List.of(setting));
+        servers.start(0, AOF);
+        servers.settle();
+        assertThat(servers.keys(1)).containsExactly("0:order");
+    }
+
+    @Test
+    void theSecondAdviceLeavesNoMarkBehind() {
+        failOver();
+        servers.stop(1);
+        servers.runFileCommands(1, refusal(1, FOLLOWS_0));
+        servers.start(0);
+        servers.start(1, FOLLOWS_0);
+        servers.settle();
+        servers.stop(1);
+
+        servers.start(1, FOLLOWS_0);
+    }
+
+    @Test
+    void aPromotedServerThatHasBecomeAReplicaAgainStarts() {
+        failOver();
+        servers.call(1, "REPLICAOF " + address(0));
+        servers.crash(1);
+
+        servers.start(1, FOLLOWS_0);
+        assertThat(servers.snapshotName(1)).isEqualTo("dump-7001.rdb");
+    }
+
+    @Test
+    void aStoredMarkIsStillUnderstood() {
+        files.put(SNAPSHOT.resolveSibling("dump-7001.rdb"), new byte[0]);
+        files.put(SNAPSHOT.resolveSibling("dump-7001.rdb.master"), new byte[0]);
+
+        assertThat(refusal(1, FOLLOWS_0)).contains("was a master");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"replicaof no one", "replicaof 10.0.0.1 7000"})
+    void aStartThatNamesAnotherFileUsesIt(String role) {
+        failOver();
+        servers.stop(1);
+
+        servers.start(1, "dbfilename backup.rdb", role);
+        assertThat(servers.snapshotName(1)).isEqualTo("backup.rdb");
+    }
+
+    @Test
+    void serversThatShareAnotherNameAreKeptApartToo() {
+        servers.start(0, "dbfilename shop.rdb");
+        servers.start(1, "dbfilename shop.rdb", FOLLOWS_0);
+        servers.stop(1);
+
+        assertThat(refusal(1, "dbfilename shop.rdb")).contains("--dbfilename shop-7001.rdb");
+    }
+
+    @Test
+    void aReplicaWithAFolderOfItsOwnKeepsTheDefaultName() {
+        servers.start(ELSEWHERE);
+        for (int run = 0; run < 2; run++) {
+            servers.start(1, "replicaof " + address(ELSEWHERE));
+            servers.call(1, "SAVE");
+            servers.settle();
+            servers.call(1, "REPLICAOF NO ONE", "SAVE");
+            servers.stop(1);
+        }
+
+        assertThat(files.contents()).containsOnlyKeys(SNAPSHOT);
+    }
+
+    @Test
+    void aSecondMasterIsAdvisedToCopyTheSnapshot() {
+        servers.start(0);
+        assertThat(refusal(1)).contains("will be empty").doesNotContain("cp ");
+        servers.call(0, "SET order paid", "SAVE");
+
+        servers.startAsAdvised(1, List.of());
+        assertThat(servers.keys(1)).containsExactly("0:order");
+    }
+
+    @Test
+    void theAdviceMovesOnlyTheAofOfThisServer() {
+        String[] other = {AOF, "appendfilename appendonly.aof.2", "dbfilename other.rdb"};
+        servers.start(1, other);
+        servers.call(1, "SET order paid");
+        servers.start(0, AOF);
+        servers.call(0, "SET old v", "CONFIG SET appendonly no", "RENAME old new");
+        servers.stop(0);
+
+        servers.startAsAdvised(0, List.of(AOF));
+        servers.crash(1);
+        servers.start(1, other);
+        assertThat(servers.keys(0)).containsExactly("0:new");
+        assertThat(servers.keys(1)).containsExactly("0:order");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"disabled", "swapdb"})
+    void aFullSyncMakesTheSnapshotNewerThanAnOldAof(String disklessLoad) {
+        servers.start(0, AOF);
+        servers.call(0, "SET trial v");
+        servers.stop(0);
+        servers.start(ELSEWHERE);
+        servers.call(ELSEWHERE, "SET order paid");
+        servers.start(0, "replicaof " + address(ELSEWHERE), "repl-diskless-load " + disklessLoad);
+        servers.settle();
+        servers.stop(0);
+
+        assertThat(servers.startAsAdvised(0, List.of(AOF))).containsExactly(AOF);
+        assertThat(servers.keys(0)).containsExactly("0:order");
+    }
+
+    @Test
+    void aRestoredBackupIsNewerThanAnOldAofOnceItHasBeenSaved() {
+        servers.start(0, AOF);
+        servers.call(0, "SET backup v", "SAVE");
+        byte[] backup = files.contents().get(SNAPSHOT).toArray();
+        servers.call(0, "RENAME backup later");
+        servers.stop(0);
+        files.put(SNAPSHOT, backup);
+        servers.start(0);
+        servers.crash(0);
+        servers.start(0);
+        servers.stop(0);
+
+        servers.startAsAdvised(0, List.of(AOF));
+        assertThat(servers.keys(0)).containsExactly("0:backup");
+    }
+
+    /// The replica runs before, during or after the master's run, and never reaches it.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aReplicasSaveLeavesTheAofNewer(int startsAfterStep) {
+        List<Runnable> steps = List.of(() -> { }, () -> servers.start(0, AOF, NO_SAVE_POINTS), () -> {
+            servers.call(0, "SET order paid");
+            servers.stop(0);
+        });
+        for (int step = 0; step < steps.size(); step++) {
+            steps.get(step).run();
+            if (step == startsAfterStep) {
+                servers.start(1, "replicaof " + address(ELSEWHERE));
+            }
+        }
+        servers.stop(1);
+
+        assertThat(files.exists(SNAPSHOT)).isFalse();
+        assertThat(refusal(0)).contains("Can't start with appendonly no");
+        servers.start(1, FOLLOWS_0);
+        servers.start(0, AOF, NO_SAVE_POINTS);
+        assertThat(servers.keys(0)).containsExactly("0:order");
+    }
+}
