@@ -123,6 +123,10 @@ final class FolderServers {
         return running.containsKey(server);
     }
 
+    boolean isLinked(int server) {
+        return "up".equals(running.get(server).inspector().replication().get("master_link_status"));
+    }
+
     /// Sends each command, and returns the last reply.
     String call(int server, String... commands) {
         String reply = "";

@@ -65,7 +65,7 @@ class SharedFolderProperties {
         Statistics.coverage(coverage -> coverage.check(true).count(count -> count >= 3));
     }
 
-    @Property(tries = 600)
+    @Property(tries = 2500)
     @Tag("long")
     @Law("SRV-56")
     void theSameHoldsForManyHistories(@ForAll("files") List<Files> files, @ForAll("history") List<Step> steps) {
@@ -199,10 +199,18 @@ class SharedFolderProperties {
                 }
             }
             both(NEW_LINKS.contains(step.action()) ? FolderServers::settle : FolderServers::replicate);
+            completeTakeover();
             dispossessed.forEach(former -> oracle.folder(former).files().delete(SNAPSHOT));
             dispossessed.clear();
             SERVERS.stream().filter(shared::isRunning).forEach(running -> assertThat(shared.keys(running))
                     .as("the keys of server %s after %s", running, step).containsAll(oracle.keys(running)));
+        }
+
+        /// A replica that takes over another's file can resume from it, where the oracle's full sync writes a new one.
+        private void completeTakeover() {
+            shared.folder(0).holder(SNAPSHOT).filter(holder -> owner.isPresent() && !owner.get().equals(holder))
+                    .filter(holder -> mayTakeOver.contains(holder) && shared.isLinked(holder))
+                    .ifPresent(holder -> shared.call(holder, "SAVE"));
         }
 
         /// Every master gets a key of its own; replicas refuse theirs.
@@ -225,8 +233,12 @@ class SharedFolderProperties {
             }
             List<String> wanted = new ArrayList<>(settings.get(server));
             wanted.addAll(role);
-            List<String> advised = shared.startAsAdvised(server, wanted);
-            wasRefused |= !advised.equals(wanted);
+            Optional<String> refusal = shared.tryToStart(server, wanted);
+            wasRefused |= refusal.isPresent();
+            if (refusal.filter(reason -> reason.contains("start once with --appendonly yes")).isPresent()) {
+                return; // That advice takes over another server's AOF, which has no counterpart in the oracle.
+            }
+            List<String> advised = refusal.isEmpty() ? wanted : shared.startAsAdvised(server, wanted);
             oracle.start(server, advised.stream().filter(line -> !line.startsWith("dbfilename")).toArray(String[]::new));
         }
 

@@ -170,6 +170,19 @@ class StartChecksTest {
         assertThat(servers.keys(0)).containsExactly("0:backup");
     }
 
+    @Test
+    void theAofOfAReplicaDoesNotRefuseItsMaster() {
+        servers.start(1, AOF, FOLLOWS_0);
+        servers.start(0);
+        servers.settle();
+        servers.call(0, "SET k v");
+        servers.replicate();
+        servers.stop(1);
+        servers.crash(0);
+
+        servers.start(0);
+    }
+
     /// The replica runs before, during or after the master's run, and never reaches it.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import readis.persistence.Background;
 import readis.persistence.Disk;
 import readis.persistence.Notices;
 import readis.persistence.aof.AofExtent;
@@ -172,6 +173,19 @@ final class FileOrder {
         }
     }
 
+    /// To be called when the server leaves its snapshot to another one, whose start this AOF must not refuse.
+    void leaveSnapshot() {
+        if (isLogging) {
+            Background.failureOf(() -> disk.delete(recordFile(snapshot))).ifPresent(this::warn);
+            noteSnapshot();
+            write(false);
+        }
+    }
+
+    private void warn(Exception failed) {
+        notices.warning("Can't record whether the snapshot or the AOF is newer: " + failed.getMessage());
+    }
+
     private void aofContains(long changes) {
         changesInAof = changes;
         if (aof.isInUse()) {
@@ -215,7 +229,7 @@ final class FileOrder {
                 known = Optional.of(store(recordFile(snapshot), order(), extent.get(), fingerprint.get()));
             }
         } catch (IOException | UncheckedIOException failed) {
-            notices.warning("Can't record whether the snapshot or the AOF is newer: " + failed.getMessage());
+            warn(failed);
         }
     }
 

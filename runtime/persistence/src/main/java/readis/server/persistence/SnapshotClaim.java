@@ -143,6 +143,7 @@ public final class SnapshotClaim {
         Path own = ownFile(port.getAsInt());
         saves.cancel("another server uses that file");
         saves.rename(own.getFileName().toString());
+        order.leaveSnapshot();
         isOwnFileMissing = !disk.exists(own);
         if (isOwnFileMissing) {
             mark(false); // The user may have moved a marked file away.
