@@ -161,12 +161,21 @@ class SharedFolderProperties {
         private final Set<Integer> mayTakeOver = new HashSet<>();
         /// The servers whose `dump.rdb` has just been taken over.
         private final Set<Integer> dispossessed = new HashSet<>();
+        /// The servers that an advice has given a `dbfilename` for this run.
+        private final Set<Integer> named = new HashSet<>();
+        /// The servers whose snapshot the oracle has written in this step.
+        private final Set<Integer> savedInOracle = new HashSet<>();
         private int writes;
         private boolean wasRefused;
 
         History(List<Files> files) {
             settings = SERVERS.stream().map(server -> settings(files, server)).toList();
             shared.onInstalled(this::installed);
+            oracle.onInstalled((server, file) -> {
+                if (file.equals(SNAPSHOT)) {
+                    savedInOracle.add(server);
+                }
+            });
             both(servers -> servers.start(ELSEWHERE));
         }
 
@@ -199,18 +208,20 @@ class SharedFolderProperties {
                 }
             }
             both(NEW_LINKS.contains(step.action()) ? FolderServers::settle : FolderServers::replicate);
-            completeTakeover();
+            saveInPlaceOfFullSyncs();
             dispossessed.forEach(former -> oracle.folder(former).files().delete(SNAPSHOT));
             dispossessed.clear();
             SERVERS.stream().filter(shared::isRunning).forEach(running -> assertThat(shared.keys(running))
                     .as("the keys of server %s after %s", running, step).containsAll(oracle.keys(running)));
         }
 
-        /// A replica that takes over another's file can resume from it, where the oracle's full sync writes a new one.
-        private void completeTakeover() {
-            shared.folder(0).holder(SNAPSHOT).filter(holder -> owner.isPresent() && !owner.get().equals(holder))
-                    .filter(holder -> mayTakeOver.contains(holder) && shared.isLinked(holder))
-                    .ifPresent(holder -> shared.call(holder, "SAVE"));
+        /// A replica that has taken over or copied another's `dump.rdb` can resume from it, where the oracle's full sync
+        /// writes a snapshot. The history has not asked for that save, so it must not decide the comparison.
+        private void saveInPlaceOfFullSyncs() {
+            savedInOracle.stream().filter(shared::isRunning).filter(shared::isLinked)
+                    .filter(server -> named.contains(server) || shared.snapshotName(server).equals("dump.rdb"))
+                    .forEach(server -> shared.call(server, "SAVE"));
+            savedInOracle.clear();
         }
 
         /// Every master gets a key of its own; replicas refuse theirs.
@@ -239,6 +250,10 @@ class SharedFolderProperties {
                 return; // That advice takes over another server's AOF, which has no counterpart in the oracle.
             }
             List<String> advised = refusal.isEmpty() ? wanted : shared.startAsAdvised(server, wanted);
+            named.remove(server);
+            if (refusal.isPresent()) {
+                named.add(server);
+            }
             oracle.start(server, advised.stream().filter(line -> !line.startsWith("dbfilename")).toArray(String[]::new));
         }
 

@@ -38,8 +38,8 @@ public final class SnapshotClaim {
     private boolean isMaster;
     /// Whether the server has chosen its snapshot for this run, and so holds a claim.
     private boolean hasChosen;
-    /// Whether it has changed to its own file, and neither a save nor a full sync has begun to write that.
-    private boolean isOwnFileMissing;
+    /// Whether it has changed to its own file, and has not synchronized with a master since.
+    private boolean awaitsFirstSync;
 
     SnapshotClaim(Disk disk, Saves saves, IntSupplier port, FileOrder order, Notices notices) {
         this.disk = disk;
@@ -86,15 +86,17 @@ public final class SnapshotClaim {
     /// A master in this folder has claimed its files by now, even if it started later.
     void beforeFullSync() {
         choose();
-        isOwnFileMissing = false;
+        awaitsFirstSync = false;
     }
 
-    /// A partial resync writes no file, so a replica that has just left the shared one would have none after a crash.
+    /// A replica can resume from the shared file, where an empty folder would have got a full sync. That writes no snapshot,
+    /// so a save takes its place.
     public void synchronizedWithMaster() {
         choose();
-        if (isOwnFileMissing) {
+        if (awaitsFirstSync) {
             saves.schedule();
         }
+        awaitsFirstSync = false;
     }
 
     void beforeSave() {
@@ -104,7 +106,6 @@ public final class SnapshotClaim {
         } else {
             avoidOthers();
         }
-        isOwnFileMissing = false;
     }
 
     /// A save, a sync or a promotion cannot be refused, so the server takes another file if it must.
@@ -144,8 +145,8 @@ public final class SnapshotClaim {
         saves.cancel("another server uses that file");
         saves.rename(own.getFileName().toString());
         order.leaveSnapshot();
-        isOwnFileMissing = !disk.exists(own);
-        if (isOwnFileMissing) {
+        awaitsFirstSync = true;
+        if (!disk.exists(own)) {
             mark(false); // The user may have moved a marked file away.
         }
         notices.warning("%s, so this server has changed its dbfilename to %s".formatted(reason, own.getFileName()));
