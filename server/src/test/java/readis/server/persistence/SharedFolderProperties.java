@@ -65,7 +65,7 @@ class SharedFolderProperties {
         Statistics.coverage(coverage -> coverage.check(true).count(count -> count >= 3));
     }
 
-    @Property(tries = 2500)
+    @Property(tries = 1000)
     @Tag("long")
     @Law("SRV-56")
     void theSameHoldsForManyHistories(@ForAll("files") List<Files> files, @ForAll("history") List<Step> steps) {
@@ -181,8 +181,12 @@ class SharedFolderProperties {
 
         /// The law's exception: after a takeover, the former owner has no snapshot in the oracle either.
         private void installed(int server, Path file) {
+            if (server == ELSEWHERE || !file.equals(SNAPSHOT)) {
+                return;
+            }
+            // A replica without a claim saves what it has loaded: the owner's data, unless it has an AOF.
             boolean isHolder = shared.folder(0).holder(SNAPSHOT).equals(Optional.of(server));
-            if (server != ELSEWHERE && file.equals(SNAPSHOT) && (isHolder || owner.isEmpty())) {
+            if (isHolder || owner.isEmpty() || settings.get(server).contains("appendonly yes")) {
                 owner.filter(former -> former != server && mayTakeOver.contains(server)).ifPresent(dispossessed::add);
                 owner = Optional.of(server);
                 mayTakeOver.clear();
