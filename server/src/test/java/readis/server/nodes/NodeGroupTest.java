@@ -263,7 +263,7 @@ class NodeGroupTest {
         // The slot of bar is 5061, and that of foo 12182.
         runUntilLogged(alone, "Ready to accept", () -> call(one, "MSET bar own foo stray"));
 
-        runUntilLogged(shards, "outside its own slots: foo.", () -> { });
+        runUntilLogged(shards, "outside its own slots: \"foo\".", () -> { });
         runUntilLogged(alone, "Ready to accept", () -> call(one, "DEL foo"));
         runUntilLogged(shards, "The cluster is ready.", () -> assertThat(call(one, "GET bar")).isEqualTo(Reply.bulk("own")));
         runUntilLogged(alone, "must start as a cluster node", () -> { });

@@ -33,7 +33,8 @@ final class StrayKeys {
         System.out.printf("Checking the keys of %s, which has run outside its cluster.%n", file.node().port());
         List<String> settings = new ArrayList<>(List.of("--bind", NodeEndpoint.LOOPBACK, "--save", ""));
         file.node().resolvedLines().stream().filter(line -> FOR_LOADING.stream().anyMatch(line::sets))
-                .flatMap(line -> Stream.concat(Stream.of("--" + line.name()), line.values().stream())).forEach(settings::add);
+                .flatMap(line -> Stream.concat(Stream.of("--" + line.name()), line.values().stream()))
+                .forEach(settings::add);
         try (TemporaryFolder copy = TemporaryFolder.create()) {
             copyData(file, copy.path());
             try (LocalServer server = LocalServer.start("its server", ServerCommandLine.readis(), copy.path(), settings);

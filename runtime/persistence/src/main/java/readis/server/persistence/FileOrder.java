@@ -76,8 +76,8 @@ final class FileOrder {
     private boolean isLogging;
     /// Whether the AOF has been seen to belong to another server. It then says nothing about this server's snapshot.
     private boolean isForeign;
-    /// That of `snapshot` when it was last loaded or saved, so that a file from elsewhere does not match the record. Empty if
-    /// it could not be read.
+    /// That of `snapshot` when it was last loaded or saved, so that a file from elsewhere does not match the record. Empty
+    /// if it could not be read.
     private Optional<String> fingerprint = Optional.empty();
     /// The file that was last loaded or saved. CONFIG SET may have named another one since.
     private Path snapshot;
@@ -104,7 +104,7 @@ final class FileOrder {
         try {
             Optional<AofExtent> extent = ownAof();
             if (extent.isPresent() && fingerprint.isPresent()) {
-                // Earlier versions kept one record, whose name has no `dbfilename`. After a downgrade, it is the current one.
+                // Earlier versions kept one record, whose name has no `dbfilename`. After a downgrade, it is current.
                 List<OrderRecord> records = Stream.concat(known.stream(), read(besideManifest(SUFFIX)).stream()).toList();
                 String current = fingerprint.get();
                 atStart = records.stream().map(stored -> stored.orderOf(extent.get(), current))

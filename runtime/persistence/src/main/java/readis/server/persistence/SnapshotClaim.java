@@ -16,10 +16,10 @@ import readis.persistence.snapshot.Saves;
 ///
 /// These invariants hold:
 ///
-/// 1. **One file has one writer.** A server claims its snapshot before it writes new data to it: a master with save points at
-///    its start, another master at its first save, and a replica once its master answers, or at a promotion.
+/// 1. **One file has one writer.** A server claims its snapshot before it writes new data to it: a master with save points
+///    at its start, another master at its first save, and a replica once its master answers, or at a promotion.
 /// 2. **A replica claims nothing earlier,** so its master can always start after it. Until then, it has no data to save but
-///    what it has loaded.
+///    what it has loaded from the snapshot or its AOF.
 /// 3. **A claim lasts until the server exits.** Only CONFIG SET moves it to another file.
 /// 4. **A server without a claim never replaces what another server has written since its start,** even if that one has
 ///    exited.

@@ -115,7 +115,8 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
                     Can't start with appendonly yes: %s continues %s, and may lack writes that are in %s.
                     To keep them, add:%s
                     To continue without those writes, move them away and start again: %s"""
-                    .formatted(aofFolder(), claim.sharedFile(), snapshot, optionForOwnAof(port.getAsInt()), aside(snapshot)));
+                    .formatted(aofFolder(), claim.sharedFile(), snapshot, optionForOwnAof(port.getAsInt()),
+                            aside(snapshot)));
         }
         if (found == Order.SNAPSHOT_NEWER) {
             refuse("""
