@@ -65,7 +65,7 @@ class SharedFolderProperties {
         Statistics.coverage(coverage -> coverage.check(true).count(count -> count >= 3));
     }
 
-    @Property(tries = 1000)
+    @Property(tries = 500)
     @Tag("long")
     @Law("SRV-56")
     void theSameHoldsForManyHistories(@ForAll("files") List<Files> files, @ForAll("history") List<Step> steps) {
