@@ -191,7 +191,8 @@ class SharedFolderTest {
         EmbeddedServer second = start("--save", "");
         start("--appendonly", "yes");
 
-        assertThat(second.ask("CONFIG", "SET", "save", "60 1").toString()).contains("another server");
+        assertThat(second.ask("CONFIG", "SET", "save", "60 1")).isEqualTo(Reply.OK);
+        assertThat(second.ask("CONFIG", "GET", "dbfilename").toString()).contains(ownName(second));
         assertThat(second.ask("CONFIG", "SET", "appendonly", "yes")).isInstanceOf(Reply.Error.class);
         assertThat(second.ask("BGREWRITEAOF")).isInstanceOf(Reply.Error.class);
     }

@@ -71,6 +71,88 @@ class StartChecksTest {
     }
 
     @Test
+    void anOldMasterWithItsOwnFileReturnsAsAReplica() {
+        servers.start(0, NO_SAVE_POINTS);
+        servers.start(1, FOLLOWS_0);
+        servers.settle();
+        servers.call(0, "SET order paid", "SAVE");
+        servers.stop(0);
+        servers.call(1, "REPLICAOF NO ONE");
+
+        servers.start(0, NO_SAVE_POINTS, "replicaof " + address(1));
+        assertThat(servers.snapshotName(0)).isEqualTo("dump-7000.rdb");
+    }
+
+    @Test
+    void aStartThatNamesTheOwnFileCountsAsAPromotion() {
+        servers.start(1, "dbfilename dump-7001.rdb");
+        servers.stop(1);
+
+        assertThat(refusal(1, FOLLOWS_0)).contains("was a master");
+    }
+
+    @Test
+    void anOwnFileWithoutAMarkIsNotPassedOverForAnotherAof() {
+        failOver(AOF);
+        servers.stop(1);
+        files.delete(SNAPSHOT.resolveSibling("dump-7001.rdb.master"));
+
+        servers.startAsAdvised(1, List.of(AOF));
+        assertThat(servers.keys(1)).containsExactly("0:order");
+    }
+
+    @Test
+    void aCopyOfTheSnapshotIsContinuedByItsAof() {
+        servers.start(0, AOF);
+        servers.call(0, "SET old v", "SAVE", "RENAME old new");
+        servers.crash(0);
+        files.put(SNAPSHOT.resolveSibling("dump-7000.rdb"), files.contents().get(SNAPSHOT).toArray());
+
+        servers.start(0, AOF, "dbfilename dump-7000.rdb");
+        assertThat(servers.keys(0)).containsExactly("0:new");
+    }
+
+    @Test
+    void aReplicaKeepsItsOwnFileWhenAnotherServerTakesItsAof() {
+        servers.start(1, AOF, "dbfilename dump-7001.rdb", FOLLOWS_0);
+        servers.stop(1);
+        servers.start(0, AOF);
+
+        servers.start(1, FOLLOWS_0);
+        assertThat(servers.snapshotName(1)).isEqualTo("dump-7001.rdb");
+    }
+
+    @Test
+    void aReplicaThatLeavesANewerAofServesTheSnapshot() {
+        servers.start(0, AOF);
+        servers.call(0, "SET old v", "SAVE", "RENAME old new");
+        servers.crash(0);
+
+        servers.start(1, FOLLOWS_0);
+        assertThat(servers.keys(1)).containsExactly("0:old");
+        servers.stop(1);
+        servers.start(1, FOLLOWS_0);
+        assertThat(refusal(0)).contains("Can't start with appendonly no");
+    }
+
+    @Test
+    void theSaveOfAReplicaThatHoldsTheSnapshotIsNoRestore() {
+        servers.start(0, NO_SAVE_POINTS);
+        servers.start(1, FOLLOWS_0);
+        servers.settle();
+        servers.call(0, "CONFIG SET appendonly yes");
+        servers.settle();
+        servers.stop(1);
+        servers.call(0, "SET order paid");
+        servers.stop(0);
+        servers.start(0);
+        servers.stop(0);
+
+        servers.start(0, AOF);
+        assertThat(servers.keys(0)).containsExactly("0:order");
+    }
+
+    @Test
     void aStoredMarkIsStillUnderstood() {
         files.put(SNAPSHOT.resolveSibling("dump-7001.rdb"), new byte[0]);
         files.put(SNAPSHOT.resolveSibling("dump-7001.rdb.master"), new byte[0]);

@@ -137,16 +137,22 @@ final class FileOrder {
         return stored.isPresent() && (aof.isWrittenByAnother() || file.equals(snapshot) && !stored.equals(known));
     }
 
-    /// Whether the AOF was on, or newer, when the record of the snapshot `file` was written.
-    boolean isContinuedByAof(Path file) {
-        return read(recordFile(file)).filter(OrderRecord::isContinuedByAof).isPresent();
+    /// Whether the AOF continues the snapshot `other`, and this server's snapshot is neither continued nor a copy of it.
+    boolean aofContinuesOnly(Path other) {
+        return known.filter(OrderRecord::isContinuedByAof).isEmpty() && read(recordFile(other))
+                .filter(stored -> stored.isContinuedByAof() && !fingerprint.equals(Optional.of(stored.snapshot())))
+                .isPresent();
+    }
+
+    /// Whether [#check] has found the AOF newer.
+    boolean wasAofNewer() {
+        return atStart == Order.AOF_NEWER;
     }
 
     /// Starts to follow both files. To be called when the data is loaded and the AOF is open.
-    void begin(boolean isReplica) {
-        if (!snapshot.equals(saves.file())) {
-            noteSnapshot();
-        }
+    ///
+    /// @param beforeLogging runs before the first record of an AOF that is turned on later; it may change `dbfilename`
+    void begin(boolean isReplica, Runnable beforeLogging) {
         changesAtStart = effects.changes();
         changesInSnapshot = changesAtStart - (atStart == Order.AOF_NEWER ? 1 : 0);
         changesLogged = changesAtStart - (atStart == Order.SNAPSHOT_NEWER ? 1 : 0);
@@ -157,7 +163,12 @@ final class FileOrder {
         } else {
             aofContains(changesLogged);
         }
-        aof.onComplete(this::aofContains);
+        aof.onComplete(changes -> {
+            if (aof.isWanted() && !isLogging) {
+                beforeLogging.run();
+            }
+            aofContains(changes);
+        });
         saves.onSaved(this::snapshotContains);
     }
 
@@ -175,9 +186,10 @@ final class FileOrder {
 
     /// To be called when the server leaves its snapshot to another one, whose start this AOF must not refuse.
     void leaveSnapshot() {
+        Path left = snapshot;
+        noteSnapshot();
         if (isLogging) {
-            Background.failureOf(() -> disk.delete(recordFile(snapshot))).ifPresent(this::warn);
-            noteSnapshot();
+            Background.failureOf(() -> disk.delete(recordFile(left))).ifPresent(this::warn);
             write(false);
         }
     }

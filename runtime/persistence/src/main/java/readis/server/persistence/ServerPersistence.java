@@ -125,8 +125,8 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
             }
             saving.saves().isSaved();
             aof.log().open();
-            snapshotClaim.avoidOthers();
-            order.begin(isReplica);
+            checks.afterLoading();
+            order.begin(isReplica, snapshotClaim::avoidOthers);
             whenLoaded.run();
         });
     }

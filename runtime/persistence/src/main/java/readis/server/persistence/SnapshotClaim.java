@@ -23,8 +23,8 @@ import readis.persistence.snapshot.Saves;
 /// 3. **A claim lasts until the server exits.** Only CONFIG SET moves it to another file.
 /// 4. **A server without a claim never replaces what another server has written since its start,** even if that one has
 ///    exited.
-/// 5. **An own file that a master has saved has a mark,** the empty file `dump-PORT.rdb.master`, until that server becomes a
-///    replica. Its writes may exist nowhere else.
+/// 5. **An own file that a promoted server has saved has a mark,** the empty file `dump-PORT.rdb.master`, until that server
+///    becomes a replica again. Its writes may exist nowhere else.
 ///
 /// Owned by the command thread.
 public final class SnapshotClaim {
@@ -36,6 +36,9 @@ public final class SnapshotClaim {
     private final FileOrder order;
     private final Notices notices;
     private boolean isMaster;
+    /// Whether it has become a master by a promotion, or by a start that names its own file. An old master must be able to
+    /// return as a replica, so it leaves no mark.
+    private boolean isPromoted;
     /// Whether the server has chosen its snapshot for this run, and so holds a claim.
     private boolean hasChosen;
     /// Whether it has changed to its own file, and has not synchronized with a master since.
@@ -51,23 +54,23 @@ public final class SnapshotClaim {
     }
 
     /// Claims the snapshot of a master with save points. Returns false if another server has claimed it.
-    boolean startAsMaster() {
+    boolean startAsMaster(boolean namesOwnFile) {
         isMaster = true;
+        isPromoted = namesOwnFile;
         return !saves.hasPoints() || tryToClaim();
     }
 
-    /// Follows a change of `save`, `dbfilename` or `dir`.
+    /// Follows a change of `save`, `dbfilename` or `dir`. A master that gains save points chooses as at its first save,
+    /// because its replica may have claimed the snapshot.
     ///
-    /// @throws IllegalArgumentException if another server has claimed the snapshot
+    /// @throws IllegalArgumentException if the claim would move to a file that another server has claimed
     void update() {
-        if (!hasChosen && !(isMaster && saves.hasPoints())) {
-            return;
-        }
-        if (!isTakenByAnother()) {
-            avoidOthers();
-        }
         try {
-            claimFile();
+            if (hasChosen) {
+                claimFile();
+            } else if (isMaster && saves.hasPoints()) {
+                choose();
+            }
         } catch (IOException taken) {
             throw new IllegalArgumentException(taken.getMessage(), taken);
         }
@@ -75,11 +78,13 @@ public final class SnapshotClaim {
 
     public void promoted() {
         isMaster = true;
+        isPromoted = true;
         choose();
     }
 
     public void demoted() {
         isMaster = false;
+        isPromoted = false;
         mark(false);
     }
 
@@ -102,9 +107,11 @@ public final class SnapshotClaim {
     void beforeSave() {
         if (isMaster) {
             choose();
-            mark(true);
         } else {
             avoidOthers();
+        }
+        if (isPromoted) {
+            mark(true);
         }
     }
 
@@ -130,11 +137,15 @@ public final class SnapshotClaim {
         hasChosen = true;
     }
 
-    /// Changes `dbfilename` if another server uses the snapshot, or has used it since this one started.
+    /// Changes `dbfilename` if another server uses the snapshot, or has used it since this one started. Only a claim makes
+    /// the server leave its own file, because the next start would return to that one.
     void avoidOthers() {
         Path file = saves.file();
-        if (!hasChosen && saves.hasFileName()
-                && (isTakenByAnother() || order.isPairedWithForeignAof(file) || order.wasReplacedByAnother(file))) {
+        if (hasChosen || !saves.hasFileName()) {
+            return;
+        }
+        if (isTakenByAnother()
+                || !usesOwnFile() && (order.isPairedWithForeignAof(file) || order.wasReplacedByAnother(file))) {
             changeToOwnFile("Another server uses " + file);
         }
     }

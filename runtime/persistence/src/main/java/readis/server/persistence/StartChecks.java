@@ -27,20 +27,30 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
     ///
     /// @throws UnrecoverableException if the server must not start
     void beforeLoading(boolean isReplica) {
+        boolean namesOwnFile = claim.usesOwnFile();
         claim.earlierOwnFile().ifPresent(own -> returnTo(own, isReplica));
         if (isAofTaken()) {
             refuseToShare(aof.manifestFile());
         }
-        if (!isReplica && !claim.startAsMaster()) {
+        if (!isReplica && !claim.startAsMaster(namesOwnFile)) {
             refuseToShare(saves.file());
         }
         aof.readManifest();
         Order found = order.check();
         if (aof.isWanted()) {
-            requireCurrentAof(found);
+            requireCurrentAof(found, isReplica);
         } else if (found == Order.AOF_NEWER) {
-            leaveNewerAof(isReplica);
+            requireReplicaOnSharedFile(isReplica);
         }
+    }
+
+    /// The server keeps what it has loaded from a snapshot that it must not write.
+    void afterLoading() {
+        if (!aof.isWanted() && order.wasAofNewer()) {
+            claim.changeToOwnFile("The AOF in %s is newer than %s".formatted(aofFolder(), saves.file()));
+            order.check();
+        }
+        claim.avoidOthers();
     }
 
     /// A master with save points may be meant to serve either file, so the user must choose.
@@ -106,11 +116,11 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
         return aof.isWanted() && aof.isWrittenByAnother();
     }
 
-    private void requireCurrentAof(Order found) {
+    /// A server that has left `dump.rdb` may find the AOF of the server that kept it. No record compares those two files.
+    private void requireCurrentAof(Order found, boolean isReplica) {
         Path snapshot = saves.file();
-        boolean isSnapshotAtRisk = found == Order.SNAPSHOT_NEWER || claim.isMarked(snapshot) && disk.exists(snapshot);
-        if (isSnapshotAtRisk && claim.usesOwnFile() && order.isContinuedByAof(claim.sharedFile())
-                && !order.isContinuedByAof(snapshot)) {
+        boolean isSnapshotAtRisk = found == Order.SNAPSHOT_NEWER || !isReplica && disk.exists(snapshot);
+        if (isSnapshotAtRisk && claim.usesOwnFile() && order.aofContinuesOnly(claim.sharedFile())) {
             refuse("""
                     Can't start with appendonly yes: %s continues %s, and may lack writes that are in %s.
                     To keep them, add:%s
@@ -128,7 +138,7 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
     }
 
     /// For a replica, the AOF may be that of its master, which has yet to start.
-    private void leaveNewerAof(boolean isReplica) {
+    private void requireReplicaOnSharedFile(boolean isReplica) {
         if (!isReplica || claim.usesOwnFile() || !saves.hasFileName()) {
             refuse("""
                     Can't start with appendonly no: %s has writes that are not in %s.
@@ -136,8 +146,6 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
                     To continue without those writes, move them away and start again: %s"""
                     .formatted(aofFolder(), saves.file(), aofAside()));
         }
-        claim.changeToOwnFile("The AOF in %s is newer than %s".formatted(aofFolder(), saves.file()));
-        order.check();
     }
 
     /// Servers with different values of `appendfilename` can share the folder, and then only this one's files may move.
