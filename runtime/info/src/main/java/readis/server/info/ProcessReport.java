@@ -1,7 +1,6 @@
 package readis.server.info;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import readis.protocol.command.InfoPage;
 import readis.protocol.command.Subsystem;
 
@@ -16,17 +17,16 @@ import readis.protocol.command.Subsystem;
 /// outside Linux. A file is read at most once per tick, because that takes three system calls or more.
 public final class ProcessReport implements Subsystem {
 
-    private static final long PAGE = 4096;
+    private static final long KB = 1024;
+    private static final Pattern RESIDENT = Pattern.compile("\nVmRSS:\\s*(\\d+) kB");
     private static final double TICKS_PER_SECOND = 100;
     private static final int USER_TIME = 11;
     private static final int SYSTEM_TIME = 12;
     /// The offset from the process's time fields to those of its children.
     private static final int CHILDREN = 2;
-    /// The bytes of a file that are read. They include every field that is used.
-    private static final int BEGINNING = 400;
 
     private final Path proc;
-    private final Map<String, Optional<String[]>> readInThisTick = new HashMap<>();
+    private final Map<String, Optional<String>> readInThisTick = new HashMap<>();
 
     ProcessReport(Path proc) {
         this.proc = proc;
@@ -56,23 +56,26 @@ public final class ProcessReport implements Subsystem {
 
     /// The resident set size in bytes.
     OptionalLong residentBytes() {
-        return words("self/statm").map(words -> OptionalLong.of(Long.parseLong(words[1]) * PAGE))
-                .orElse(OptionalLong.empty());
+        Matcher resident = RESIDENT.matcher(text("self/status").orElse(""));
+        return resident.find() ? OptionalLong.of(Long.parseLong(resident.group(1)) * KB) : OptionalLong.empty();
     }
 
     private static String seconds(String ticks) {
         return InfoPage.decimals(Long.parseLong(ticks) / TICKS_PER_SECOND, 6);
     }
 
+    /// The fields of a `stat` file after the program name, which may contain spaces.
     private Optional<String[]> words(String file) {
+        return text(file).map(text -> text.substring(text.lastIndexOf(')') + 1).strip().split(" "));
+    }
+
+    private Optional<String> text(String file) {
         return readInThisTick.computeIfAbsent(file, this::read);
     }
 
-    /// The first fields of a `/proc` file. For `stat`, those after the program name, which may contain spaces.
-    private Optional<String[]> read(String file) {
-        try (InputStream input = Files.newInputStream(proc.resolve(file))) {
-            String text = new String(input.readNBytes(BEGINNING), StandardCharsets.ISO_8859_1);
-            return Optional.of(text.substring(text.lastIndexOf(')') + 1).strip().split(" "));
+    private Optional<String> read(String file) {
+        try {
+            return Optional.of(Files.readString(proc.resolve(file), StandardCharsets.ISO_8859_1));
         } catch (IOException missing) {
             return Optional.empty();
         }

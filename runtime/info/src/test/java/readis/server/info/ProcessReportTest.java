@@ -16,11 +16,11 @@ class ProcessReportTest {
 
     @Test
     void aFileIsReadAgainOnlyAfterATick() throws IOException {
-        Path statm = Files.createDirectory(proc.resolve("self")).resolve("statm");
+        Path status = Files.createDirectory(proc.resolve("self")).resolve("status");
         ProcessReport report = new ProcessReport(proc);
-        Files.writeString(statm, "100 1 0\n");
+        Files.writeString(status, "Name:\tjava\nVmHWM:\t      64 kB\nVmRSS:\t       4 kB\n");
         assertThat(report.residentBytes()).hasValue(4096);
-        Files.writeString(statm, "100 2 0\n");
+        Files.writeString(status, "Name:\tjava\nVmHWM:\t      64 kB\nVmRSS:\t       8 kB\n");
         assertThat(report.residentBytes()).hasValue(4096);
         report.tick();
         assertThat(report.residentBytes()).hasValue(8192);
