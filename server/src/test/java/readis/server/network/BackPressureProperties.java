@@ -65,6 +65,25 @@ class BackPressureProperties {
         assertThat(greedy.client().connection().awaited()).isEqualTo("rw");
     }
 
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("SRV-39")
+    void whatARequestSendsToOthersCountsTowardsItsTurn(@ForAll @IntRange(min = 1, max = 4) int messagesPerTurn) {
+        SteppedServer server = SteppedServer.started();
+        int subscribers = 200;
+        for (int i = 0; i < subscribers; i++) {
+            server.dial().ask("SUBSCRIBE news");
+        }
+        SocketClient publisher = server.dial();
+        publisher.toServer.window(MB);
+        publisher.send(repeated(2 * messagesPerTurn + 1, "PUBLISH news " + "x".repeat(MB / subscribers / messagesPerTurn)));
+
+        for (int turn = 1; turn <= 2; turn++) {
+            long before = server.statistics.commandsProcessed;
+            server.round();
+            assertThat(server.statistics.commandsProcessed - before).isEqualTo(messagesPerTurn);
+        }
+    }
+
     @Example
     @Law("SRV-39")
     void afterAMegabyteOfInputEachFurtherClientGetsOneRead() {

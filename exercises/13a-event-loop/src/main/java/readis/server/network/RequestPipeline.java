@@ -24,7 +24,8 @@ import readis.server.process.MemoryReserve;
 /// Owned by the command thread.
 public final class RequestPipeline {
 
-    /// After this many bytes of replies, a client's remaining requests wait for the next round.
+    /// After this many bytes of replies, a client's remaining requests wait for the next round. What they have sent to
+    /// other clients counts too, because nothing is written until then: a PUBLISH is buffered once per subscriber.
     private static final int TURN = 1 << 20;
 
     /// The output limit that applies even if none is configured.
@@ -179,9 +180,11 @@ public final class RequestPipeline {
     }
 
     private void run(Request request) {
+        long outputBefore = services.clients().outputBytes();
         running = true;
         Reply reply = services.requests().handle(session, request);
         running = false;
+        answered += services.clients().outputBytes() - outputBefore;
         answer(reply);
     }
 
@@ -192,6 +195,7 @@ public final class RequestPipeline {
             ReplyEncoder.encode(reply, session.version(), output);
             MemoryReserve.requireRoomAfter(output.length() - before);
             answered += output.length() - before;
+            services.clients().countOutput(output.length() - before);
             client.countReply(before, output.length());
             checkLimit();
         }
@@ -204,6 +208,7 @@ public final class RequestPipeline {
     /// Appends an encoded push message. While this client's own command runs, the message is held back until after the
     /// reply; one that a gate caused earlier, for example by eviction, is not.
     void push(byte[] message) {
+        services.clients().countOutput(message.length);
         if (client.state().runsCommand()) {
             pushes.write(message);
         } else if (!overLimit) {

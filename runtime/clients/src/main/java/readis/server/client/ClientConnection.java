@@ -47,6 +47,11 @@ public interface ClientConnection {
     default void close() {
     }
 
+    /// Closes a connection that [is over its limit][#isOverLimit], at the latest when this round's replies are sent.
+    default void closeOverLimit() {
+        close();
+    }
+
     /// Sends the reply to a blocked request. The client resumes when the running command finishes.
     default void reply(Reply reply) {
     }

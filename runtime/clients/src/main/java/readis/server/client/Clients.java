@@ -26,6 +26,7 @@ public final class Clients implements ClientNames {
     private final Map<Long, Long> replicaBuffers = new LinkedHashMap<>();
     private final Queue<Runnable> heldReplies = new ArrayDeque<>();
     private long bufferBytes;
+    private long outputBytes;
 
     public void add(Client client) {
         connected.put(client.id(), client);
@@ -70,6 +71,16 @@ public final class Clients implements ClientNames {
         if (growth > 0) {
             MemoryReserve.requireRoomAfter(buffers.total());
         }
+    }
+
+    /// Counts bytes that are added to the output of any client.
+    public void countOutput(long bytes) {
+        outputBytes += bytes;
+    }
+
+    /// The sum of [#countOutput] since the start.
+    public long outputBytes() {
+        return outputBytes;
     }
 
     /// Ages the recent peaks to `now`, in Unix ms.
@@ -143,11 +154,7 @@ public final class Clients implements ClientNames {
     /// Disconnects clients whose output exceeds the hard limit, or has exceeded the soft limit for too long.
     public void closeOverLimit() {
         List<Client> slow = connected.values().stream().filter(client -> client.connection().isOverLimit()).toList();
-        slow.forEach(client -> {
-            LOG.warning("Client id={} addr={} closed for overcoming of output buffer limits (client-output-buffer-limit).",
-                    client.id(), client.connection().address());
-            client.connection().close();
-        });
+        slow.forEach(client -> client.connection().closeOverLimit());
     }
 
     /// Disconnects normal clients that have been idle for more than `limit` ms; 0 means no limit. Subscribers are exempt,
