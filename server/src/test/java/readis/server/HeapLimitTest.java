@@ -2,6 +2,7 @@ package readis.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,6 +12,7 @@ import readis.protocol.Reply;
 import readis.protocol.ReplyText;
 import readis.protocol.Request;
 import readis.protocol.command.Errors;
+import readis.protocol.command.Session;
 
 /// What a server does at the limit and at the ceiling of its heap.
 class HeapLimitTest {
@@ -122,8 +124,51 @@ class HeapLimitTest {
     void aReplayedScriptIsNeverRefused() {
         fillTo(CEILING);
         heap.ask("SET k refused");
-        heap.replay(Request.of("EVAL", "redis.call('SET', 'k', 'v')", "0"));
+        heap.replay(Request.of("EVAL", "redis.call('SET', 'k', 'v') redis.call('SETRANGE', 'r', 99999, 'x')", "0"));
         assertThat(heap.ask("GET k")).isEqualTo(Reply.bulk("v"));
+        assertThat(heap.ask("STRLEN r")).isEqualTo(Reply.integer(100_000));
+    }
+
+    @Test
+    @NeedsLua
+    void aScriptThatOnlyDeletesIsToldToUseAPlainCommand() {
+        fillTo(CEILING);
+        assertThat(eval("return redis.call('DEL', 'filler:0')")).contains("a plain command, such as DEL");
+        assertThat(heap.ask("DEL filler:0")).isEqualTo(Reply.integer(1));
+    }
+
+    @Test
+    @NeedsLua
+    void aScriptWritesWhileEvictionIsUnfinished() {
+        fillTo(CEILING + MB);
+        heap.server.keyspace().listen(_ -> heap.time.advance(Duration.ofMillis(1)));
+        heap.ask("CONFIG SET maxmemory 1gb maxmemory-policy allkeys-lru");
+        assertThat(eval("return redis.call('SET', 'k', 'v')")).isEqualTo("OK");
+        assertThat(used()).as("eviction ran out of time").isGreaterThan(CEILING);
+    }
+
+    /// MULTI is one of the commands that other clients may send during a busy script.
+    @Test
+    @NeedsLua
+    void anotherClientsCommandDuringABusyScriptDoesNotStopATransactionMidway() {
+        Session other = heap.server.newSession();
+        heap.addCommand("stall", () -> heap.server.dispatch(other, Request.of("MULTI")));
+        fillTo(LIMIT - 100_000);
+        heap.ask("MULTI");
+        heap.ask("SETRANGE crosses 200000 x");
+        eval("redis.call('STALL') return redis.call('SET', 'k', 'v')");
+        assertThat(ReplyText.of(heap.ask("EXEC"))).isEqualTo("[200001 OK]");
+    }
+
+    @Test
+    void aCacheEvictsNothingForItsBacklog() {
+        heap.ask("CONFIG SET maxmemory 1gb maxmemory-policy allkeys-lru repl-backlog-size 4mb");
+        heap.server.dispatch(heap.server.newSession(), Request.of("PSYNC", "?", "-1"));
+        for (int key = 0; key < 3000; key++) {
+            heap.ask(Request.of("SET", "key:" + key, VALUE));
+        }
+        assertThat(ReplyText.of(heap.ask("INFO replication"))).contains("repl_backlog_active:1");
+        assertThat(used()).isBetween(LIMIT - 100_000L, LIMIT + 100_000L);
     }
 
     private String eval(String script) {
@@ -131,12 +176,10 @@ class HeapLimitTest {
     }
 
     private long used() {
-        return heap.server.keyspace().weight();
+        return heap.used();
     }
 
     private void fillTo(long bytes) {
-        for (int key = 0; used() <= bytes; key++) {
-            assertThat(heap.replay(Request.of("SET", "filler:" + key, VALUE))).isEqualTo(Reply.OK);
-        }
+        heap.fillTo(bytes);
     }
 }

@@ -27,6 +27,7 @@ public final class Session {
     private boolean mayBlock = true;
     private boolean isScript;
     private boolean isReplay;
+    private boolean isReplayedScript;
     private Permissions permissions = Permissions.ALL;
 
     /// A client that has just come.
@@ -51,6 +52,7 @@ public final class Session {
         script.isConfined = isConfined;
         script.mayBlock = false;
         script.isScript = true;
+        script.isReplayedScript = isReplay;
         script.permissions = permissions;
         return script;
     }
@@ -156,6 +158,11 @@ public final class Session {
     /// Whether this is a client [for replay][#forReplay].
     public boolean isReplay() {
         return isReplay;
+    }
+
+    /// Whether this is the script of a client for replay, as an old master or an old AOF sends it.
+    public boolean isReplayedScript() {
+        return isReplayedScript;
     }
 
     /// Whether its commands may make it wait. Inside a transaction or a script nobody waits.

@@ -85,12 +85,12 @@ public final class SortCommand {
     private Reply sort(Session session, Request request, boolean mayStore) {
         SortOptions options = SortOptions.parse(request, mayStore, session.permissions().mayReadEveryKey(request));
         Database database = keyspace.of(session);
-        List<Bytes> elements = database.read(request.word(1)).map(value -> elements(session, value, options))
-                .orElse(List.of());
+        Bytes key = request.word(1);
+        List<Bytes> elements = database.read(key).map(value -> elements(session, key, value, options)).orElse(List.of());
         List<Optional<Bytes>> result = options.gets().isEmpty()
                 ? elements.stream().map(Optional::of).toList() : followed(database, elements, options.gets());
         if (options.target().isPresent()) {
-            return store(database, request, options, result.stream().map(item -> item.orElse(Bytes.EMPTY)).toList());
+            return store(session, request, options, result.stream().map(item -> item.orElse(Bytes.EMPTY)).toList());
         }
         EncodedReplies.Builder items = new EncodedReplies.Builder();
         result.forEach(item -> items.add(item.<Reply>map(Reply::bulk).orElse(Reply.NULL)));
@@ -107,10 +107,11 @@ public final class SortCommand {
         return found;
     }
 
-    private Reply store(Database database, Request request, SortOptions options, List<Bytes> result) {
+    private Reply store(Session session, Request request, SortOptions options, List<Bytes> result) {
+        Database database = keyspace.of(session);
         Bytes target = options.target().orElseThrow();
         if (!result.isEmpty()) {
-            database.set(target, lists.apply(result));
+            keyspace.store(session, target, lists.apply(result));
             database.changed(Kind.LIST, "sortstore", target, result.size());
             if (leavesTies(options) || request.words().stream().anyMatch(word -> word.toLatin1().contains("\0"))) {
                 propagateResult(database.index(), request, target, result);
@@ -138,7 +139,7 @@ public final class SortCommand {
 
     /// The elements that the client asked for, in the order it asked for. If they are stored, or a script may store them,
     /// an unsorted set is sorted all the same.
-    private List<Bytes> elements(Session session, Value value, SortOptions options) {
+    private List<Bytes> elements(Session session, Bytes key, Value value, SortOptions options) {
         Database database = keyspace.of(session);
         boolean isKept = options.target().isPresent() || session.isScript();
         return switch (value) {
@@ -146,6 +147,7 @@ public final class SortCommand {
             case SortedSet set -> {
                 if (keyspace.hasMemory(session, 0)) {
                     set.loosen(); // only for Redis's OBJECT ENCODING, and it takes several times the memory
+                    database.follow(key, set);
                 }
                 yield options.unsorted() ? part(set, options) : sorted(database, all(set), options);
             }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import readis.expiration.Eviction;
+import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 import readis.protocol.command.Errors;
@@ -18,6 +19,8 @@ import readis.protocol.command.Gate.Verdict;
 import readis.protocol.command.Session;
 import readis.protocol.command.Subsystem;
 import readis.server.process.Log;
+import readis.storage.Effects;
+import readis.storage.MemoryLimit;
 import readis.transactions.Transactions;
 
 /// Refuses writes before the heap is full, by the server's own count of data and buffers.
@@ -27,10 +30,13 @@ import readis.transactions.Transactions;
 /// [HeapShare#CEILING]. See docs/decisions/0037-heap-limit.md.
 ///
 /// Owned by the command thread.
-public final class HeapLimit implements Subsystem {
+public final class HeapLimit implements Subsystem, MemoryLimit {
 
     private static final Log LOG = Log.of(HeapLimit.class);
     private static final Verdict REFUSED = new Verdict.Answer(Errors.HEAP_FULL);
+    /// A script that only deletes is refused too, because the gate cannot know what it would do next.
+    private static final Verdict SCRIPT_REFUSED = new Verdict.Answer(Reply.error("OOM command not allowed in a script when "
+            + "it could fill the Java heap. Delete keys with a plain command, such as DEL, or raise -Xmx."));
     private static final long MB = 1 << 20;
 
     /// A script may add this much even above the ceiling, so that one that has popped a job can still store it.
@@ -47,18 +53,22 @@ public final class HeapLimit implements Subsystem {
     private final Eviction eviction;
     private final Transactions transactions;
     private final BooleanSupplier scriptAllowsOom;
+    private final Effects effects;
     private boolean isNear = true;
     /// Whether the running request began above the limit. Nothing is evicted inside a script, so it is not asked again.
     private boolean beganAboveLimit;
+    /// Whether the last request that was counted is EXEC.
+    private boolean isTransaction;
     /// The session of the last script that has written. Each run of a script has a new one.
     private Optional<Session> writingScript = Optional.empty();
+    private boolean isFirstWriteOfScript;
     private long usedBeforeScript;
     private long checkedMaxmemory;
 
     /// @param used the size of data and buffers; like `heap`, in bytes
     /// @param scriptAllowsOom whether the running script has the flag `allow-oom`
     public HeapLimit(long heap, LongSupplier used, Eviction eviction, Transactions transactions,
-            BooleanSupplier scriptAllowsOom) {
+            BooleanSupplier scriptAllowsOom, Effects effects) {
         this.limit = HeapShare.LIMIT.of(heap);
         this.ceiling = HeapShare.CEILING.of(heap);
         this.near = HeapShare.NEAR.of(heap);
@@ -66,6 +76,7 @@ public final class HeapLimit implements Subsystem {
         this.eviction = eviction;
         this.transactions = transactions;
         this.scriptAllowsOom = scriptAllowsOom;
+        this.effects = effects;
     }
 
     /// The limit in bytes.
@@ -73,9 +84,18 @@ public final class HeapLimit implements Subsystem {
         return limit;
     }
 
-    /// Whether `bytes` more stay below the ceiling.
-    public boolean fits(long bytes) {
-        return used.getAsLong() + bytes <= ceiling;
+    /// The bytes that are left below the ceiling.
+    @Override
+    public long room() {
+        return ceiling - used.getAsLong();
+    }
+
+    /// A refusal must not leave half the work of a transaction, a script or a module's command. A cache evicts instead.
+    @Override
+    public boolean mayRefuseResult(Session session) {
+        boolean beginsScript = writingScript.equals(Optional.of(session)) && isFirstWriteOfScript && !isTransaction
+                && !scriptAllowsOom.getAsBoolean();
+        return (!effects.isInside() || beginsScript) && !eviction.canEvict();
     }
 
     /// The gate for a client's request. Eviction must have run before it.
@@ -83,10 +103,11 @@ public final class HeapLimit implements Subsystem {
         if (!needsCount(command) || session.isReplay()) {
             return Verdict.PASS;
         }
+        isTransaction = command.name().equals("exec");
         // A cache can be slightly above the limit: eviction takes time, and can itself take memory.
         beganAboveLimit = count() > limit && !eviction.keepsLimit();
         boolean refuses = beganAboveLimit
-                && (transactions.has(session, command, request, DENYOOM) || !fits(0) && requestGrows(session, command));
+                && (transactions.has(session, command, request, DENYOOM) || room() < 0 && requestGrows(session, command));
         return refuses ? REFUSED : Verdict.PASS;
     }
 
@@ -107,7 +128,7 @@ public final class HeapLimit implements Subsystem {
     }
 
     private boolean requestGrows(Session session, Command command) {
-        return command.name().equals("exec") ? transactions.hasQueued(session, HeapLimit::grows) : grows(command);
+        return isTransaction ? transactions.hasQueued(session, HeapLimit::grows) : grows(command);
     }
 
     private static boolean grows(Command command) {
@@ -120,13 +141,14 @@ public final class HeapLimit implements Subsystem {
             return Verdict.PASS;
         }
         long bytes = used.getAsLong();
-        if (writingScript.equals(Optional.of(script))) {
+        isFirstWriteOfScript = !writingScript.equals(Optional.of(script));
+        if (!isFirstWriteOfScript) {
             boolean isRunaway = bytes > ceiling && bytes - usedBeforeScript > SCRIPT_ALLOWANCE;
-            return isRunaway && grows(command) ? REFUSED : Verdict.PASS;
+            return isRunaway && grows(command) ? SCRIPT_REFUSED : Verdict.PASS;
         }
         boolean isFull = (bytes > ceiling && !eviction.isUnfinished()) || (beganAboveLimit && command.has(DENYOOM));
         if (isFull && !scriptAllowsOom.getAsBoolean()) {
-            return REFUSED;
+            return SCRIPT_REFUSED;
         }
         writingScript = Optional.of(script);
         usedBeforeScript = bytes;

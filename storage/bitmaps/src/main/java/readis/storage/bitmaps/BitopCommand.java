@@ -66,7 +66,7 @@ final class BitopCommand {
             sources.add(database.read(request.word(i), StringValue.class).map(Bits::of).orElse(Bits.NONE));
         }
         int length = sources.stream().mapToInt(Bits::bytes).max().orElseThrow();
-        store(database, request.word(2), length, operator, sources);
+        store(session, request.word(2), length, operator, sources);
         return Reply.integer(length);
     }
 
@@ -79,11 +79,12 @@ final class BitopCommand {
         throw new CommandException(Errors.SYNTAX);
     }
 
-    private void store(Database database, Bytes key, int length, Operator operator, List<Bits> sources) {
+    private void store(Session session, Bytes key, int length, Operator operator, List<Bits> sources) {
+        Database database = keyspace.of(session);
         boolean isNewer = operator == Operator.ONE || FIRST_AGAINST_OTHERS.contains(operator);
         if (length > 0) {
             byte[] result = combine(length, operator, sources);
-            database.set(key, RawString.owning(result));
+            keyspace.store(session, key, RawString.owning(result));
             database.changed(Kind.STRING, "set", key);
             if (isNewer) {
                 keyspace.effects().insteadOf(database.index(),

@@ -111,7 +111,7 @@ final class SearchCommands {
             return shown(found, asked);
         }
         String event = form == Form.SEARCH_STORE ? "geosearchstore" : "georadiusstore";
-        SortedSet stored = store(database, asked.target().get(), event, asked, found);
+        SortedSet stored = store(session, asked.target().get(), event, asked, found);
         boolean isCut = asked.search().filter(search -> search.count() == found.size()).isPresent();
         if (!found.isEmpty() && (isCut || asked.storesDistance())) {
             propagateResult(database.index(), request.word(form.sourceAt()), set.orElseThrow(),
@@ -120,13 +120,13 @@ final class SearchCommands {
         return Reply.integer(found.size());
     }
 
-    private SortedSet store(Database database, Bytes target, String event, SearchRequest asked, List<Found> found) {
+    private SortedSet store(Session session, Bytes target, String event, SearchRequest asked, List<Found> found) {
         SortedSet stored = encodings.largeSet();
         for (Found member : found) {
             stored.put(member.member(),
                     asked.storesDistance() ? asked.unit().fromMetres(member.distance()) : member.score());
         }
-        Stored.under(target, database, stored.compacted(), event, found.size());
+        Stored.under(target, keyspace, session, stored.compacted(), event, found.size());
         return stored;
     }
 

@@ -106,14 +106,15 @@ final class SetAlgebraCommands {
     private CommandHandler stores(String event, Function<List<Optional<SetValue>>, SetValue> operation) {
         return (session, request) -> {
             SetValue result = operation.apply(sets(session, request, 2, request.size()));
-            store(keyspace.of(session), request.word(1), result, event);
+            store(session, request.word(1), result, event);
             return Reply.integer(result.size());
         };
     }
 
-    private static void store(Database database, Bytes key, SetValue result, String event) {
+    private void store(Session session, Bytes key, SetValue result, String event) {
+        Database database = keyspace.of(session);
         if (result.size() > 0) {
-            database.set(key, result);
+            keyspace.store(session, key, result);
             database.changed(Kind.SET, event, key);
         } else if (database.erase(key)) {
             database.changed(Kind.GENERIC, "del", key);

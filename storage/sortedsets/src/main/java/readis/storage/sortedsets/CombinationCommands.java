@@ -94,7 +94,7 @@ final class CombinationCommands {
             CombinationRequest asked = CombinationRequest.parse(request, form, database);
             SortedSet result = encodings.largeSet();
             operation.apply(asked.combination(), result);
-            Stored.under(request.word(1), database, result.compacted(), request.name().toLowerCase().toLatin1());
+            Stored.under(request.word(1), keyspace, session, result.compacted(), request.name().toLowerCase().toLatin1());
             if (asked.combination().aggregate() == Aggregate.COUNT && keyspace.effects().hasChanged()) {
                 int endOfKeys = form.numberAt() + 1 + asked.combination().inputs().size();
                 propagateCounts(database, Request.of(request.words().subList(0, endOfKeys)), result);

@@ -112,7 +112,7 @@ final class RangeCommands {
         Ranks ranks = source.isPresent() ? range.in(source.get()) : new Ranks(0, 0);
         SortedSet target = encodings.setFor(ranks.count(), 0);
         source.ifPresent(set -> set.forEach(ranks, options.reverse(), target::insert));
-        Stored.under(request.word(1), database, target, "zrangestore");
+        Stored.under(request.word(1), keyspace, session, target, "zrangestore");
         // With different scores, a Redis replica might find another range by member.
         boolean isAmbiguous = options.order() == Order.LEX && source.isPresent() && !source.get().hasOneScore();
         if (isAmbiguous && keyspace.effects().hasChanged()) {

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import readis.protocol.Bytes;
 import readis.protocol.Request;
+import readis.protocol.command.Session;
 import readis.storage.Database;
+import readis.storage.Keyspace;
 import readis.storage.KeyspaceEvent.Kind;
 
 /// What becomes of a set that a command has made for a key: of ZUNIONSTORE, GEOSEARCHSTORE and their kin.
@@ -14,14 +16,15 @@ public final class Stored {
     }
 
     /// Puts `set` under `key`, whatever was there before, and says so by `event`. An empty set is none: the key goes.
-    public static void under(Bytes key, Database database, SortedSet set, String event) {
-        under(key, database, set, event, 1);
+    public static void under(Bytes key, Keyspace keyspace, Session session, SortedSet set, String event) {
+        under(key, keyspace, session, set, event, 1);
     }
 
     /// The same, where what is put there counts as `changes` changes.
-    public static void under(Bytes key, Database database, SortedSet set, String event, int changes) {
+    public static void under(Bytes key, Keyspace keyspace, Session session, SortedSet set, String event, int changes) {
+        Database database = keyspace.of(session);
         if (set.size() > 0) {
-            database.set(key, set);
+            keyspace.store(session, key, set);
             database.changed(Kind.SORTED_SET, event, key, changes);
         } else if (database.erase(key)) {
             database.changed(Kind.GENERIC, "del", key);

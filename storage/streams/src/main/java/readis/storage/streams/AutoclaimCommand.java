@@ -22,8 +22,8 @@ import readis.storage.Keyspace;
 /// XAUTOCLAIM: XPENDING and XCLAIM in one, some entries at a time; the reply begins with the id from which to go on (Redis:
 /// `xautoclaimCommand`).
 ///
-/// Differs from Redis in: a COUNT that would need more memory than there is is no error, since none is set aside before it
-/// is needed.
+/// Differs from Redis in: a COUNT that would need more memory than there is is no error. The command stops at the first
+/// entry that does not [fit][DeliveryBudget], and the reply names that entry as the one from which to go on.
 final class AutoclaimCommand {
 
     private static final long USUAL_COUNT = 100;
@@ -86,32 +86,45 @@ final class AutoclaimCommand {
 
     private Reply claim(Session session, Request request) {
         Options options = Options.parse(request);
+        DeliveryBudget budget = new DeliveryBudget(keyspace, session);
         GroupWork work = GroupWork.begin(keyspace, session, request, clock.millis());
         Consumer consumer = work.consumer(request.word(3));
         List<Reply> claimed = new ArrayList<>();
         List<Reply> gone = new ArrayList<>();
         Optional<StreamId> next = Optional.ofNullable(work.group().pending().ceilingKey(options.start()));
         for (long looks = options.count() * LOOKS; next.isPresent() && looks > 0; looks--) {
-            if (claimed.size() + gone.size() == options.count()) {
+            if (claimed.size() + gone.size() == options.count()
+                    || !look(work, next.get(), consumer, options, budget, claimed, gone)) {
                 break;
             }
-            look(work, next.get(), consumer, options, claimed, gone);
             next = Optional.ofNullable(work.group().pending().higherKey(next.get()));
         }
         return Reply.array(Reply.bulk(next.orElse(StreamId.MIN).bytes()), new Reply.Array(claimed), new Reply.Array(gone));
     }
 
-    private static void look(GroupWork work, StreamId id, Consumer consumer, Options options, List<Reply> claimed,
-            List<Reply> gone) {
+    /// Claims or drops the entry `id` if it is due. Returns false if it does not fit, which the first one always does.
+    private static boolean look(GroupWork work, StreamId id, Consumer consumer, Options options, DeliveryBudget budget,
+            List<Reply> claimed, List<Reply> gone) {
         PendingEntry entry = work.group().pending().get(id);
-        if (!work.stream().contains(id)) {
+        boolean isGone = !work.stream().contains(id);
+        if (!isGone && options.leastIdle() > 0 && entry.idle(work.now()) < options.leastIdle()) {
+            return true;
+        }
+        Optional<StreamEntry> shown = isGone || options.onlyIds() ? Optional.empty() : work.stream().entry(id);
+        shown.ifPresentOrElse(budget::addReply, budget::addId);
+        budget.addClaim();
+        if (budget.isExceeded() && claimed.size() + gone.size() > 0) {
+            return false;
+        }
+        if (isGone) {
             work.dropped(id, entry);
             gone.add(Reply.bulk(id.bytes()));
-        } else if (options.leastIdle() == 0 || entry.idle(work.now()) >= options.leastIdle()) {
+        } else {
             long deliveries = options.onlyIds() ? entry.deliveries() : Counters.next(entry.deliveries());
             work.claimed(id, work.group().assign(id, consumer, work.now(), deliveries));
             consumer.received(work.now());
-            claimed.add(options.onlyIds() ? Reply.bulk(id.bytes()) : work.stream().entry(id).orElseThrow().reply());
+            claimed.add(shown.map(StreamEntry::reply).orElseGet(() -> Reply.bulk(id.bytes())));
         }
+        return true;
     }
 }

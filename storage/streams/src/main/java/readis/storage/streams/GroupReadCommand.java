@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
@@ -26,12 +27,17 @@ import readis.storage.Keyspace;
 /// With the id `>` a consumer gets new entries, which become pending for it. With any other id it reads its own history:
 /// what is pending for it from there on. So a consumer that has lost its memory starts with 0, and goes on with `>`.
 ///
+/// If the entries do not [fit][DeliveryBudget], fewer new ones are delivered, and the next call gets the rest. A history is
+/// refused instead: a consumer takes a short one for complete. The first entry of each stream is always delivered.
+///
 /// Who waits for new entries hears also when the group or the stream is gone.
 final class GroupReadCommand {
 
     private static final Reply.Error NOT_LAST = Reply.error("ERR The $ ID is meaningless in the context of XREADGROUP: you "
             + "want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. "
             + "The $ ID would just return an empty result set.");
+    private static final Reply.Error HISTORY_TOO_LARGE = Reply.error("OOM the Java heap has no room for so many pending "
+            + "entries. Read fewer at a time with COUNT, or raise -Xmx.");
     /// No history can begin behind it, so that it can stand for what is new.
     private static final StreamId NEW = StreamId.MAX;
 
@@ -67,9 +73,16 @@ final class GroupReadCommand {
             works.add(work(database, request.word(i), options.reader().orElseThrow().group(), now));
             after.add(after(request.word(i + options.streams())));
         }
+        DeliveryBudget budget = new DeliveryBudget(keyspace, session);
+        for (int i = 0; i < works.size(); i++) {
+            if (!after.get(i).equals(NEW)) {
+                reserveHistory(works.get(i), after.get(i), options, budget);
+            }
+        }
         List<Reply.Entry> found = new ArrayList<>();
         for (int i = 0; i < works.size(); i++) {
-            List<Reply> entries = read(works.get(i), after.get(i), options);
+            List<Reply> entries = read(works.get(i), after.get(i), options, budget);
+            database.follow(works.get(i).key(), works.get(i).stream());
             if (!entries.isEmpty() || !after.get(i).equals(NEW)) {
                 found.add(new Reply.Entry(Reply.bulk(works.get(i).key()), new Reply.Array(entries)));
             }
@@ -94,13 +107,31 @@ final class GroupReadCommand {
         };
     }
 
-    private static List<Reply> read(GroupWork work, StreamId after, ReadOptions options) {
+    /// Changes nothing, so that a refused command leaves no consumer and no count of deliveries behind.
+    private static void reserveHistory(GroupWork work, StreamId after, ReadOptions options, DeliveryBudget budget) {
+        Set<StreamId> pending = work.group().consumer(options.reader().orElseThrow().consumer())
+                .map(consumer -> consumer.pending().tailMap(after, false).keySet()).orElse(Set.of());
+        long entries = 0;
+        for (StreamId id : pending) {
+            work.stream().entry(id).ifPresentOrElse(budget::addReply, budget::addId);
+            budget.addClaim();
+            entries++;
+            if (entries > 1 && budget.isExceeded()) {
+                throw new CommandException(HISTORY_TOO_LARGE);
+            }
+            if (entries == options.count()) {
+                break;
+            }
+        }
+    }
+
+    private static List<Reply> read(GroupWork work, StreamId after, ReadOptions options, DeliveryBudget budget) {
         Consumer consumer = work.consumer(options.reader().orElseThrow().consumer());
         if (!after.equals(NEW)) {
             return history(work, consumer.pending().tailMap(after, false), options.count());
         }
         boolean isBehind = work.stream().lastPresent().isAfter(work.group().lastDelivered());
-        return isBehind ? news(work, consumer, options) : List.of();
+        return isBehind ? news(work, consumer, options, budget) : List.of();
     }
 
     /// Each entry counts as delivered once more, unless it is gone from the stream.
@@ -121,14 +152,22 @@ final class GroupReadCommand {
         return replies;
     }
 
-    private static List<Reply> news(GroupWork work, Consumer consumer, ReadOptions options) {
+    private static List<Reply> news(GroupWork work, Consumer consumer, ReadOptions options, DeliveryBudget budget) {
         List<Reply> replies = new ArrayList<>();
         ConsumerGroup group = work.group();
         EntryCursor cursor = work.stream().range(group.lastDelivered().next(), StreamId.MAX);
         while ((options.count() == 0 || replies.size() < options.count()) && cursor.advance()) {
+            StreamEntry next = cursor.entry();
+            budget.addReply(next);
+            if (!options.unacknowledged()) {
+                budget.addPending();
+            }
+            if (budget.isExceeded() && !replies.isEmpty()) {
+                break;
+            }
             StreamId id = cursor.id();
             group.moveTo(id, ReadCounter.after(id, group, work.stream()));
-            replies.add(cursor.entry().reply());
+            replies.add(next.reply());
             if (!options.unacknowledged()) {
                 PendingEntry entry = group.assign(id, consumer, work.now(), 1);
                 consumer.received(work.now());
