@@ -124,6 +124,7 @@ record ToyClone(Path root, Path tools) {
         clone.write("storage/src/a.txt", "one");
         clone.write(".mvn/jvm.config", Repository.read(Repository.here().root().resolve(".mvn/jvm.config")));
         clone.copyLauncherTo("packaging/windows");
+        clone.copyServerOptionsTo("packaging");
         return clone;
     }
 
@@ -131,6 +132,10 @@ record ToyClone(Path root, Path tools) {
         for (Path file : Repository.filesUnder(SOURCES, "").stream().filter(Files::isRegularFile).toList()) {
             write(folder + "/" + file.getFileName(), Repository.read(file));
         }
+    }
+
+    void copyServerOptionsTo(String folder) throws IOException {
+        write(folder + "/server.options", Repository.read(SOURCES.resolveSibling("server.options")));
     }
 
     Path write(String name, String text) throws IOException {

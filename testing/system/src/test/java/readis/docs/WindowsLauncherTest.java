@@ -305,6 +305,7 @@ class WindowsLauncherTest {
 
     private void makeHandoutOfThisClassPath() throws IOException {
         clone.copyLauncherTo("lib/launch");
+        clone.copyServerOptionsTo("lib/launch");
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH,
