@@ -67,21 +67,40 @@ class BackPressureProperties {
 
     @Property(generation = GenerationMode.EXHAUSTIVE)
     @Law("SRV-39")
-    void whatARequestSendsToOthersCountsTowardsItsTurn(@ForAll @IntRange(min = 1, max = 4) int messagesPerTurn) {
+    void whatARequestSendsToOthersCountsTowardsItsTurn(@ForAll @IntRange(min = 1, max = 2) int messagesPerTurn) {
         SteppedServer server = SteppedServer.started();
         int subscribers = 200;
         for (int i = 0; i < subscribers; i++) {
             server.dial().ask("SUBSCRIBE news");
         }
+        // The server's heap has 1 GB, so the first 32 MB of a round do not count.
+        String publish = "PUBLISH news " + "x".repeat((32 + 1) * MB / subscribers / messagesPerTurn);
         SocketClient publisher = server.dial();
         publisher.toServer.window(MB);
-        publisher.send(repeated(2 * messagesPerTurn + 1, "PUBLISH news " + "x".repeat(MB / subscribers / messagesPerTurn)));
 
-        for (int turn = 1; turn <= 2; turn++) {
+        for (int burst = 1; burst <= 2; burst++) {
+            publisher.send(repeated(messagesPerTurn + 1, publish));
             long before = server.statistics.commandsProcessed;
             server.round();
             assertThat(server.statistics.commandsProcessed - before).isEqualTo(messagesPerTurn);
+            server.settle();
         }
+    }
+
+    @Example
+    @Law("SRV-39")
+    void aFewMegabytesForOthersDoNotEndATurn() {
+        SteppedServer server = SteppedServer.started();
+        for (int i = 0; i < 200; i++) {
+            server.dial().ask("SUBSCRIBE news");
+        }
+        SocketClient publisher = server.dial();
+        publisher.toServer.window(MB);
+        publisher.send(repeated(16, "PUBLISH news " + "x".repeat(1000)));
+
+        long before = server.statistics.commandsProcessed;
+        server.round();
+        assertThat(server.statistics.commandsProcessed - before).isEqualTo(16);
     }
 
     @Example

@@ -78,9 +78,14 @@ public final class Clients implements ClientNames {
         outputBytes += bytes;
     }
 
-    /// The sum of [#countOutput] since the start.
+    /// The sum of [#countOutput] in this round.
     public long outputBytes() {
         return outputBytes;
+    }
+
+    /// To be called when the round's replies have been sent.
+    public void resetOutputBytes() {
+        outputBytes = 0;
     }
 
     /// Ages the recent peaks to `now`, in Unix ms.

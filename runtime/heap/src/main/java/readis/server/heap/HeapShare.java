@@ -3,6 +3,8 @@ package readis.server.heap;
 /// Every share of the Java heap by which the server decides something.
 public enum HeapShare {
 
+    /// The output that one round may buffer before a publisher has to wait for it to be written.
+    ROUND_OUTPUT(1, 32),
     /// What [HeapGuard] holds back, to notice a full heap in time.
     RESERVE(1, 12),
     /// What a snapshot leaves to the garbage collector.

@@ -12,6 +12,8 @@ import readis.server.statistics.Statistics;
 /// The parts of the server that client connections use.
 ///
 /// @param stopping whether the server is shutting down, in which case no further request runs
+/// @param roundOutput the bytes that a round may buffer for all clients before messages count towards their sender's turn
 public record ClientServices(Clients clients, ClientEviction eviction, ClientLifecycle lifecycle, ClientLimits limits,
-        ClientRequests requests, BooleanSupplier stopping, ServerSettings settings, LoopClock clock, Statistics statistics) {
+        ClientRequests requests, BooleanSupplier stopping, ServerSettings settings, LoopClock clock, Statistics statistics,
+        long roundOutput) {
 }
