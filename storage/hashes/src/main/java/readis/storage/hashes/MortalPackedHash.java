@@ -134,9 +134,11 @@ final class MortalPackedHash extends MortalHash {
     }
 
     private void insert(int before, Bytes name, Bytes value, long deadline) {
-        int namePlace = fields.insert(before, name);
-        int valuePlace = fields.insert(fields.next(namePlace), value);
-        fields.insert(fields.next(valuePlace), deadline);
+        fields.insertTogether(before, () -> {
+            int namePlace = fields.insert(before, name);
+            int valuePlace = fields.insert(fields.next(namePlace), value);
+            fields.insert(fields.next(valuePlace), deadline);
+        });
     }
 
     @Override

@@ -61,8 +61,10 @@ final class PackedHash extends HashValue {
         if (place != Listpack.NONE) {
             fields.replace(fields.next(place), value);
         } else {
-            fields.append(name);
-            fields.append(value);
+            fields.insertTogether(Listpack.NONE, () -> {
+                fields.append(name);
+                fields.append(value);
+            });
         }
     }
 

@@ -154,6 +154,10 @@ final class PackedRanking implements Ranking {
     @Override
     public void insert(Bytes member, double score) {
         int place = place(member, score);
+        pack.insertTogether(place, () -> insertPair(place, member, score));
+    }
+
+    private void insertPair(int place, Bytes member, double score) {
         int entry = pack.insert(place, member);
         int next = pack.next(entry);
         if (score == (long) score && Math.abs(score) <= LARGEST_WHOLE) {

@@ -91,13 +91,26 @@ public final class ConsumerGroup {
     /// Makes the entry `id` pending for `consumer`, whoever had it before.
     PendingEntry assign(StreamId id, Consumer consumer, long deliveredAt, long deliveries) {
         PendingEntry entry = pending.computeIfAbsent(id, _ -> newEntry(id, consumer, deliveredAt, deliveries));
+        addToConsumer(entry, consumer);
         if (entry.consumer() != consumer) {
             entry.consumer().pending().remove(id);
             entry.belongTo(consumer);
         }
-        consumer.pending().put(entry.id(), entry);
         entry.delivered(deliveredAt, deliveries);
         return entry;
+    }
+
+    /// If the heap runs out, a new entry leaves the group again: a rescue file in which no consumer has it could not be
+    /// loaded.
+    private void addToConsumer(PendingEntry entry, Consumer consumer) {
+        try {
+            consumer.pending().put(entry.id(), entry);
+        } catch (OutOfMemoryError full) {
+            if (entry.consumer() == consumer) {
+                settle(entry.id());
+            }
+            throw full;
+        }
     }
 
     private PendingEntry newEntry(StreamId id, Consumer consumer, long deliveredAt, long deliveries) {

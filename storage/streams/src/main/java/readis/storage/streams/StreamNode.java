@@ -110,8 +110,14 @@ public final class StreamNode {
     /// @param words its fields and values in turn
     void append(StreamId entryId, List<Bytes> words) {
         last = NONE;
+        pack.insertTogether(NONE, () -> {
+            appendElements(entryId, words);
+            pack.replace(countAt(), count() + 1);
+        });
+    }
+
+    private void appendElements(StreamId entryId, List<Bytes> words) {
         boolean same = hasMastersFields(words);
-        pack.replace(countAt(), count() + 1);
         pack.append(same ? SAME_FIELDS : 0);
         pack.append(entryId.milliseconds() - id.milliseconds());
         pack.append(entryId.sequence() - id.sequence());

@@ -1,6 +1,7 @@
 package readis.storage.listpack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,24 @@ class ListpackTest {
         "'', 80 01", "a, 8161 02", "01, 823031 03"})
     void anEntryIsWrittenAsInRedis(String value, String entry) {
         assertThat(entryOf(value)).isEqualTo(entry.replace(" ", ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "1", "2"})
+    void entriesThatBelongTogetherAreRemovedAgainIfTheHeapRunsOut(int index) {
+        Listpack pack = new Listpack();
+        pack.append(Bytes.of("a"));
+        pack.append(42);
+        Bytes before = pack.bytes();
+        int place = pack.entry(index);
+
+        assertThatThrownBy(() -> pack.insertTogether(place, () -> {
+            int name = pack.insert(place, Bytes.of("name"));
+            pack.insert(pack.next(name), Bytes.of("x".repeat(1000)));
+            throw new OutOfMemoryError();
+        })).isInstanceOf(OutOfMemoryError.class);
+
+        assertThat(pack.bytes()).isEqualTo(before);
     }
 
     @Test
