@@ -65,6 +65,44 @@ class BackPressureProperties {
         assertThat(greedy.client().connection().awaited()).isEqualTo("rw");
     }
 
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    @Law("SRV-39")
+    void whatARequestSendsToOthersCountsTowardsItsTurn(@ForAll @IntRange(min = 1, max = 2) int messagesPerTurn) {
+        SteppedServer server = SteppedServer.started();
+        int subscribers = 200;
+        for (int i = 0; i < subscribers; i++) {
+            server.dial().ask("SUBSCRIBE news");
+        }
+        // The server's heap has 1 GB, so the first 32 MB of a round do not count.
+        String publish = "PUBLISH news " + "x".repeat((32 + 1) * MB / subscribers / messagesPerTurn);
+        SocketClient publisher = server.dial();
+        publisher.toServer.window(MB);
+
+        for (int burst = 1; burst <= 2; burst++) {
+            publisher.send(repeated(messagesPerTurn + 1, publish));
+            long before = server.statistics.commandsProcessed;
+            server.round();
+            assertThat(server.statistics.commandsProcessed - before).isEqualTo(messagesPerTurn);
+            server.settle();
+        }
+    }
+
+    @Example
+    @Law("SRV-39")
+    void aFewMegabytesForOthersDoNotEndATurn() {
+        SteppedServer server = SteppedServer.started();
+        for (int i = 0; i < 200; i++) {
+            server.dial().ask("SUBSCRIBE news");
+        }
+        SocketClient publisher = server.dial();
+        publisher.toServer.window(MB);
+        publisher.send(repeated(16, "PUBLISH news " + "x".repeat(1000)));
+
+        long before = server.statistics.commandsProcessed;
+        server.round();
+        assertThat(server.statistics.commandsProcessed - before).isEqualTo(16);
+    }
+
     @Example
     @Law("SRV-39")
     void afterAMegabyteOfInputEachFurtherClientGetsOneRead() {
