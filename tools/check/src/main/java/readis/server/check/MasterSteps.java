@@ -74,10 +74,11 @@ final class MasterSteps implements Closeable {
             SocketChannel accepted = listener.accept();
             if (accepted != null) {
                 link = new Link(accepted);
-            } else if (!run.target().isRunning() || !deadline.allowsRetry()) {
+            } else if (!run.target().isRunning() || !deadline.allowsRetry() || run.target().waitsOnOtherPort()) {
                 throw new StageFailure("The program did not connect to its master at %s:%s%s.\n%s".formatted(
                         Target.HOST, run.values().of("peer"), deadline.isOver() ? " " + deadline.within() : "",
-                        "Does it find --replicaof after other flags? Host and port are one argument."));
+                        run.target().otherPort().map(Target::wrongPort)
+                                .orElse("Does it find --replicaof after other flags? Host and port are one argument.")));
             }
         }
         return link;

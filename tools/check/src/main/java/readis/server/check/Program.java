@@ -25,6 +25,11 @@ interface Program extends Closeable {
     /// Empty while it runs.
     OptionalInt exitStatus();
 
+    /// Its process and the descendants; none if it is not a process.
+    default List<ProcessHandle> processes() {
+        return List.of();
+    }
+
     /// Returns an action that kills it with the least delay, if there is a quicker way than [#close], which must follow.
     default Runnable prepareKill() {
         return () -> { };

@@ -12,6 +12,7 @@ final class Starts {
     private int listened;
     private boolean wasSlow;
     private boolean wasLate;
+    private Optional<Integer> otherPort = Optional.empty();
 
     /// @param first may be longer, because a toolchain such as Go's fills its cache then
     Starts(Duration first, Duration usual) {
@@ -28,6 +29,12 @@ final class Starts {
         listened += target.hasListened() ? 1 : 0;
         wasSlow |= target.timeToListen().filter(time -> time.compareTo(usual) > 0).isPresent();
         wasLate |= target.noStart().equals(Optional.of(NoStart.NOT_LISTENING));
+        otherPort = otherPort.or(target::otherPort);
+    }
+
+    /// Where the program has listened instead of on the port that it was given.
+    Optional<Integer> otherPort() {
+        return otherPort;
     }
 
     boolean hasListened() {

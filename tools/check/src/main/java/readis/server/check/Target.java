@@ -34,6 +34,8 @@ final class Target implements Closeable {
     private Optional<Duration> timeToListen = Optional.empty();
     private boolean wasKilledHere;
     private Optional<NoStart> noStart = Optional.empty();
+    private final OtherPort watch;
+    private Optional<Integer> otherPort = Optional.empty();
 
     Target(Program program, Duration timeout) {
         this(program, timeout, timeout);
@@ -44,6 +46,7 @@ final class Target implements Closeable {
         this.program = program;
         this.startTimeout = startTimeout;
         this.laterTimeout = laterTimeout;
+        watch = new OtherPort(program);
     }
 
     int port() {
@@ -53,6 +56,17 @@ final class Target implements Closeable {
     /// How long the program may take to accept or open a connection.
     Duration connectTimeout() {
         return hasListened() ? laterTimeout : startTimeout;
+    }
+
+    /// Whether to stop waiting for the first connection. The longer time is for a toolchain that is still at work.
+    boolean waitsOnOtherPort() {
+        otherPort = hasListened() ? Optional.empty() : watch.poll();
+        return otherPort.isPresent() && System.nanoTime() - startNanos >= laterTimeout.toNanos();
+    }
+
+    /// Where the program has waited instead of on its [#port].
+    Optional<Integer> otherPort() {
+        return otherPort.filter(_ -> !hasListened());
     }
 
     Optional<String> commandLine() {
@@ -73,7 +87,7 @@ final class Target implements Closeable {
             if (channel.isPresent()) {
                 return channel.get();
             }
-        } while (isRunning() && deadline.allowsRetry());
+        } while (isRunning() && deadline.allowsRetry() && !waitsOnOtherPort());
         throw new StageFailure(whyNotConnected(deadline));
     }
 
@@ -106,10 +120,15 @@ final class Target implements Closeable {
         noStart = Optional.of(isRunning() ? NoStart.NOT_LISTENING : NoStart.ENDED);
         return "The program " + noStart.get().description() + " on " + address + switch (noStart.get()) {
             case ENDED -> ".";
-            case NOT_LISTENING -> " " + deadline.within() + ".\n"
+            case NOT_LISTENING -> otherPort.map(port -> ".\n" + wrongPort(port)).orElse(" " + deadline.within() + ".\n"
                     + "It must listen on the port that follows --port, before it waits for anything else.\n"
-                    + "If it just needs more time to start, raise --timeout.";
+                    + "If it just needs more time to start, raise --timeout.");
         };
+    }
+
+    static String wrongPort(int port) {
+        return "It is idle and listens on port %s, but must use the port after --port. A script must pass on \"$@\"."
+                .formatted(port);
     }
 
     boolean hasListened() {

@@ -35,7 +35,7 @@ record CommonCause(String cause, long count, int submissions) {
         }
         Marks withheld = Marks.notGraded(
                 "%s of %s submissions got no points for the same reason: %s".formatted(count, submissions, cause),
-                "If your set-up or export is at fault, fix it and regrade. Otherwise enter 0 on the platform.");
-        return new Outcome(outcome.row(), withheld, outcome.earlier(), outcome.round());
+                "If your set-up or export is at fault, fix it and regrade. Otherwise settle it with the mark 0.");
+        return new Outcome(outcome.row(), withheld, outcome.earlier(), outcome.round(), outcome.doubt());
     }
 }

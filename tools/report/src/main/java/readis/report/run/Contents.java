@@ -17,12 +17,14 @@ import readis.report.platform.Platform;
 
 /// What a submission consists of, however it was packed or exported.
 ///
-/// @param hash of its files' names and bytes, without their folders and a platform's receipt; empty if it cannot be read
+/// @param hash of its files' names and bytes, without their folders and a platform's receipt; if they cannot be read, the
+///     names and sizes of its parts
 /// @param isOnlyDocuments whether it has files, and none of them can be a program
 record Contents(String hash, boolean isOnlyDocuments) {
 
     static Contents of(Student work) {
-        return read(work, true).or(() -> read(work, false)).orElse(new Contents("", false));
+        return read(work, true).or(() -> read(work, false)).orElseGet(() -> new Contents(work.parts().stream()
+                .map(part -> part.name() + " " + part.path().toFile().length()).toList().toString(), false));
     }
 
     /// Empty if a zip that it opens is damaged, or the files are too large.

@@ -22,6 +22,7 @@ public final class GradeSheet {
     public static final String FILE = "grades.csv";
 
     static final String NOT_GRADED = "not graded";
+    static final String SETTLED = "settled";
     static final String MISSING = "missing";
 
     /// The byte order mark makes Excel read the file as UTF-8.
@@ -50,6 +51,26 @@ public final class GradeSheet {
 
         String maxScore() {
             return numbers.get(1);
+        }
+
+        /// The line with the status of the student's latest doubt.
+        ///
+        /// @param showsMark whether the instructor's mark takes the place of the score, because there is no upload for it
+        Line with(Doubt doubt, boolean showsMark) {
+            if (!doubt.isSettled()) {
+                return status.equals(SETTLED) ? new Line(id, numbers, NOT_GRADED, doubt.reason(), name, submission) : this;
+            }
+            if (!doubt.isDecided() && !status.equals(NOT_GRADED)) {
+                return this;
+            }
+            List<String> shown = new ArrayList<>(numbers);
+            if (doubt.mark().isPresent() || score().isEmpty()) {
+                Collections.fill(shown.subList(0, shown.size() - 1), "");
+                shown.set(0, doubt.mark().filter(_ -> showsMark).orElse(""));
+            }
+            return new Line(id, shown, SETTLED, "Settled %s. The doubt was: %s".formatted(
+                    doubt.mark().map(mark -> "with the mark " + mark).orElse("without a new mark"), doubt.reason()),
+                    name, submission);
         }
     }
 

@@ -17,7 +17,7 @@ import readis.report.platform.ClassRow;
 ///
 /// @param rosterHash the SHA-256 hash of the roster; empty if there is none
 /// @param scoresBefore the scores when the round began, from which the roster's marks derive
-/// @param graded the students who have got a score in the round's finished runs
+/// @param graded the students who have got a score, or a mark by `--settle`, in the round's finished runs
 /// @param replaced only in the files of older releases: the students whose score before the round does not count
 /// @param upload null if the round has written none, or an older release has
 record Round(String rosterHash, Map<String, Integer> scoresBefore, Set<String> graded, Set<String> replaced,
@@ -50,6 +50,15 @@ record Round(String rosterHash, Map<String, Integer> scoresBefore, Set<String> g
         Set<String> all = new TreeSet<>(graded);
         rows.forEach(row -> all.add(row.idInSheet()));
         return new Round(rosterHash, new TreeMap<>(scoresBefore), all, replaced, upload);
+    }
+
+    /// The round after `--settle` has given these students a mark. Even their old score would replace it.
+    Round withMarked(Set<String> students) {
+        Set<String> all = new TreeSet<>(graded);
+        all.addAll(students);
+        Map<String, Integer> before = new TreeMap<>(scoresBefore);
+        before.keySet().removeAll(students);
+        return new Round(rosterHash, before, all, replaced, upload);
     }
 
     Round with(LastUpload written) {

@@ -129,7 +129,7 @@ class ClassRunTest {
         assertThat(succeeds(untidy, untidy)).isTrue();
         assertThat(printed).doesNotContain("same reason: Ignored");
         assertThat(succeeds(starter, starter)).isFalse();
-        assertThat(printed).contains("not graded 0; 1: 2 of 2 submissions", "Otherwise enter 0");
+        assertThat(printed).contains("not graded 0; 1: 2 of 2 submissions", "Otherwise settle it");
         assertThat(succeeds(wrong, wrong)).isTrue();
         assertThat(succeeds(uncompiled, uncompiled, wrong)).isFalse();
         ClassRun.Marks right = new ClassRun.Marks(List.of(1), 1, "graded", List.of());

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import readis.report.Folders;
 import readis.report.platform.UnpackedExport;
 
@@ -41,13 +42,133 @@ class DoubtsTest {
         return isCertain;
     }
 
+    private boolean settle(String option, Object adasCell, Object bensCell, Map<String, String> files) throws IOException {
+        instructor.decisions = List.of(option);
+        try {
+            return grade(adasCell, bensCell, files);
+        } finally {
+            instructor.decisions = List.of();
+        }
+    }
+
+    private void restore(String sample) throws IOException {
+        try (UnpackedExport unpacked = UnpackedExport.of(Path.of("src/test/resources/results", sample + ".zip"))) {
+            Folders.copy(unpacked.folder(), root.resolve("marks"));
+        }
+        instructor.regrades = true;
+    }
+
+    /// As for a project that does not start.
+    private void writeCardsForDoubts() {
+        instructor.grader = (student, card) -> {
+            try {
+                return Instructor.grade(student, card, "");
+            } catch (NumberFormatException unclear) {
+                Files.writeString(Files.createDirectories(card).resolve("card.txt"), "does not start");
+                throw new IOException("it does not start", unclear);
+            }
+        };
+    }
+
     @Test
-    void aNewNumberSettlesADoubtUntilTheSubmissionChanges() throws IOException {
+    void usage() throws IOException {
+        writeCardsForDoubts();
         assertThat(grade("", "", DOUBTFUL)).isFalse();
-        assertThat(grade(50, "", DOUBTFUL)).isFalse();
+        assertThat(instructor.says("not returned Participant 2", "the doubt is open")).isTrue();
+        assertThat(grade(50, 0, DOUBTFUL)).as("a cell is no decision").isFalse();
+
+        assertThat(settle("Participant 2=0", 50, 0, DOUBTFUL)).isTrue();
+        assertThat(instructor.lines()).filteredOn(line -> line.contains("Ben Kim")).singleElement().asString()
+                .endsWith("settled with the mark 0");
+        assertThat(instructor.sheet()).content().contains("\"Participant 2\",,,,1,settled,\"Settled with the mark 0.");
+        assertThat(instructor.returnedCards()).containsEntry("card_2_assignfeedback_file_card.txt", "does not start");
         assertThat(grade(50, 0, DOUBTFUL)).isTrue();
-        assertThat(instructor.says("settled Participant 2", "")).isTrue();
         assertThat(grade(50, 0, Map.of(BEN + "A.java", "another"))).isFalse();
+        assertThat(instructor.sheet()).content().doesNotContain("settled,");
+    }
+
+    @Test
+    void aMarkIsInEveryUploadOfItsRoundAndUndoesNoLaterPenalty() throws IOException {
+        grade("", "", DOUBTFUL);
+        settle("Participant 2=12,5", "", "", DOUBTFUL);
+        assertThat(instructor.says("not returned Participant 2", "there is no card")).isTrue();
+        assertThat(grade("", "", Map.of(ADA + "A.java", "50"))).isTrue();
+        assertThat(instructor.upload()).hasContent(MOODLE.formatted(50, "12.5"));
+        assertThatIOException().as("the import is missing").isThrownBy(() -> grade(50, "", DOUBTFUL))
+                .withMessageContaining("has for Participant 2");
+
+        assertThat(grade(50, 7, DOUBTFUL)).isTrue();
+        assertThat(instructor.upload()).hasContent(MOODLE.formatted(50, 7));
+        assertThat(settle("Participant 2=12.5", 50, 7, DOUBTFUL)).isTrue();
+        assertThat(instructor.upload()).hasContent(MOODLE.formatted(50, 7));
+        assertThat(settle("Participant 2=20", 50, 7, DOUBTFUL)).isTrue();
+        assertThat(instructor.lines()).contains("replaced Participant 2 Ben Kim: 7 by 20");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 5})
+    void aScoreReplacesTheMarkEvenIfTheStudentHadItBefore(int bensCell) throws IOException {
+        grade("", "", CERTAIN);
+        grade(50, 10, DOUBTFUL);
+        settle("Participant 2=5", 50, 10, DOUBTFUL);
+        assertThat(grade(50, bensCell, CERTAIN)).isTrue();
+        assertThat(instructor.lines()).containsOnlyOnce("replaced Participant 2 Ben Kim: 5 by 10");
+        assertThat(instructor.upload()).hasContent(MOODLE.formatted(50, 10));
+    }
+
+    @ParameterizedTest
+    @CsvSource({BEN + "A.java, card_2_assignfeedback_file_card.txt", "kimben_2_900_A.java, card_2_900_card.txt"})
+    void aSettledStudentGetsTheCardEvenIfThisExportLacksTheSubmission(String file, String card) throws IOException {
+        writeCardsForDoubts();
+        grade("", "", Map.of(file, "unclear"));
+        assertThat(settle("Participant 2=0", "", "", Map.of("Participant 1/A.java", "50"))).isTrue();
+        assertThat(instructor.returnedCards()).containsOnly(Map.entry(card, "does not start"));
+        assertThat(instructor.upload()).hasContent(MOODLE.formatted(50, 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Participant 1=5, in no doubt", "Ben, in no doubt", "Participant 2=91, from 0 to 90",
+        "Participant 2=-1, from 0 to 90", "Participant 2=MARK, from 0 to 90", "Participant 2=, from 0 to 90"})
+    void aWrongDecisionRefusesTheRun(String option, String reason) throws IOException {
+        grade("", "", DOUBTFUL);
+        assertThatIOException().isThrownBy(() -> settle(option, "", "", DOUBTFUL)).withMessageContaining(reason);
+        assertThat(grade("", "", DOUBTFUL)).isFalse();
+    }
+
+    @Test
+    void theMarkIsInTheColumnsPoints() throws IOException {
+        String roster = "ID,Lab\nPoints Possible,10\nben,\n";
+        Map<String, String> files = Map.of("ben/A.java", "unclear");
+        instructor.scaling = Scaling.SCALED;
+        instructor.grade(roster, files);
+        instructor.regrades = true;
+        instructor.decisions = List.of("ben=11");
+        assertThatIOException().isThrownBy(() -> instructor.grade(roster, files)).withMessageContaining("from 0 to 10");
+        instructor.decisions = List.of("ben=9");
+        assertThat(instructor.grade(roster, files)).isTrue();
+        assertThat(instructor.upload()).content().contains("ben,9");
+    }
+
+    @Test
+    void withoutARosterTheSheetHasTheMark() throws IOException {
+        instructor.grade("", Map.of("ada/A.java", "unclear", "ben/A.java", "unclear"));
+        instructor.regrades = true;
+        assertThat(instructor.grade("", Map.of("ada/A.java", "50"))).isFalse();
+        instructor.decisions = List.of("ben=4");
+        assertThat(instructor.grade("", Map.of("ada/A.java", "50"))).isTrue();
+        assertThat(instructor.sheet()).content().contains("\"ben\",4,,,1,settled,");
+    }
+
+    @Test
+    void aDoubtAboutATeamOutlastsItsExport() throws IOException {
+        String roster = "Student,ID,SIS Login ID,Section,Lab (31)%s\n"
+                + "Ada Lee,1,al,S,%s\nBen Kim,2,bk,S,%s\nCy Ng,3,cn,S,%s\n";
+        String withoutGroups = roster.formatted("", "", "", "");
+        Map<String, String> team = Map.of("otters_1_900_A.java", "50");
+        assertThat(instructor.grade(withoutGroups, team)).isFalse();
+        instructor.regrades = true;
+        assertThat(instructor.grade(withoutGroups, Map.of("ngcy_3_901_A.java", "40"))).isFalse();
+        assertThat(instructor.grade(roster.formatted(",Group", "50,Otters", ",Otters", "40,"), team)).isTrue();
     }
 
     @Test
@@ -57,6 +178,7 @@ class DoubtsTest {
         assertThat(instructor.grade(roster.formatted("Needs Grading"),
                 Map.of(attempt + "_A.java", "unclear", attempt + ".txt", "Current Grade: Needs Grading"))).isFalse();
         instructor.regrades = true;
+        instructor.decisions = List.of("ben");
         assertThat(instructor.grade(roster.formatted(0),
                 Map.of(attempt + "_A.java", "unclear", attempt + ".txt", "Current Grade: 0"))).isTrue();
     }
@@ -71,21 +193,12 @@ class DoubtsTest {
     }
 
     @Test
-    void anOlderMarkSettlesNoCodeEvenIfItIsImportedLater() throws IOException {
-        grade("", "", CERTAIN);
-        assertThat(grade("", "", DOUBTFUL)).isFalse();
-        assertThat(grade(50, 10, DOUBTFUL)).isFalse();
-        assertThat(grade(50, "10.00", DOUBTFUL)).isFalse();
-        assertThat(grade(50, 11, DOUBTFUL)).isTrue();
-    }
-
-    @Test
-    void aReportAfterTheCodeIsListedOnceAndKeepsTheMark() throws IOException {
+    void aDecisionWithoutAMarkKeepsTheEarlierOne() throws IOException {
         grade("", "", CERTAIN);
         Map<String, String> report = Map.of(BEN + "report.pdf", "");
         assertThat(grade(50, 10, report)).isFalse();
         assertThat(instructor.says("not graded Participant 2", "earlier attempt")).isTrue();
-        assertThat(grade(50, 10, report)).isTrue();
+        assertThat(settle("Participant 2", 50, 10, report)).isTrue();
         assertThat(instructor.upload()).hasContent(MOODLE.formatted(50, 10));
     }
 
@@ -108,10 +221,12 @@ class DoubtsTest {
     }
 
     @Test
-    void aStudentsNewNumberSettlesBothOfTheirSubmissions() throws IOException {
+    void aStudentsMarkSettlesBothOfTheirSubmissions() throws IOException {
         Map<String, String> export = Map.of(BEN + "A.java", "10", "Participant 2/A.java", "30");
         assertThat(grade("", 5, export)).isFalse();
         assertThat(grade(50, 5, export)).isFalse();
+        assertThat(settle("Participant 2=30", 50, 5, export)).isTrue();
+        assertThat(instructor.upload()).hasContent(MOODLE.formatted(50, 30));
         assertThat(grade(50, 30, export)).isTrue();
     }
 
@@ -125,12 +240,9 @@ class DoubtsTest {
     /// Never regenerate the sample. Its run graded [#DOUBTFUL], and Ben's cell had 5.
     @Test
     void theDoubtOfAStoredRunCanBeSettled() throws IOException {
-        try (UnpackedExport unpacked = UnpackedExport.of(Path.of("src/test/resources/results/with-doubts.zip"))) {
-            Folders.copy(unpacked.folder(), root.resolve("marks"));
-        }
-        instructor.regrades = true;
-        assertThat(grade(50, 5, DOUBTFUL)).isFalse();
-        assertThat(grade(50, 20, DOUBTFUL)).isTrue();
+        restore("with-doubts");
+        assertThat(grade(50, 5, Map.of(ADA + "A.java", "50"))).isFalse();
+        assertThat(settle("Participant 2=20", 50, 5, DOUBTFUL)).isTrue();
     }
 
     @Test

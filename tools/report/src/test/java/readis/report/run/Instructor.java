@@ -32,6 +32,7 @@ final class Instructor {
     Work work = new Work(List.of("task_1"), Course.FULL_MARK, Optional.of("exercise 01a"));
     String column = "Lab";
     boolean regrades;
+    List<String> decisions = List.of();
     Scaling scaling = Scaling.UNDECIDED;
     GradedWith with = PLAIN;
     ClassRun.Grader grader = (student, card) -> grade(student, card, "");
@@ -74,7 +75,8 @@ final class Instructor {
 
     boolean grade(Path export, Optional<Path> roster) throws IOException {
         output.setLength(0);
-        ClassOptions options = new ClassOptions(export, roster, roster.map(_ -> column), scaling, regrades, 1, results());
+        ClassOptions options = new ClassOptions(export, roster, roster.map(_ -> column), scaling, regrades, decisions, 1,
+                results());
         try (UnpackedExport unpacked = UnpackedExport.of(export)) {
             return new ClassRun(work.columns(), with, results(), listener.andThen(output::append))
                     .run(options.list(unpacked, _ -> Map.of(), work, with), 1, grader);

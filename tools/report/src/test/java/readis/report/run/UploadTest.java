@@ -81,9 +81,12 @@ class UploadTest {
         grade(roster("ID,Lab\nada,\nbob,\neve,\n"), "Lab", "ada", "eve", "stranger");
         assertThat(output.toString().lines().dropWhile(line -> !line.startsWith("In doubt")).skip(1)).satisfiesExactly(
                 line -> assertThat(line).isEqualTo("not graded eve: the grader failed. Fix that, and regrade."),
-                line -> assertThat(line).startsWith("A student who is not graded is settled by"),
+                line -> assertThat(line).startsWith("To decide a doubt yourself"),
+                line -> assertThat(line).isEqualTo("    --settle eve=MARK"),
                 line -> assertThat(line).startsWith("unmatched stranger: "),
-                line -> assertThat(line).contains("To assign a submission"));
+                line -> assertThat(line).contains("To assign a submission"),
+                line -> assertThat(line).startsWith("If a submission needs no mark"),
+                line -> assertThat(line).matches(" +--settle .unmatched stranger."));
     }
 
     @Test
