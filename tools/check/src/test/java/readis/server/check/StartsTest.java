@@ -3,10 +3,15 @@ package readis.server.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import readis.build.NotOnWindows;
 import readis.server.check.ThreadedServer.Locking;
 
@@ -30,5 +35,19 @@ class StartsTest {
         assertThat(starts.wasOnlyFirstInTime()).isFalse();
         assertThat(checker.check(listening).orElseThrow().noStart()).contains(NoStart.NOT_LISTENING);
         assertThat(starts.wasOnlyFirstInTime()).isTrue();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void anIdleProgramOnAnotherPortDoesNotGetTheLongerTime(@TempDir Path folder) throws IOException {
+        Path source = Files.writeString(folder.resolve("Deaf.java"), """
+                void main() throws Exception {
+                    new ServerSocket(0, 1, InetAddress.getLoopbackAddress()).accept();
+                }""");
+        Program.Launcher program = ChildProcess.launcher(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), source.toString()));
+        Checker checker = new Checker(program, program, 0, LONG, new Starts(Duration.ofHours(1), SHORT));
+
+        assertThat(checker.check(new Selection().stage("jm1")).orElseThrow().outcome()).contains("idle and listens on port");
     }
 }

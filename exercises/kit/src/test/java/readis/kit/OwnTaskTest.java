@@ -1,0 +1,63 @@
+package readis.kit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import readis.report.sandbox.Sandbox;
+
+/// Runs the example under "Set a task of your own" in `docs/grading.md`.
+@Tag("ci")
+class OwnTaskTest {
+
+    private static final Pattern FENCE = Pattern.compile("(?ms)^```\\w+\n(.*?)^```$");
+    private static final Set<String> PATH_OPTIONS = Set.of("--overlay", "--class", "--roster", "--results");
+
+    @TempDir
+    private Path folder;
+    private final Course course = Course.here();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private String command;
+    private String expectedLines;
+
+    @BeforeEach
+    void followTheManual() {
+        String manual = Sources.read(course.root().resolve("docs/grading.md"));
+        List<String> fences = FENCE.matcher(manual.substring(manual.indexOf("## Set a task of your own"))).results()
+                .map(fence -> fence.group(1)).toList();
+        String reference = Sources.read(course.root().resolve("cluster/src/main/java/readis/cluster/HashSlot.java"));
+        String answer = reference.substring(0, reference.lastIndexOf('}')) + fences.get(2) + "}\n";
+        Sources.write(folder.resolve("hidden/09a/exercise.properties"), fences.get(0));
+        Sources.write(folder.resolve("hidden/09a/src/test/java/readis/cluster/SameSlotTest.java"), fences.get(1));
+        Sources.write(folder.resolve("hidden/09a/answer/src/main/java/readis/cluster/HashSlot.java"), answer);
+        Sources.write(folder.resolve("submissions/ada/HashSlot.java"), answer);
+        Sources.write(folder.resolve("submissions/bob/HashSlot.java"), reference);
+        Sources.write(folder.resolve("gradebook.csv"), "ID,Slots\nada,\nbob,\n");
+        command = fences.get(3).strip().replace("./readis grade ", "") + (Sandbox.isAvailable() ? "" : " --no-sandbox");
+        expectedLines = fences.get(4);
+    }
+
+    @Test
+    void theReferenceSolutionGetsOnlyThePublicTasksPoints() {
+        String[] words = command.split(" ", -1);
+        for (int i = 1; i < words.length; i++) {
+            words[i] = PATH_OPTIONS.contains(words[i - 1]) ? folder.resolve(words[i]).toString() : words[i];
+        }
+        int status = new Grade(course, new PrintStream(output, true, UTF_8)).commandLine().execute(words);
+
+        assertThat(output.toString(UTF_8).lines()).containsSequence(expectedLines.lines().toList());
+        assertThat(status).isZero();
+        assertThat(folder.resolve("09a/upload/gradebook.csv")).hasContent("ID,Slots\nada,35\nbob,25\n");
+        assertThat(folder.resolve("09a/cards/bob/card.txt")).content(UTF_8).contains("a hidden test does not compile")
+                .doesNotContain("SameSlotTest", "{a}1");
+    }
+}
