@@ -41,6 +41,9 @@ class OwnTaskTest {
         Sources.write(folder.resolve("hidden/09a/answer/src/main/java/readis/cluster/HashSlot.java"), answer);
         Sources.write(folder.resolve("submissions/ada/HashSlot.java"), answer);
         Sources.write(folder.resolve("submissions/bob/HashSlot.java"), reference);
+        String router = Sources.read(course.root().resolve("cluster/src/main/java/readis/cluster/SlotRouter.java"));
+        Sources.write(folder.resolve("submissions/ada/SlotRouter.java"), router);
+        Sources.write(folder.resolve("submissions/bob/SlotRouter.java"), router);
         Sources.write(folder.resolve("gradebook.csv"), "ID,Slots\nada,\nbob,\n");
         command = fences.get(3).strip().replace("./readis grade ", "") + (Sandbox.isAvailable() ? "" : " --no-sandbox");
         expectedLines = fences.get(4);

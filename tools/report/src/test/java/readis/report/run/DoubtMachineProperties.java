@@ -31,7 +31,9 @@ class DoubtMachineProperties {
     private static final List<String> NAMES = List.of("Ada Lee", "Ben Kim", "Cy Ng");
     private static final String STRANGER = "Eve Fox_9_assignsubmission_file";
 
-    enum Kind { HAND_IN, HAND_IN_UNCLEAR, GRADE_ALL, GRADE_ONE, CORRECT, SETTLE, SETTLE_WITH_MARK, IMPORT, PENALTY, STRANGER }
+    enum Kind {
+        HAND_IN, HAND_IN_UNCLEAR, GRADE_ALL, GRADE_ONE, CORRECT, SETTLE, SETTLE_WITH_MARK, IMPORT, PENALTY, STRANGER
+    }
 
     /// @param variant chooses between two files or marks, or for a decision between the two exports
     record Step(Kind kind, int student, boolean variant) {
