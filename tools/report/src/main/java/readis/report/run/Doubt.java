@@ -9,7 +9,7 @@ import readis.report.platform.ClassRow;
 /// @param student as in `grades.csv`
 /// @param submission the hash of its [Contents]; empty if an older release has not recorded it
 /// @param reason why it is in doubt, and what to do; null in the files of older releases
-/// @param candidateFor the unmatched row whose submission may be this student's; null if the doubt is the student's own
+/// @param candidateFor the unmatched row that has one of this student's several submissions; otherwise null
 /// @param decision the mark that `--settle` has given, or empty if it has given none; null without a decision
 /// @param files the names that the course platform has given to the submission's files, encoded as in a URI. They say
 ///     where the card goes

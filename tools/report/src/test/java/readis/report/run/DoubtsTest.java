@@ -245,6 +245,46 @@ class DoubtsTest {
         assertThat(settle("Participant 2=20", 50, 5, DOUBTFUL)).isTrue();
     }
 
+    /// Never regenerate the sample. Release 46152b05 graded [#DOUBTFUL] twice, and Ben's new 20 settled the doubt.
+    @Test
+    void aDoubtThatACellHasSettledStaysSettledUntilTheSubmissionChanges() throws IOException {
+        restore("settled-by-a-cell");
+        assertThat(grade(50, 18, Map.of(ADA + "A.java", "50"))).isTrue();
+        assertThat(grade(50, 18, DOUBTFUL)).isTrue();
+        assertThat(instructor.upload()).hasContent(MOODLE.formatted(50, 18));
+        assertThat(instructor.sheet()).content().contains("\"Participant 2\",,,,1,settled,");
+        assertThat(grade(50, 18, Map.of(BEN + "A.java", "another"))).isFalse();
+    }
+
+    /// Never regenerate the sample. Its runs graded [#DOUBTFUL] with empty cells, the second with `--settle` for Ben's 20.
+    @Test
+    void aStoredDecisionStaysInItsRound() throws IOException {
+        restore("with-decision");
+        assertThat(grade("", "", DOUBTFUL)).isTrue();
+        assertThat(instructor.upload()).hasContent(MOODLE.formatted(50, 20));
+        assertThat(grade(50, 18, DOUBTFUL)).isTrue();
+        assertThat(instructor.upload()).hasContent(MOODLE.formatted(50, 18));
+    }
+
+    /// Older releases wrote no `doubts.json`.
+    @Test
+    void aScoreForADoubtWithoutAHashCoversNoLaterSubmission() throws IOException {
+        grade("", "", DOUBTFUL);
+        Files.delete(root.resolve("marks/doubts.json"));
+        assertThat(grade("", "", Map.of(ADA + "A.java", "50"))).isFalse();
+        assertThat(grade("", "", CERTAIN)).isTrue();
+        assertThat(grade("", "", Map.of(BEN + "A.java", "another"))).isFalse();
+    }
+
+    @Test
+    void aScoreForAGuessedStudentDoesNotSettleTheGuess() throws IOException {
+        String roster = "Username,Lab,End-of-Line Indicator\n#u1234,,#\n#ivoss,,#\n";
+        assertThat(instructor.grade(roster, Map.of("1042-9034 - Ida Voss - Mar 1, 2026 545 PM/A.java", "50"))).isFalse();
+        instructor.regrades = true;
+        assertThat(instructor.grade(roster, Map.of("ivoss/A.java", "10"))).isFalse();
+        assertThat(instructor.grade(roster, Map.of("u1234/A.java", "50"))).isTrue();
+    }
+
     @Test
     void canvasGetsOnlyTheRowsWithAMark() throws IOException {
         String headings = "Student,ID,SIS Login ID,Section,Lab (31)\n    Points Possible,,,,90\n";
