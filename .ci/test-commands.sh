@@ -90,6 +90,14 @@ END
     rm "$broken" "${broken%/*}/CrashTest.java"
 )
 
+# runtime/heap has tests of its own, and others in server.
+check_tests_in_server() (
+    try ./readis test runtime/heap
+    [ $status = 0 ] && [ "$tested" = 'runtime/heap server' ] || refute 'a module must also run its tests in server'
+    reports=$(find server/target/surefire-reports -name 'TEST-*.xml' -newer "$work/before")
+    grep -q HeapLimitTest <<<"$reports" && ! grep -q HelloTest <<<"$reports" || refute 'only the listed tests must run'
+)
+
 # Writes a class with the constant $1 into protocol, with an old date, as a restored file has.
 set_limit() {
     echo "package readis.protocol; public interface Scratch { int LIMIT = $1; }" >"$constant"
@@ -172,5 +180,6 @@ check_plain_maven() (
 
 check_plain_maven
 check_the_verb
+check_tests_in_server
 check_stale_output
 check_edit_loop

@@ -66,6 +66,9 @@ run_tests() {
         selection=$1
         shift
         set -- "-Dtest=$selection" "$@"
+    else
+        # Some tests of these modules are in server. testing/summary/ServerTests.java selects them.
+        case $tested/ in runtime/*) modules=$modules,server ;; esac
     fi
     find_jdk
     need_maven

@@ -15,7 +15,9 @@ final class Tests {
         if (names.size() > 1) {
             throw new IllegalArgumentException("unknown argument '" + names.get(1) + "'. Separate several tests by commas");
         }
-        List<String> modules = hasModule ? List.of("-pl", modulesIn(folder), "-am") : List.of();
+        // Some tests of these modules are in server. testing/summary/ServerTests.java selects them.
+        String server = names.isEmpty() && (folder + "/").startsWith("runtime/") ? ",server" : "";
+        List<String> modules = hasModule ? List.of("-pl", modulesIn(folder) + server, "-am") : List.of();
         List<String> selection = names.stream().map(test -> "-Dtest=" + test).toList();
         try (Closeable _ = Maven.lock()) {
             ProcessBuilder maven =

@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Ends Maven's output with the number of tests and the [FailureDigest]. A failure would otherwise be far above the end.
@@ -63,8 +65,11 @@ public final class FailureSummary implements Runnable {
     }
 
     private void serveLauncher(TestCounts counts) {
-        Path tested = build.modules().get(0).resolve(build.options().getProperty(TESTED_FOLDER)).normalize();
-        build.modules().stream().filter(module -> !module.startsWith(tested))
+        Path selected = build.modules().get(0).resolve(build.options().getProperty(TESTED_FOLDER)).normalize();
+        Set<Path> tested = build.modules().stream().filter(module -> module.startsWith(selected))
+                .collect(Collectors.toCollection(HashSet::new));
+        ServerTests.addTo(tested, build);
+        build.modules().stream().filter(module -> !tested.contains(module))
                 .forEach(module -> build.properties(module).setProperty("skipTests", "true"));
         new Progress(build, tested, counts, this::reports).start();
     }

@@ -1,5 +1,3 @@
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -10,7 +8,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Prints what `./readis test` is doing: when a module's tests begin and end, each law as soon as it is found broken, and
 /// otherwise a line every ten seconds.
@@ -18,7 +15,6 @@ final class Progress {
 
     private static final long MAX_SILENT_SECONDS = 10;
     private static final long POLL_MILLIS = 200;
-    private static final String COMMAND = "    ./readis test ";
 
     private final MavenBuild build;
     private final Path root;
@@ -32,13 +28,13 @@ final class Progress {
     private int finished;
     private long secondOfLastLine;
 
-    Progress(MavenBuild build, Path folder, TestCounts counts, Supplier<List<String>> reports) {
+    Progress(MavenBuild build, Set<Path> modules, TestCounts counts, Supplier<List<String>> reports) {
         this.build = build;
         this.counts = counts;
         this.reports = reports;
         root = build.modules().get(0);
-        tested = build.modules().stream().filter(module -> module.startsWith(folder))
-                .filter(module -> Files.isDirectory(module.resolve("src/test/java"))).collect(Collectors.toSet());
+        tested = modules.stream().filter(module -> Files.isDirectory(module.resolve("src/test/java")))
+                .collect(Collectors.toSet());
     }
 
     void start() {
@@ -49,33 +45,6 @@ final class Progress {
         build.onGoal("mojoSucceeded", (module, goal) -> end(module, goal, true));
         build.onGoal("mojoFailed", (module, goal) -> end(module, goal, false));
         build.repeat(POLL_MILLIS, this::poll);
-        if (!build.options().containsKey("test")) {
-            build.beforeVerdict(this::printOtherTests);
-        }
-    }
-
-    /// Some of a module's laws need a whole server. Its README then has a second command below the module's own.
-    private void printOtherTests() {
-        if (build.hasFailed() || tested.contains(root.resolve("server"))) {
-            return;
-        }
-        List<String> commands = tested.stream().sorted().flatMap(this::otherCommands).distinct()
-                .collect(Collectors.toList());
-        if (!commands.isEmpty()) {
-            System.out.println("Further tests of this code need a whole server. To run them:");
-            commands.forEach(System.out::println);
-        }
-    }
-
-    private Stream<String> otherCommands(Path module) {
-        Path readme = module.resolve("README.md");
-        String own = COMMAND + root.relativize(module);
-        try {
-            List<String> lines = Files.exists(readme) ? Files.readAllLines(readme) : List.of();
-            return lines.stream().dropWhile(line -> !line.equals(own)).skip(1).takeWhile(line -> line.startsWith(COMMAND));
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
     }
 
     private synchronized void begin(Path module, String goal) {

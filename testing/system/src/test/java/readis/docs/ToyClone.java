@@ -23,7 +23,7 @@ record ToyClone(Path root, Path tools) {
 
     static final Path SOURCES = Repository.here().root().resolve("packaging/windows");
 
-    private static final List<String> MODULES = List.of("storage/lists", "storage", "server", "client-cli");
+    private static final List<String> MODULES = List.of("storage/lists", "storage", "runtime/heap", "server", "client-cli");
     private static final List<String> PROGRAMS = List.of("readis.server.Main", "readis.client.Main", "readis.kit.Grade",
             "readis.kit.Simulate", "readis.simulation.SimulateCommand", "readis.site.BookCommand",
             "readis.server.tools.ToolsMain");

@@ -224,6 +224,9 @@ class WindowsLauncherTest {
             test ATest,BTest                  | verify -Dreadis.tested=. -Dtest=ATest,BTest
             test .\\storage\\lists            | verify -Dreadis.tested=storage/lists -pl storage/lists -am
             test storage/ ATest#b -Dseed=3    | tested=storage -pl storage/lists,storage -am -Dtest=ATest#b -Dseed=3
+            test runtime/heap                 | tested=runtime/heap -pl runtime/heap,server -am
+            test runtime -Pci                 | tested=runtime -pl runtime/heap,server -am -Pci
+            test runtime/heap ATest           | tested=runtime/heap -pl runtime/heap -am -Dtest=ATest
             """)
     void testBecomesOneRunOfMaven(String line, String expected) throws Exception {
         assertThat(clone.run(line.split(" ")).status()).isZero();
