@@ -16,7 +16,7 @@ public final class FailureDigest implements Function<List<String>, String> {
     /// A report's second line, up to the end of the law's first sentence.
     private static final Pattern LAW = Pattern.compile("\\A.*\\nLaw (.*?)(?:(?<=\\.) |\\n)");
     private static final Pattern INPUT = Pattern.compile(
-            "(?s)\\nThe (?:smallest failing input|input, not shrunk):\\n(.*?)\\n\\n");
+            "(?s)\\nThe (?:smallest failing input|input, not shrunk[^\\n]*):\\n(.*?)\\n\\n");
     /// A message that begins with the test's own words, and not with AssertJ's or with the name of an exception.
     private static final Pattern WORDS = Pattern.compile(
             "\\nWhat went wrong:\\n {4}(?!expected: |Expect|Multiple Failures|\\w+\\.\\w).*\\b[a-z]+ [a-z]+\\b");

@@ -14,15 +14,34 @@ import org.junit.platform.commons.support.ReflectionSupport;
 import readis.protocol.Bytes;
 import readis.protocol.command.Spelling;
 
-/// The shrunk input of a failed property: a transcript, or each parameter with its name. It is attached to the property's
+/// The input of a failed property: a transcript, or each parameter with its name. It is attached to the property's
 /// error as a suppressed exception, so that IDEs and test reports show it too.
 final class Counterexample extends Exception {
+
+    /// How far jqwik has shrunk the input.
+    enum Shrinking {
+        FINISHED,
+        /// jqwik then reports the best input so far, which may be the original one.
+        TIMED_OUT,
+        NONE
+    }
 
     /// A list or record that is wider than this takes one line per element.
     private static final int MAX_INLINE_COLUMNS = 60;
 
-    Counterexample(Method property, List<Object> values) {
+    private final Shrinking shrinking;
+
+    Counterexample(Method property, List<Object> values, Shrinking shrinking) {
         super(describe(property, values), null, false, false);
+        this.shrinking = shrinking;
+    }
+
+    String title() {
+        return switch (shrinking) {
+            case FINISHED -> "The smallest failing input:";
+            case TIMED_OUT -> "The input, not shrunk to a minimum, because shrinking timed out:";
+            case NONE -> "The input, not shrunk:";
+        };
     }
 
     private static String describe(Method property, List<Object> values) {

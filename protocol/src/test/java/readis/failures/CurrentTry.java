@@ -40,7 +40,7 @@ public final class CurrentTry implements AroundTryHook {
         if (parameters.isEmpty() || !Thread.currentThread().equals(testThread)) {
             return aTry.execute(parameters);
         }
-        input = () -> Optional.of(new Counterexample(context.targetMethod(), parameters));
+        input = () -> Optional.of(new Counterexample(context.targetMethod(), parameters, Counterexample.Shrinking.NONE));
         TryExecutionResult result = aTry.execute(parameters);
         // Not in a finally block: the report of an OutOfMemoryError needs the input.
         forgetInput();

@@ -117,7 +117,8 @@ class FailureDigestTest {
 
     private static Throwable withInput(Throwable error, String... input) {
         if (input.length > 0) {
-            error.addSuppressed(new Counterexample(testOf(CHUNKS), List.of(List.of(input))));
+            error.addSuppressed(
+                    new Counterexample(testOf(CHUNKS), List.of(List.of(input)), Counterexample.Shrinking.FINISHED));
         }
         return error;
     }
