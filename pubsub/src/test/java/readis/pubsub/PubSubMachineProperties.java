@@ -62,7 +62,7 @@ class PubSubMachineProperties {
         for (Subject subject : Subject.values()) {
             assertThat(studio.messages().to(subject).topics()).as("%s after %s", subject, steps).isEmpty();
         }
-        assertThat(studio.ask(1, "PUBLISH a x")).isEqualTo(Reply.integer(0));
+        assertThat(studio.ask(1, "PUBLISH a x")).as("the number of receivers at the end").isEqualTo(Reply.integer(0));
     }
 
     private static Reply take(Step step, Studio studio) {

@@ -101,7 +101,8 @@ class BlockingMachineProperties {
 
         private void unblock(TestClient consumer, String option, String reply) {
             boolean waits = deadlines.containsKey(consumer);
-            assertThat(producer.send("CLIENT UNBLOCK " + consumer.id() + option)).isEqualTo(Reply.flag(waits));
+            assertThat(producer.send("CLIENT UNBLOCK " + consumer.id() + option)).as("the reply to CLIENT UNBLOCK")
+                    .isEqualTo(Reply.flag(waits));
             if (waits) {
                 end(consumer, reply);
             }
@@ -116,13 +117,15 @@ class BlockingMachineProperties {
             for (TestClient consumer : consumers) {
                 assertThat(consumer.takeReceived().stream().map(ReplyText::of).toList())
                         .isEqualTo(Stream.ofNullable(expected.get(consumer)).toList());
-                assertThat(consumer.session().isClosing()).isEqualTo(DEMOTED.equals(expected.get(consumer)));
+                assertThat(consumer.session().isClosing()).as("whether the connection closes")
+                        .isEqualTo(DEMOTED.equals(expected.get(consumer)));
             }
             consumers.replaceAll(consumer -> consumer.session().isClosing() ? server.connect() : consumer);
             expected.clear();
-            assertThat(producer.ask("LLEN jobs")).isEqualTo("" + elements);
-            assertThat(server.keyspace.blockedClients().count()).isEqualTo(deadlines.size());
-            assertThat(server.untilNextTimeout(100))
+            assertThat(producer.ask("LLEN jobs")).as("the reply to LLEN jobs").isEqualTo("" + elements);
+            assertThat(server.keyspace.blockedClients().count()).as("the number of blocked clients")
+                    .isEqualTo(deadlines.size());
+            assertThat(server.untilNextTimeout(100)).as("the milliseconds until the next timeout, at most 100")
                     .isEqualTo(deadlines.values().stream().map(deadline -> deadline - now).reduce(100L, Math::min));
         }
     }
@@ -145,6 +148,6 @@ class BlockingMachineProperties {
         client.send("BLPOP jobs 0");
         server.connect().send("RPUSH jobs x");
         assertThat(client.takeReceived()).isEmpty();
-        assertThat(client.ask("LLEN jobs")).isEqualTo("0");
+        assertThat(client.ask("LLEN jobs")).as("the reply to LLEN jobs").isEqualTo("0");
     }
 }

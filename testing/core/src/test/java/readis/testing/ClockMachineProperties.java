@@ -55,8 +55,9 @@ class ClockMachineProperties {
             }
             deadline = now > deadline ? -1 : deadline;
             assertThat(REDIS.clock().instant()).isEqualTo(START.plusMillis(now));
-            assertThat(REDIS.replicas().getFirst().call("DBSIZE")).isEqualTo(deadline < 0 ? 0L : 1L);
-            assertThat(REDIS.call("PTTL", "k")).isEqualTo(deadline < 0 ? -2 : deadline - now);
+            assertThat(REDIS.replicas().getFirst().call("DBSIZE")).as("DBSIZE on the replica")
+                    .isEqualTo(deadline < 0 ? 0L : 1L);
+            assertThat(REDIS.call("PTTL", "k")).as("PTTL k").isEqualTo(deadline < 0 ? -2 : deadline - now);
         }
     }
 

@@ -84,7 +84,8 @@ class FaultsMachineProperties {
             for (Step step : steps) {
                 run(step, client);
                 incremented(step).forEach(key -> model.merge(key, 1L, Long::sum));
-                model.forEach((key, count) -> assertThat(REDIS.call("INCRBY", key, 0)).isEqualTo(count));
+                model.forEach((key, count) ->
+                        assertThat(REDIS.call("INCRBY", key, 0)).as("the value of %s", key).isEqualTo(count));
                 REDIS.faults().end();
             }
         }
@@ -133,7 +134,7 @@ class FaultsMachineProperties {
             REDIS.reset();
             String replies = "+OK\r\n".repeat(writes);
             assertThat(client.getInputStream().readNBytes(replies.length())).asString().isEqualTo(replies);
-            assertThat(REDIS.call("DBSIZE")).isEqualTo(0L);
+            assertThat(REDIS.call("DBSIZE")).as("DBSIZE").isEqualTo(0L);
             assertThat(REDIS.commands()).isEmpty();
         }
     }

@@ -116,7 +116,8 @@ class SavesMachineProperties {
                     .as("unsaved changes, last save, saves, in progress and status after %s", event)
                     .isEqualTo("%s %s %s %s %s", model.dirty, HandClock.BEGINNING / 1000 + model.lastSave, model.saves,
                             model.isSaving ? 1 : 0, model.hasFailed ? "err" : "ok");
-            assertThat(server.ask("LASTSAVE")).isEqualTo(Reply.integer(HandClock.BEGINNING / 1000 + model.lastSave));
+            assertThat(server.ask("LASTSAVE")).as("the reply to LASTSAVE after %s", event)
+                    .isEqualTo(Reply.integer(HandClock.BEGINNING / 1000 + model.lastSave));
             assertThat(server.saves().failsWriters()).as("writes are refused")
                     .isEqualTo(model.hasFailed && model.stopsWrites && !model.savePoints.isEmpty());
         }

@@ -84,7 +84,7 @@ class ClientPauseMachineProperties {
 
         void retryReleased() {
             List<Long> ids = pause.release();
-            assertThat(ids).isSorted();
+            assertThat(ids).as("the IDs of the released clients").isSorted();
             ids.forEach(id -> request(id, waiting.remove(id)));
             released += ids.size();
             assertThat(waiting.values()).allMatch(this::covers);
