@@ -19,18 +19,29 @@ import readis.docs.Page.Fence;
 class ExamplesTest {
 
     private static final String FOLDER = "docs/examples/";
-    private static final String COMMAND = "$ java " + FOLDER;
+    private static final String COMMAND = "$ ./readis example " + FOLDER;
 
     private final Repository repository = Repository.here();
 
     @TestFactory
     Stream<DynamicTest> everyProgramPrintsWhatThePageShows(@TempDir Path classes) {
         Examples examples = Examples.compileInto(classes);
-        return fences(fence -> fence.text().startsWith(COMMAND), fence -> {
+        return fences(ExamplesTest::runsAProgramWithoutJedis, fence -> {
             for (String run : fence.text().split("\n(?=\\$ )", -1)) {
                 checkOutput(examples, run.lines().toList());
             }
         });
+    }
+
+    /// [JedisExamplesTest] checks the others.
+    private static boolean runsAProgramWithoutJedis(Fence fence) {
+        return fence.text().startsWith(COMMAND) && !fence.text().startsWith(COMMAND + "jedis/");
+    }
+
+    @Test
+    void noPageRunsAProgramWithTheDefaultJava() {
+        assertThat(repository.pages()).as("pages that must use ./readis example, because the default java may be too old")
+                .filteredOn(page -> Repository.read(page).contains("$ java " + FOLDER)).isEmpty();
     }
 
     private static void checkOutput(Examples examples, List<String> shown) throws IOException, ReflectiveOperationException {

@@ -56,7 +56,7 @@ class JedisExamplesTest {
         List<Fence> fences = Page.read(page).fences();
         for (int i = 0; i < fences.size(); i++) {
             Fence run = fences.get(i);
-            if (run.text().startsWith(COMMAND)) {
+            if (run.text().startsWith(COMMAND + "docs/examples/jedis/")) {
                 Path file = repository.root().resolve(words(run).getFirst());
                 String before = programs.computeIfAbsent(file, Repository::read);
                 boolean isEdited = i > 0 && fences.get(i - 1).info().equals("diff");

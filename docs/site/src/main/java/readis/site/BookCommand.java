@@ -99,12 +99,15 @@ public final class BookCommand implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    /// Windows cannot run the script. Its double quotes suit both cmd and PowerShell.
+    /// Windows cannot run the script. Its double quotes suit both cmd and PowerShell. Elsewhere the first line sets the
+    /// PATH, also for the book's own commands, because the default `javac` may be too old.
     private List<String> commands(Path script) {
         Path classes = folder.resolve("classes");
+        Path jdkPrograms = Path.of(System.getProperty("java.home"), "bin");
         return OperatingSystem.IS_WINDOWS
                 ? List.of("cd \"" + folder + "\"", "javac -d classes *.java", "java -cp classes TinyRedis")
-                : List.of("javac -d %s %s/*.java".formatted(forShell(classes), forShell(folder)), forShell(script));
+                : List.of("export PATH=%s:\"$PATH\"".formatted(forShell(jdkPrograms)),
+                        "javac -d %s %s/*.java".formatted(forShell(classes), forShell(folder)), forShell(script));
     }
 
     private static String forShell(Path path) {

@@ -14,12 +14,8 @@ final class RunScript {
     /// A student's script also runs on the grader's machine, so the JDK that wrote it is only the second choice.
     private static final String TEXT = """
             #!/bin/sh
-            # Starts TinyRedis, and passes on the arguments. Compile it first, in this folder: javac -d classes *.java
+            # Starts TinyRedis, and passes on the arguments. Compile it first, here and with JDK 25: javac -d classes *.java
             folder=$(dirname -- "$0")
-            if [ ! -f "$folder/classes/TinyRedis.class" ]; then
-                echo "TinyRedis is not compiled. In the folder $folder, run: javac -d classes *.java" >&2
-                exit 1
-            fi
             # Takes the first of these that is a JDK 25 or later, and otherwise the java on the PATH.
             java=java
             for jdk in "${JAVA_HOME:-}" '%s'; do
@@ -28,6 +24,10 @@ final class RunScript {
                     break
                 fi
             done
+            if [ ! -f "$folder/classes/TinyRedis.class" ]; then
+                echo "TinyRedis is not compiled. In the folder $folder, run: '${java}c' -d classes *.java" >&2
+                exit 1
+            fi
             exec "$java" -cp "$folder/classes" TinyRedis "$@"
             """;
 

@@ -31,7 +31,9 @@ class RunScriptTest {
 
     @Test
     void itSaysHowToCompile() throws IOException, InterruptedException {
-        assertThat(run(1, fakeJdk("25.0.1"))).singleElement().asString().contains("not compiled", "javac -d classes *.java");
+        Path jdk = fakeJdk("25.0.1");
+        assertThat(run(1, jdk)).singleElement().asString()
+                .contains("not compiled", "'" + jdk + "/bin/javac' -d classes *.java");
     }
 
     @Test
