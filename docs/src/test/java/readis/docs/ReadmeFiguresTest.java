@@ -1,7 +1,7 @@
 package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.assertj.core.api.Assertions.within;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +19,10 @@ class ReadmeFiguresTest {
     private static final Pattern NUMBER = Pattern.compile("\\d+(?:\\.\\d+)?");
     private static final Pattern MODULE_ROW = Pattern.compile("(?m)^\\| \\d\\d \\| \\[([\\w-]+)].*");
     private static final List<String> TEST_LIBRARIES = List.of("protocol/workload", "storage/fixtures");
-    private static final int TOLERANCE_PERCENT = 10;
+    /// The README rounds a module's lines to hundreds, and those of a path to tens. The larger of the first two applies.
+    private static final long MODULE_TOLERANCE = 100;
+    private static final long MODULE_TOLERANCE_PERCENT = 2;
+    private static final long PATH_TOLERANCE = 10;
 
     private final Repository repository = Repository.here();
     private final String readme = Repository.read(repository.root().resolve("README.md"));
@@ -49,10 +52,11 @@ class ReadmeFiguresTest {
         return rows.stream().map(row -> DynamicTest.dynamicTest(row.group(1), () -> {
             Path module = repository.root().resolve(row.group(1));
             MatchResult sizes = find(row.group().replace(",", ""), "\\| (\\d+) \\| (\\d+) \\|$");
+            long lines = mainLines(module);
             assertThat(Long.parseLong(sizes.group(1))).as("the README's lines of %s", row.group(1))
-                    .isCloseTo(mainLines(module), withinPercentage(TOLERANCE_PERCENT));
+                    .isCloseTo(lines, within(Math.max(MODULE_TOLERANCE, lines * MODULE_TOLERANCE_PERCENT / 100)));
             assertThat(Long.parseLong(sizes.group(2))).as("the README's lines of the path of %s", row.group(1))
-                    .isCloseTo(ReadmeRules.pathLines(module), withinPercentage(TOLERANCE_PERCENT));
+                    .isCloseTo(ReadmeRules.pathLines(module), within(PATH_TOLERANCE));
         }));
     }
 
