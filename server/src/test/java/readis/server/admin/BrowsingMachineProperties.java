@@ -52,7 +52,8 @@ class BrowsingMachineProperties {
     @Law("SRV-21")
     void pagesShowWhatTheUserMayReadAndLeaveNoTrace(@ForAll("viewers") Viewer viewer, @ForAll("steps") List<Step> steps) {
         begin(viewer);
-        assertThat(PAGES.get("/databases").getInt("count")).isEqualTo(viewer.hasNamespace() ? 1 : DATABASES);
+        assertThat(PAGES.get("/databases").getInt("count")).as("the number of databases")
+                .isEqualTo(viewer.hasNamespace() ? 1 : DATABASES);
         for (Step step : steps) {
             run(viewer, step);
             assertThat(Excerpt.bytes(PAGES.call("INFO stats")).toString().lines())
@@ -81,15 +82,17 @@ class BrowsingMachineProperties {
         List<String> visible = keys.stream().filter(name -> name.startsWith(viewer.prefix())).toList();
         switch (step.action()) {
             case TYPE_SETTAG -> write(isAllowed ? key : "a1");
-            case DELETE -> assertThat(PAGES.call("DEL " + key)).isEqualTo(Reply.integer(keys.remove(key) ? 1 : 0));
+            case DELETE -> assertThat(PAGES.call("DEL " + key)).as("the reply to DEL %s", key)
+                    .isEqualTo(Reply.integer(keys.remove(key) ? 1 : 0));
             case READ -> {
                 PAGES.call("GET " + key);
                 hits += keys.contains(key) ? 1 : 0;
                 misses += keys.contains(key) ? 0 : 1;
             }
             case OPEN_KEY -> {
-                assertThat(status("/key?key=" + key)).isEqualTo(!isAllowed ? 403 : keys.contains(key) ? 200 : 404);
-                assertThat(status("/key?key=a-only-viewed")).isEqualTo(404);
+                assertThat(status("/key?key=" + key)).as("the HTTP status of the page of %s", key)
+                        .isEqualTo(!isAllowed ? 403 : keys.contains(key) ? 200 : 404);
+                assertThat(status("/key?key=a-only-viewed")).as("the HTTP status for a missing key").isEqualTo(404);
             }
             case LIST_KEYS -> assertThat(items("/keys", "keys").map(item -> item.getString("key")))
                     .containsExactlyInAnyOrderElementsOf(visible);
@@ -115,12 +118,14 @@ class BrowsingMachineProperties {
 
     private void checkOverview(Viewer viewer, List<String> visible) {
         assertThat(items("/memory", "largest")).hasSameSizeAs(visible);
-        assertThat(status("/slowlog")).isEqualTo(viewer.hasNamespace() || viewer.denied().equals("slowlog") ? 403 : 200);
+        assertThat(status("/slowlog")).as("the HTTP status of /slowlog")
+                .isEqualTo(viewer.hasNamespace() || viewer.denied().equals("slowlog") ? 403 : 200);
         if (!viewer.hasNamespace()) {
             Map<String, String> metrics = MetricsTest.metrics(PAGES);
             assertThat(metrics).containsEntry("keyspace_hits_total", hits + ".0").containsEntry("loading_dump_file", "0.0");
-            assertThat(metrics.get("db_keys{db=\"db19\"}")).isEqualTo(viewer.denied().equals("config") ? null : "0.0");
-            assertThat(metrics.getOrDefault("commands_latencies_usec_count{cmd=\"get\"}", "0"))
+            assertThat(metrics.get("db_keys{db=\"db19\"}")).as("the metric of the keys in db19")
+                    .isEqualTo(viewer.denied().equals("config") ? null : "0.0");
+            assertThat(metrics.getOrDefault("commands_latencies_usec_count{cmd=\"get\"}", "0")).as("the count of GETs")
                     .isEqualTo(String.valueOf(hits + misses));
         }
     }

@@ -82,9 +82,10 @@ class BlockingMachineProperties {
 
     private static void assertSameWaiters(Real real, List<Waiter> waiters) {
         assertThat(real.blocked.waiting().keySet().stream().map(real.clients::indexOf).toList())
-                .isEqualTo(waiters.stream().map(Waiter::client).toList());
-        assertThat(real.clients.stream().filter(Session::isBlocked).count()).isEqualTo(waiters.size());
-        assertThat(real.blocked.nextDeadline())
+                .as("the waiting clients, in order").isEqualTo(waiters.stream().map(Waiter::client).toList());
+        assertThat(real.clients.stream().filter(Session::isBlocked).count()).as("the number of blocked clients")
+                .isEqualTo(waiters.size());
+        assertThat(real.blocked.nextDeadline()).as("the earliest deadline of a blocked client, in Unix ms")
                 .isEqualTo(waiters.stream().mapToLong(Waiter::timeout).min().orElse(Long.MAX_VALUE));
         InfoPage info = new InfoPage();
         real.blocked.report(info);

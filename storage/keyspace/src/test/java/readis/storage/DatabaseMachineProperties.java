@@ -79,7 +79,7 @@ class DatabaseMachineProperties {
             assertThat(real.execute(line)).as(line).isEqualTo(model.execute(line));
             assertThat(state(real)).as("after %s", line).isEqualTo(model.databases);
         });
-        assertThat(callbacks.calls()).isEqualTo(model.callbacks);
+        assertThat(callbacks.calls()).as("the callbacks").isEqualTo(model.callbacks);
         assertThat(List.of(real.keyspace().hits(), real.keyspace().misses(), real.keyspace().deaths()))
                 .as("hits, misses, expired keys").containsExactly(model.hits, model.misses, model.expiredKeys);
         Statistics.label("a key expired").collect(model.expiredKeys > 0)
@@ -147,7 +147,7 @@ class DatabaseMachineProperties {
             assertThat(database.weight()).as("database %d", database.index()).isEqualTo(expected);
             total += expected;
         }
-        assertThat(real.keyspace().weight()).isEqualTo(total);
+        assertThat(real.keyspace().weight()).as("the bytes of all databases").isEqualTo(total);
     }
 
     /// This is how a snapshot gets by without `fork`: it saves each key when the guard is first called for it.

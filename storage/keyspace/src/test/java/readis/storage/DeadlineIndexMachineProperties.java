@@ -36,18 +36,19 @@ class DeadlineIndexMachineProperties {
         for (Map.Entry<String, Long> change : changes) {
             Bytes name = Bytes.of(change.getKey());
             if (change.getValue() == 0) {
-                assertThat(index.remove(name)).isEqualTo(model.remove(name) != null);
+                assertThat(index.remove(name)).as("whether %s had a deadline", name).isEqualTo(model.remove(name) != null);
             } else {
                 index.set(name, change.getValue());
                 model.put(name, change.getValue());
             }
-            assertThat(index.of(name)).isEqualTo(model.getOrDefault(name, Value.NEVER));
+            assertThat(index.of(name)).as("the deadline of %s", name).isEqualTo(model.getOrDefault(name, Value.NEVER));
         }
         List<Bytes> due = model.keySet().stream().filter(name -> model.get(name) < now)
                 .sorted(Comparator.comparing(model::get)).limit(limit).toList();
         for (DeadlineIndex each : List.of(index, index.copy())) {
-            assertThat(each.size()).isEqualTo(model.size());
-            assertThat(each.earliest()).isEqualTo(model.values().stream().min(Long::compare).orElse(Value.NEVER));
+            assertThat(each.size()).as("the number of deadlines").isEqualTo(model.size());
+            assertThat(each.earliest()).as("the earliest deadline")
+                    .isEqualTo(model.values().stream().min(Long::compare).orElse(Value.NEVER));
             assertThat(each.first(limit, deadline -> deadline < now)).isEqualTo(due);
         }
     }
