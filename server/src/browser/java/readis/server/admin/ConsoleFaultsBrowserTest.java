@@ -232,6 +232,7 @@ class ConsoleFaultsBrowserTest {
         page.route("**/keys?*", route -> route.fulfill(new Route.FulfillOptions().setStatus(400).setBody(loading)));
         enter("#key-pattern", "k*");
         assertThat(page.locator("#state")).hasText("loading");
+        assertThat(page.locator("#warning")).containsText("in memory. This page");
         page.unrouteAll();
         assertThat(page.locator("#key-note")).containsText("1 key for k*");
     }
@@ -266,6 +267,71 @@ class ConsoleFaultsBrowserTest {
             }
         }
         assertThat(page.locator("#state")).hasText("live");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aScriptCanBeKilledFromAnyDatabase(boolean isTraced) {
+        pages.call("CONFIG SET busy-reply-threshold 1");
+        open("command");
+        enter("#command-line", "SELECT 3");
+        assertThat(page.locator("#prompt")).hasText("[3]>");
+        enter("#command-line", "EVAL \"while true do end\" 0");
+        try {
+            assertThat(page.locator("#warning")).containsText("BUSY", SLOWLY);
+            page.locator("#command-xray").setChecked(isTraced);
+            enter("#command-line", "SCRIPT KILL");
+            assertThat(page.locator(".entry").last()).hasText("[3]> SCRIPT KILLOK");
+            assertThat(page.locator("#prompt")).hasText("[3]>");
+        } finally {
+            pages.call("SCRIPT KILL");
+        }
+    }
+
+    @Test
+    void theCommandLineKeepsTheFocusAfterAClickOnRun() {
+        open("command");
+        page.locator("#command-line").fill("PING");
+        page.locator("#command-form button").click();
+        page.keyboard().type("SET k 1");
+        assertThat(page.locator("#command-line")).hasValue("SET k 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"App\\Models\\User", "cache[1]", "C:\\new\\*"})
+    void aPastedNameIsFoundOrElseThePageExplainsEscapes(String name) {
+        open("keys");
+        enter("#key-pattern", name);
+        assertThat(page.locator("#key-note")).containsText("write \\\\ for \\, and \\[ for [.");
+        pages.call(Request.of("SET", name, "v"));
+        enter("#key-pattern", name);
+        assertThat(page.locator("#key-list .name")).hasText(new String[] {name});
+    }
+
+    @Test
+    void aPatternWorksAlthoughTheKeyOfThatNameIsForbidden() {
+        pages.call("MSET a1 v b1 v");
+        pages.call("ACL SETUSER default resetkeys ~a*");
+        open("keys");
+        enter("#key-pattern", "[ab]1");
+        assertThat(page.locator("#key-note")).containsText("1 key for [ab]1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            keys/99/%22user:1%22 | database 99, but the last database is 15
+            keys/99              | database 99, but the last database is 15
+            keys/0/user:1        | must be in double quotes
+            keys/0/1             | must be in double quotes
+            keys/0/%             | must be in double quotes
+            """)
+    void aWrongLinkNamesItsFaultAndShowsNoKey(String part, String fault) {
+        pages.call("SET user:1 v");
+        open(part);
+        assertThat(page.locator("#link-problem")).containsText(fault);
+        assertThat(page.locator("#key-detail")).isEmpty();
+        choose("user:1");
+        assertThat(page.locator("#link-problem")).isEmpty();
     }
 
     @Test

@@ -101,6 +101,31 @@ class AdminPagesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            RPUSH k a b b b        | LMOVE k k LEFT RIGHT
+            ZADD k 1 a 2 b 3 c 4 d | ZADD k 9 b
+            """)
+    void checksumsShowThatItemsMovedBetweenPages(String add, String move) {
+        try (AdminHarness pages = new AdminHarness()) {
+            pages.call(add);
+            int after = pages.get("/key?key=k&count=2").getInt("after");
+            assertThat(pages.get("/key?key=k&cursor=2").getInt("before")).isEqualTo(after);
+            pages.call(move);
+            assertThat(pages.get("/key?key=k&cursor=2").getInt("before")).isNotEqualTo(after);
+        }
+    }
+
+    @Test
+    void aStreamsLastPageEndsItEvenIfItIsFull() {
+        try (AdminHarness pages = new AdminHarness()) {
+            pages.call("XADD k 1-1 f v");
+            pages.call("XADD k 1-2 f v");
+            assertThat(pages.get("/key?key=k&count=1").getString("cursor")).isEqualTo("1-1");
+            assertThat(pages.get("/key?key=k&count=2").getString("cursor")).isEqualTo("0");
+        }
+    }
+
     @Test
     void clientsAndSlowCommandsArePaged() {
         try (AdminHarness pages = new AdminHarness("--slowlog-log-slower-than", "0");
@@ -187,7 +212,9 @@ class AdminPagesTest {
                 WireClient script = pages.server().connect()) {
             script.send(Request.of("EVAL", "while true do end", "0"));
             await(() -> pages.send(pages.request("/health?x=" + escaped("é"))).statusCode() == 503);
+            String killed = pages.post("{\"line\": \"SCRIPT KILL\", \"db\": 3}").body();
             pages.call("SCRIPT KILL");
+            assertThat(killed).isEqualTo("{\"db\":3,\"reply\":{\"type\":\"status\",\"value\":\"OK\"}}");
             assertThat(pages.get("/health").getString("status")).isEqualTo("ok");
         }
     }

@@ -44,10 +44,19 @@ final class CommandPage {
         Request request = Request.of(InlineWords.split(SurrogateEscape.encode(line)).filter(words -> !words.isEmpty())
                 .orElseThrow(() -> new AdminException(AdminException.BAD_REQUEST,
                         "The command is empty or has unbalanced quotes.")));
-        client.commandOf(request).ifPresent(command -> check(client, command, request));
+        Optional<Command> found = client.commandOf(request);
+        found.ifPresent(command -> check(client, command, request));
+        if (found.filter(command -> command.has(CommandFlag.ALLOW_BUSY)).isPresent()) {
+            // A busy server would refuse the SELECT. SCRIPT KILL and the other commands that it accepts use no database.
+            return answer(database, client.ask(List.of(request)).getFirst());
+        }
         Reply selected = database.equals(0) ? Reply.OK : client.ask("SELECT", database);
         Reply reply = selected instanceof Reply.Error ? selected : client.ask(List.of(request)).getFirst();
-        return ordered("db", client.database(), "reply", new Excerpt(Excerpt.LARGEST_ANSWER).reply(reply));
+        return answer(client.database(), reply);
+    }
+
+    private static Object answer(Object database, Reply reply) {
+        return ordered("db", database, "reply", new Excerpt(Excerpt.LARGEST_ANSWER).reply(reply));
     }
 
     /// Refuses a command that a connection of one request cannot serve.

@@ -23,6 +23,8 @@ final class KeyContents {
     private static final int MAX_ITEMS = 1000;
     /// A string gets a larger excerpt, because it is the only item.
     private static final int PIECE = 4096;
+    /// How many items a checksum covers. One would not do, because a list may repeat its items.
+    private static final int OVERLAP = 16;
     private static final Pattern INSIDE_A_RESULT = Pattern.compile("(\\d+):(\\d{1,9}):\\w+");
 
     private final AdminClient client;
@@ -45,10 +47,10 @@ final class KeyContents {
         KeyContents contents = new KeyContents(client, fact.key(), query);
         return switch (fact.type().toString()) {
             case "string" -> contents.string();
-            case "list" -> contents.list();
+            case "list" -> contents.indexed("LLEN", 1);
             case "hash" -> contents.scanned("HLEN", "HSCAN", 2);
             case "set" -> contents.scanned("SCARD", "SSCAN", 1);
-            case "zset" -> contents.sortedSet();
+            case "zset" -> contents.indexed("ZCARD", 2);
             case "stream" -> contents.stream();
             default -> ordered("length", 0, "items", List.of(), "cursor", "0");
         };
@@ -76,19 +78,29 @@ final class KeyContents {
         return ordered("length", length, "text", shown, "cursor", cursor(from + shown.length(), length));
     }
 
-    private Map<String, Object> list() {
-        long length = length("LLEN");
+    /// A page of a list or a sorted set. Its checksums `before` and `after` cover the items that precede its start and its
+    /// end. If `before` is not the previous page's `after`, a write has moved items across the boundary.
+    private Map<String, Object> indexed(String size, int group) {
+        long length = length(size);
         long from = place();
-        List<Object> shown = excerpt.page(items(answer(client.ask("LRANGE", key, from, from + count - 1))), this::text);
-        return ordered("length", length, "items", shown, "cursor", cursor(from + shown.size(), length));
+        int overlap = Math.clamp(from, 0, OVERLAP);
+        List<Reply> found = items(answer(group == 1 ? client.ask("LRANGE", key, from - overlap, from + count - 1)
+                : client.ask("ZRANGE", key, from - overlap, from + count - 1, "WITHSCORES")));
+        List<Object> shown = page(found, overlap, group);
+        return ordered("length", length, "items", shown, "cursor", cursor(from + shown.size(), length),
+                "before", checksumBefore(overlap, found, group),
+                "after", checksumBefore(overlap + shown.size(), found, group));
     }
 
-    private Map<String, Object> sortedSet() {
-        long length = length("ZCARD");
-        long from = place();
-        Reply found = answer(client.ask("ZRANGE", key, from, from + count - 1, "WITHSCORES"));
-        List<Object> shown = excerpt.page(pairs(items(found)), excerpt::group);
-        return ordered("length", length, "items", shown, "cursor", cursor(from + shown.size(), length));
+    private static int checksumBefore(int item, List<Reply> found, int group) {
+        return found.stream().limit((long) item * group).skip((long) Math.max(0, item - OVERLAP) * group)
+                .map(Excerpt::bytes).toList().hashCode();
+    }
+
+    /// As many items as fit, after the first `skipped` ones. An item consists of `group` replies.
+    private List<Object> page(List<Reply> found, int skipped, int group) {
+        List<Reply> texts = found.stream().skip((long) skipped * group).toList();
+        return group == 1 ? excerpt.page(texts, this::text) : excerpt.page(pairs(texts), excerpt::group);
     }
 
     /// A scan's cursor cannot point into the middle of a result, so a result that does not fit is requested again, with a
@@ -105,9 +117,8 @@ final class KeyContents {
             List<Reply> result = items(found.get(1));
             // A write or a step of rehashing may have changed the result. Repeating an item is better than missing one.
             int skipped = cursor.equals(cursorInside(start, result, group, counted)) ? counted : 0;
-            List<Reply> texts = result.stream().skip((long) skipped * group).toList();
-            List<Object> shown = group == 1 ? excerpt.page(texts, this::text) : excerpt.page(pairs(texts), excerpt::group);
-            boolean isWhole = shown.size() == texts.size() / group;
+            List<Object> shown = page(result, skipped, group);
+            boolean isWhole = skipped + shown.size() >= result.size() / group;
             if (isWhole || step == 1) {
                 return ordered("length", length, "items", shown, "cursor",
                         isWhole ? Excerpt.bytes(found.get(0)) : cursorInside(start, result, group, skipped + shown.size()));
@@ -125,9 +136,10 @@ final class KeyContents {
     private Map<String, Object> stream() {
         long length = length("XLEN");
         Object start = query.text("cursor").<Object>map(last -> Bytes.of("(" + last)).orElse("-");
-        List<Reply> entries = items(answer(client.ask("XRANGE", key, start, "+", "COUNT", count)));
-        List<Object> shown = excerpt.page(entries, this::entry);
-        boolean isAll = shown.size() == entries.size() && entries.size() < count;
+        // The extra entry shows whether there is another page.
+        List<Reply> entries = items(answer(client.ask("XRANGE", key, start, "+", "COUNT", count + 1)));
+        List<Object> shown = excerpt.page(entries.stream().limit(count).toList(), this::entry);
+        boolean isAll = shown.size() == entries.size();
         return ordered("length", length, "items", shown,
                 "cursor", isAll ? "0" : Excerpt.bytes(items(entries.get(shown.size() - 1)).get(0)));
     }

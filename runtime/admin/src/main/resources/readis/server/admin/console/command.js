@@ -10,6 +10,8 @@ const MAX_ITEMS = 1000;
 const MAX_CHARACTERS = 16384;
 const BEYOND_LIMIT = 'the console receives at most 4 MB, so use redis-cli for the rest';
 const SELECT = /^(?:xray\s+)?["']?select["']?\s/i;
+// A server that is busy with a script accepts these, but not XRAY.
+const STOPS_A_SCRIPT = /^(?:(?:script|function)\s+kill|shutdown)\b/i;
 const earlier = [];
 let place = 0;
 let database = 0;
@@ -60,6 +62,7 @@ function recall(event) {
 }
 
 async function submit() {
+  byId('command-line').focus();
   const line = byId('command-line').value.trim();
   if (!line) {
     return;
@@ -71,7 +74,7 @@ async function submit() {
   const prompt = element('span', {}, promptOf(database));
   const entry = addEntry(element('p', {class: 'typed'}, prompt, ' ', visible(line)), waiting);
   try {
-    const isTraced = byId('command-xray').checked;
+    const isTraced = byId('command-xray').checked && !STOPS_A_SCRIPT.test(line);
     const sent = isTraced ? `XRAY ${line}` : line;
     const {reply} = await (SELECT.test(line) ? runSelect(sent) : runAfterSelect(sent, prompt));
     const isWay = isTraced && reply.type === 'map';

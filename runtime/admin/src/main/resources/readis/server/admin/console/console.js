@@ -30,12 +30,12 @@ function route() {
     byId(name).hidden = name !== page();
     document.querySelector(`nav a[href="#${name}"]`).toggleAttribute('aria-current', name === page());
   }
-  const [, database, key] = location.hash.split('/');
+  const [, database, ...key] = location.hash.split('/');
   if (page() === 'overview') {
     round = 0;
   }
   if (page() === 'keys' && started) {
-    report(key ? keys.open(JSON.parse(decodeURIComponent(key)), Number(database)) : keys.reload());
+    report(database ? keys.open(database, key.join('/')) : keys.reload());
   }
   if (page() === 'clients') {
     report(panel(['client-table'], clients.draw()));
@@ -59,7 +59,7 @@ async function report(work) {
   } catch (failed) {
     const date = answeredAt ? ` This page was last updated at ${clock(answeredAt)}.` : '';
     const name = !failed.status ? 'no response' : failed.message.startsWith('LOADING ') ? 'loading' : 'unavailable';
-    state('down', name, failed.message + date);
+    state('down', name, failed.message.replace(/[^.]$/, '$&.') + date);
     overview.miss();
     round = 0;
   }

@@ -12,6 +12,8 @@ const PAGE = 100;
 const FILTERED_STEP = 1000;
 // A pattern in which every special character is escaped.
 const WITHOUT_WILDCARDS = /^(?:[^*?[\\]|\\.)+$/su;
+// A name such as `cache[1]` or `App\Models\User` does not match itself as a pattern, so it is also looked up as typed.
+const MISSES_ITSELF = /[[\\]/;
 // The fields of the form, which survive a reload of the page.
 const FIELDS = ['key-pattern', 'key-type', 'key-database'];
 
@@ -51,6 +53,7 @@ export async function follow() {
 
 // Starts a search with what the form says.
 function find() {
+  show('link-problem');
   FIELDS.forEach(id => sessionStorage.setItem(id, byId(id).value));
   const [typed, type, database] = FIELDS.map(id => byId(id).value);
   return start({typed, type, database: Number(database)});
@@ -74,7 +77,7 @@ async function more(own) {
     return;
   }
   Object.assign(own, {isRunning: true, isStopped: false, isInterrupted: false});
-  const failed = await (WITHOUT_WILDCARDS.test(own.pattern) ? lookUp(own) : scan(own)).catch(error => error);
+  const failed = await advance(own).catch(error => error);
   own.isRunning = false;
   own.isInterrupted = failed && !isRefusal(failed) && !own.isStopped;
   if (own === search) {
@@ -84,14 +87,34 @@ async function more(own) {
   }
 }
 
-// A pattern without wildcards names one key, which SCAN might reach only after all the others.
-async function lookUp(own) {
+async function advance(own) {
   show('key-note', 'Searching …');
-  const key = await value.factsOf(own.pattern.replace(/\\(.)/gsu, '$1'), own.database);
+  if (own.cursor === '0' && MISSES_ITSELF.test(own.typed)) {
+    // This key may be forbidden, or on another node, although the pattern has matches here.
+    await lookUp(own, own.typed).catch(failed => isRefusal(failed) || Promise.reject(failed));
+  }
+  if (WITHOUT_WILDCARDS.test(own.pattern)) {
+    // The pattern names one key, which SCAN might reach only after all the others.
+    await lookUp(own, own.pattern.replace(/\\(.)/gsu, '$1'))
+      .catch(failed => isRefusal(failed) && own.names.size > 0 || Promise.reject(failed));
+  } else if (own === search) {
+    await scan(own);
+  }
+}
+
+async function lookUp(own, name) {
+  const key = await value.factsOf(name, own.database);
   own.run = serverRun;
   if (own === search && key && ['', key.type].includes(own.type)) {
-    show('key-list', row(key));
+    list([key]);
   }
+}
+
+// Adds the keys that the list does not have yet.
+function list(keys) {
+  const fresh = keys.filter(({key}) => !search.names.has(nameOf(key)));
+  fresh.forEach(({key}) => search.names.add(nameOf(key)));
+  byId('key-list').append(...fresh.map(row));
 }
 
 // A step of SCAN may find nothing although there is more, and may repeat a key.
@@ -110,9 +133,7 @@ async function scan(own) {
       return start(own);
     }
     own.run = serverRun;
-    const fresh = page.keys.filter(({key}) => !own.names.has(nameOf(key)));
-    fresh.forEach(({key}) => own.names.add(nameOf(key)));
-    byId('key-list').append(...fresh.map(row));
+    list(page.keys);
     own.cursor = page.cursor;
     own.checked += step;
   } while (own.cursor !== '0' && own.names.size < wanted && !own.isStopped && !byId('keys').hidden);
@@ -122,7 +143,8 @@ async function scan(own) {
 function summary() {
   const all = byId('key-list').children.length;
   const found = search.cursor !== '0' ? `${amount(all, 'key')} so far` : all === 0 ? 'No matching keys' : amount(all, 'key');
-  return `${found}${search.typed && ` for ${search.typed}`}, as of ${clock(search.startedAt)}`;
+  const hint = all === 0 && MISSES_ITSELF.test(search.typed) ? '. In a pattern, write \\\\ for \\, and \\[ for [.' : '';
+  return `${found}${search.typed && ` for ${search.typed}`}, as of ${clock(search.startedAt)}${hint}`;
 }
 
 const nameOf = key => key.text ?? key;
@@ -144,13 +166,37 @@ function walk(event) {
   }
 }
 
-// Shows a key that a link names.
-export function open(name, inDatabase) {
-  byId('key-database').value = inDatabase;
-  return Promise.all([find(), choose(name)]);
+// Shows the database and the key of an address such as `#keys/0/"user:1"`, or says what is wrong with it.
+export function open(database, quotedName) {
+  const databases = [...byId('key-database').options].map(option => option.value);
+  if (!databases.includes(database)) {
+    return refuseLink(`The link names database ${database}, but the last database is ${databases.at(-1)}.`);
+  }
+  byId('key-database').value = database;
+  const name = nameIn(quotedName);
+  if (typeof name === 'string') {
+    return Promise.all([find(), choose(name)]);
+  }
+  return quotedName ? refuseLink(`The link's key must be in double quotes, as in #keys/${database}/"user:1".`) : reload();
+}
+
+function nameIn(quotedName) {
+  try {
+    return JSON.parse(decodeURIComponent(quotedName));
+  } catch {
+    return null;
+  }
+}
+
+function refuseLink(reason) {
+  value.keepOnlyIn(null);
+  const listed = find();
+  show('link-problem', reason);
+  return listed;
 }
 
 function choose(name, button) {
+  show('link-problem');
   byId('key-list').querySelector('[aria-current]')?.removeAttribute('aria-current');
   button?.setAttribute('aria-current', 'true');
   return value.select(name, search.database, removeSelected);

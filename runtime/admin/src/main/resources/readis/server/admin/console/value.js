@@ -1,6 +1,6 @@
 // The selected key: its facts and the start of its value, which follow the server.
 
-import {get, isRefusal} from './api.js';
+import {get, isRefusal, serverRun} from './api.js';
 import {prefill} from './command.js';
 import {amount, byId, bytes, clock, duration, element, escaped, linkTo, quoted, show, typeMark, visible} from './dom.js';
 
@@ -12,18 +12,30 @@ const MAX_ITEMS = 1000;
 const MAX_BYTES = 4 << 20;
 // "Show the rest" also extends the items after its own, until the value has this many characters.
 const MAX_EXTENDED = 16 << 20;
+// It extends items of up to twice the size of its own, and all of up to this many bytes.
+const MIN_EXTENDED_ITEM = 64 << 10;
 // A large value is read less often than every second, so that following it takes about 100 KB per second.
-const BYTES_PER_MS = 100;
+const BYTES_PER_SECOND = 100_000;
 const NOT_FOUND = 404;
+// What every response says about the whole key, at little cost. If two responses disagree, the key has changed.
+const FACTS = ['run', 'type', 'encoding', 'length', 'memory'];
+const OUTDATED = 'The key has changed since these contents were read. Press Reload to read them now.';
+const TORN = 'The value changed while it was read, so items may be missing or repeated.';
 
 // The key in the pane, or null. `scale` multiplies how much is shown. `itemBytes` is where its items are cut, at least up to
-// the item with the index `lastExtended`.
+// the item with the index `lastExtended`. `shown` is the value that was drawn last.
 let selected = null;
 
 const addressOf = (name, database) => `key?db=${database}&key=${escaped(name)}`;
 
+const getPage = async address => ({...await get(address), run: serverRun});
+
+const getFacts = (name, database) => getPage(`${addressOf(name, database)}&count=1&bytes=16`);
+
+const agree = (one, other) => FACTS.every(fact => one[fact] === other[fact]);
+
 // The type, TTL and size of a key, or null if it does not exist.
-export const factsOf = (name, database) => get(`${addressOf(name, database)}&count=1&bytes=16`)
+export const factsOf = (name, database) => getFacts(name, database)
   .catch(failed => failed.status === NOT_FOUND ? null : Promise.reject(failed));
 
 export const isSelected = name => selected?.name === name;
@@ -71,12 +83,35 @@ function back() {
   byId('key-list').querySelector('[aria-current]')?.focus();
 }
 
-// Reads the selected key if that is due, and throws if the server cannot answer.
+// Checks a large value's facts, reads the value if that is due, and throws if the server cannot answer.
 export async function follow() {
-  const value = selected && Date.now() >= selected.dueAt && await load();
-  if (value instanceof Error && !isRefusal(value)) {
-    throw value;
+  let failed = selected?.contents?.length > BYTES_PER_SECOND && await check(selected);
+  failed ||= selected && Date.now() >= selected.dueAt && await load();
+  if (failed instanceof Error && !isRefusal(failed)) {
+    throw failed;
   }
+}
+
+// Shows the key's current facts, and marks or hides contents that disagree with them. Returns the error, if there is one.
+async function check(key) {
+  const {shown} = key;
+  const facts = await getFacts(key.name, key.database).catch(failed => failed);
+  if (key !== selected || shown !== key.shown) {
+    return null;
+  }
+  if (facts instanceof Error) {
+    drawFailure(key, facts);
+    return facts;
+  }
+  if (facts.run !== shown.run || facts.type !== shown.type || byId('key-found').hidden) {
+    key.dueAt = 0;
+    byId('key-found').hidden = true;
+    show('key-problem', 'Loading …');
+  } else if (!agree(facts, shown) && !shown.isTorn) {
+    show('key-problem', OUTDATED);
+  }
+  drawFacts(key, facts);
+  return null;
 }
 
 // Reads the selected key and shows it, unless a later read has started. Returns the value or the error. After a failure,
@@ -92,50 +127,63 @@ export async function load() {
     return value;
   }
   if (value instanceof Error) {
-    key.dueAt = 0;
-    show('key-problem', value.message);
-    byId('key-found').hidden ||= isRefusal(value);
-    if (value.status === NOT_FOUND) {
-      key.onMissing();
-    }
+    drawFailure(key, value);
   } else {
     draw(key, value);
   }
   return value;
 }
 
+function drawFailure(key, failed) {
+  key.dueAt = 0;
+  show('key-problem', failed.message);
+  byId('key-found').hidden ||= isRefusal(failed);
+  if (failed.status === NOT_FOUND) {
+    key.onMissing();
+  }
+}
+
 // Always reads from the start, because a kept cursor would skip items after another client has removed some.
 // `extended` counts the items that were read with `itemBytes`.
 async function read({name, database, scale, itemBytes, lastExtended}) {
   const address = `${addressOf(name, database)}&count=${Math.min(Math.ceil(scale * ITEMS), MAX_ITEMS)}`;
-  const value = await get(`${address}&bytes=${itemBytes}`);
+  const value = {readAt: Date.now(), ...await getPage(`${address}&bytes=${itemBytes}`)};
   const part = value.type === 'string' ? 'text' : 'items';
   const wanted = scale * (part === 'text' ? STRING_BYTES : ITEMS);
   let characters = JSON.stringify(value[part]).length;
   value.extended = value[part].length;
-  while ((scale > 1 || part === 'items') && value.cursor !== '0' && value[part].length < wanted) {
+  // A scan may have returned every item, and still have empty buckets to visit.
+  const wantsMore = () => value[part].length < wanted || value.items?.length === value.length;
+  while ((scale > 1 || part === 'items') && value.cursor !== '0' && wantsMore()) {
     const isExtended = value[part].length <= lastExtended || characters < MAX_EXTENDED;
     const size = part === 'text' ? Math.min(wanted - value.text.length + 4, MAX_BYTES) : isExtended ? itemBytes : '';
-    const next = await get(`${address}&bytes=${size}&cursor=${escaped(value.cursor)}`);
+    const next = await getPage(`${address}&bytes=${size}&cursor=${escaped(value.cursor)}`);
+    value.isTorn ||= !agree(next, value) || next.before !== value.after;
     if (next.type !== value.type) {
       break;
     }
     value[part] = value[part].concat(next[part]);
     value.cursor = next.cursor;
+    value.after = next.after;
     value.extended += isExtended ? next[part].length : 0;
     characters += JSON.stringify(next[part]).length;
   }
   return value;
 }
 
+function drawFacts(key, facts) {
+  show('key-facts', [['Database', key.database], ['Type', typeMark(facts.type)], ['Encoding', facts.encoding],
+    ['Size', facts.type === 'string' ? bytes(facts.length) : amount(facts.length, 'item')], ['Memory', bytes(facts.memory)],
+    ['Expires', facts.ttl < 0 ? 'never' : `in ${duration(facts.ttl)}`], ['Contents as of', clock(key.shown.readAt)]]
+    .map(([title, text]) => element('div', {}, element('dt', {}, title), element('dd', {}, text))));
+}
+
 function draw(key, value) {
-  show('key-problem');
+  key.shown = value;
+  show('key-problem', value.isTorn ? TORN : []);
   byId('key-found').hidden = false;
   byId('value-more').hidden = value.cursor === '0';
-  show('key-facts', [['Database', key.database], ['Type', typeMark(value.type)], ['Encoding', value.encoding],
-    ['Size', value.type === 'string' ? bytes(value.length) : amount(value.length, 'item')], ['Memory', bytes(value.memory)],
-    ['Expires', value.ttl < 0 ? 'never' : `in ${duration(value.ttl)}`], ['As of', clock()]]
-    .map(([title, text]) => element('div', {}, element('dt', {}, title), element('dd', {}, text))));
+  drawFacts(key, value);
   // An unchanged value is not redrawn, which would drop the focus and any selected text.
   const contents = JSON.stringify([value.type, value.text, value.items, key.itemBytes]);
   if (contents !== key.contents) {
@@ -143,7 +191,7 @@ function draw(key, value) {
       : element('table', {'data-type': value.type}, element('tbody', {},
         value.items.map((item, index) => itemRow(value, item, index)))));
   }
-  Object.assign(key, {contents, shownScale: key.scale, dueAt: Date.now() + contents.length / BYTES_PER_MS});
+  Object.assign(key, {contents, shownScale: key.scale, dueAt: Date.now() + 1000 * contents.length / BYTES_PER_SECOND});
 }
 
 const tooLong = text => element('i', {class: 'cut'}, `(use redis-cli for ${text})`);
@@ -158,7 +206,7 @@ function withRest(text, index, {items, extended}) {
     : element('button', {type: 'button', click: () => {
       // Longer items make shorter pages, and the table must keep all its rows.
       selected.scale = Math.max(selected.scale, items.length / ITEMS);
-      selected.itemBytes = Math.max(selected.itemBytes, needed);
+      selected.itemBytes = Math.min(Math.max(selected.itemBytes, 2 * needed, MIN_EXTENDED_ITEM), MAX_BYTES);
       selected.lastExtended = Math.max(selected.lastExtended, index);
       load();
     }}, 'Show the rest')];

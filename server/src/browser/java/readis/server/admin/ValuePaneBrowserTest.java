@@ -1,0 +1,188 @@
+package readis.server.admin;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static readis.server.admin.BrowserHarness.WIDE;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The console's pane for the selected key, with values that are too large to read at every poll or in one page.
+@Tag("ci")
+class ValuePaneBrowserTest {
+
+    private static final Pattern LATER_PAGE = Pattern.compile("/key\\?.*cursor=");
+    private static final Pattern CONTENTS = Pattern.compile("/key\\?.*count=100");
+
+    @AutoClose
+    private static final BrowserHarness browser = new BrowserHarness();
+
+    private AdminHarness pages = new AdminHarness();
+    private Page page;
+
+    /// The browser itself reports each failed request.
+    @AfterEach
+    void noScriptFailed() {
+        page.close();
+        pages.close();
+        assertThat(browser.errors()).allMatch(error -> error.startsWith("Failed to load resource"));
+    }
+
+    private void add(int count, IntFunction<String> command) {
+        IntStream.range(0, count).mapToObj(command).forEach(pages::call);
+    }
+
+    private void open() {
+        page = browser.open(pages, "keys/0/%22k%22", WIDE);
+        page.locator("#key-value tr").first().waitFor();
+    }
+
+    /// Shows a list of 500 KB. The page's clock then stands still, so the next reading is never due.
+    private void openLargeList() {
+        add(100, i -> "RPUSH k " + "x".repeat(5000) + "old");
+        open();
+        page.clock().setFixedTime(1);
+        page.getByText("Show the rest").first().click();
+        assertThat(page.locator("#key-value tr").last()).containsText("xold");
+    }
+
+    private void restart() {
+        pages.close();
+        pages = new AdminHarness("--admin-port", String.valueOf(pages.port()));
+    }
+
+    /// The poll is held during the restart, so the page sees no outage, and the new value has the same facts.
+    @Test
+    void aRestartHidesTheOldContentsUntilTheyAreReadAgain() {
+        openLargeList();
+        List<Route> held = new ArrayList<>();
+        page.route("**/info", held::add);
+        page.waitForCondition(() -> !held.isEmpty());
+        restart();
+        add(100, i -> "RPUSH k " + "x".repeat(5000) + "new");
+        page.route(CONTENTS, held::add);
+        page.unroute("**/info");
+        assertThat(page.locator("#key-value")).isHidden();
+        page.unroute(CONTENTS);
+        assertThat(page.locator("#key-value tr").last()).containsText("xnew");
+        assertThat(page.locator("#key-value")).isVisible();
+    }
+
+    @Test
+    void aLargeValueGoesIfARestartLosesIt() {
+        openLargeList();
+        restart();
+        assertThat(page.locator("#key-problem")).hasText("The key does not exist.");
+        assertThat(page.locator("#key-value")).isHidden();
+    }
+
+    @Test
+    void aLargeValueCountsDownAndGoesWhenItExpires() {
+        openLargeList();
+        pages.call("EXPIRE k 6");
+        assertThat(page.locator("#key-facts")).containsText("in 6 s");
+        pages.server().clock().advance(Duration.ofSeconds(4));
+        assertThat(page.locator("#key-facts")).containsText("in 2 s");
+        pages.server().clock().advance(Duration.ofSeconds(3));
+        assertThat(page.locator("#key-problem")).hasText("The key does not exist.");
+        assertThat(page.locator("#key-value")).isHidden();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LPUSH k new", "LSET k 0 new"})
+    void aLargeValueIsMarkedFromAChangeUntilItIsReadAgain(String write) {
+        openLargeList();
+        pages.call(write);
+        assertThat(page.locator("#key-problem")).containsText("The key has changed");
+        assertThat(page.locator("#key-value")).hasCSS("opacity", "0.5");
+        page.locator("#key-value tr").last().scrollIntoViewIfNeeded();
+        assertThat(page.locator("#key-problem")).isInViewport();
+        page.locator("#key-search button").click();
+        assertThat(page.locator("#key-value .code").first()).hasText("new");
+        assertThat(page.locator("#key-problem")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RPUSH k #", "ZADD k # #", "SADD k m#", "HSET k # v", "XADD k 1-# f v"})
+    void anUnchangedValueOfSeveralPagesIsNotMarked(String command) {
+        add(1200, i -> command.replace("#", String.valueOf(i + 1)));
+        showAll();
+        assertThat(page.locator("#key-value tr")).hasCount(1200);
+        assertThat(page.locator("#key-problem")).isEmpty();
+    }
+
+    /// The first two writes keep the length, and the second also keeps the first item.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            RPUSH k #  | LMOVE k k LEFT RIGHT
+            ZADD k # # | ZADD k 5000 500
+            SADD k m#  | SREM k m500
+            """)
+    void aValueThatChangesBetweenItsPagesSaysSo(String command, String write) {
+        add(1200, i -> command.replace("#", String.valueOf(i)));
+        showAll();
+        // The page's next poll would read the value again, and remove the note.
+        page.route(LATER_PAGE, route -> {
+            pages.call(write);
+            page.route("**/info", _ -> { });
+            route.resume();
+        });
+        assertThat(page.locator("#key-problem")).containsText("changed while it was read");
+        page.unrouteAll();
+        assertThat(page.locator("#key-problem")).isEmpty();
+    }
+
+    private void showAll() {
+        open();
+        Locator rows = page.locator("#key-value tr");
+        while (page.locator("#value-more").isVisible()) {
+            int shown = rows.count();
+            page.locator("#value-more").click();
+            page.waitForCondition(() -> rows.count() > shown);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 500})
+    void showTheRestAlsoOpensLongerItems(int growth) {
+        add(20, i -> "RPUSH k " + "x".repeat(4800 + growth * i));
+        open();
+        page.getByText("Show the rest").first().click();
+        assertThat(page.getByText("Show the rest")).hasCount(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"XADD k * f v#", "RPUSH k #", "SADD k m#"})
+    void aValueThatFillsItsPageOffersNoMore(String command) {
+        pages.call("CONFIG SET set-max-listpack-entries 0");
+        add(100, i -> command.replace("#", String.valueOf(i)));
+        open();
+        assertThat(page.locator("#key-value tr")).hasCount(100);
+        assertThat(page.locator("#value-more")).isHidden();
+    }
+
+    @Test
+    void anOutageDimsTheListAndTheValue() {
+        pages.call("RPUSH k x");
+        open();
+        assertThat(page.locator("#state")).hasText("live");
+        page.route("**/*", Route::abort);
+        for (String panel : List.of("#key-list", "#key-facts", "#key-value")) {
+            assertThat(page.locator(panel)).hasCSS("opacity", "0.5");
+        }
+    }
+}
