@@ -28,12 +28,13 @@ final class ReadmeRules {
 
     private static final String TEST = "./readis test ";
     private static final String TERMS_HEADING = "\n### Terms in the source";
+    /// A member's name, perhaps with the parameter types of one overload.
+    private static final Pattern NAME = Pattern.compile("`(\\w+)(?:\\([^`]*\\))?`");
     private static final Pattern READ =
-            Pattern.compile("(?<=\n\n)Read \\[[^]]+]\\(([^)]+)\\): (`\\w+`(?:, `\\w+`)*)\\.(?=\n\n|\n?\\z)");
+            Pattern.compile("(?<=\n\n)Read \\[[^]]+]\\(([^)]+)\\): (" + NAME + "(?:, " + NAME + ")*)\\.(?=\n\n|\n?\\z)");
     private static final Pattern FIGURE = Pattern.compile("(?m)^!\\[.*");
     private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$");
     private static final Pattern TERM_STEP = Pattern.compile("(?m)^\\| *([^ |-][^|]*?) *\\|");
-    private static final Pattern NAME = Pattern.compile("`(\\w+)`");
     private static final Pattern OWN_CALL = Pattern.compile("(?<![.\\w])[a-z]\\w*(?=\\()|(?<=this::)\\w+");
     private static final Pattern BLANKED = Pattern.compile("(\\w+)#(\\w+)");
     private static final Pattern REPAIRED = Pattern.compile("(?ms)^kind = repair$.*^stub = [\\w.]*?(\\w+)$");

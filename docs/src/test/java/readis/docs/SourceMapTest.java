@@ -18,7 +18,7 @@ import readis.docs.Page.Heading;
 /// Whatever a page names and links in one, as ``[`Dict.rehash`](../storage/.../Dict.java)``, is declared in that file.
 class SourceMapTest {
 
-    private static final Pattern NAMED = Pattern.compile("\\[`([A-Z][\\w.]*)`]\\(([^)]+\\.java)\\)");
+    private static final Pattern NAMED = Pattern.compile("\\[`([A-Z][\\w.]*)(?:\\([^`]*\\))?`]\\(([^)]+\\.java)\\)");
 
     private record Named(String name, Path file) {
     }

@@ -116,6 +116,22 @@ class SiteBrowserTest extends BrowserSuite {
         assertThat(page.locator("#found")).isHidden();
     }
 
+    /// The page is read in the same task as the events, before any script of the search can have loaded.
+    @Test
+    void theSearchSaysThatItsIndexIsLoading() {
+        open("index.html");
+        Locator field = page.locator("#search");
+        assertThat(field.evaluate("""
+                field => {
+                  field.focus();
+                  field.value = 'bucket';
+                  field.dispatchEvent(new Event('input'));
+                  return [field.placeholder, found.checkVisibility() && found.textContent];
+                }""")).isEqualTo(List.of("Loading the search index …", "Loading the search index …"));
+        assertThat(page.locator("#found a")).hasCount(2);
+        assertThat(field).hasAttribute("placeholder", "Search the book (Ctrl+K)");
+    }
+
     @Test
     void enterWaitsForTheFirstResults() {
         open("index.html");

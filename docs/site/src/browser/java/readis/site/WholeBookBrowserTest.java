@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The book of this project in Chromium, for what depends on its real pages: the search's ranking and the fit on a phone.
 @Tag("ci")
@@ -36,6 +37,15 @@ class WholeBookBrowserTest extends BrowserSuite {
                 .filter(box => cuts(box) && !getComputedStyle(box, '::before').content.includes('Scroll'))
                 .map(box => `${location.pathname} at ${innerWidth}: ${box.tagName} ${box.textContent.slice(0, 40)}`);
             }""";
+    /// Lists the words in tables that are spread over two lines.
+    private static final String BROKEN_WORDS = """
+            () => [...document.querySelectorAll('main table')].flatMap(textNodes).flatMap(({node}) =>
+              [...node.data.matchAll(/\\w+/g)].filter(word => {
+                const range = new Range();
+                range.setStart(node, word.index);
+                range.setEnd(node, word.index + word[0].length);
+                return new Set([...range.getClientRects()].map(box => box.top)).size > 1;
+              }).map(String))""";
     /// Searches for each command in capitals and in small letters.
     private static final String COMMANDS_THAT_ARE_NOT_FIRST = """
             async () => {
@@ -79,6 +89,16 @@ class WholeBookBrowserTest extends BrowserSuite {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"syllabuses.html", "codecrafters.html", "redis-source-map.html"})
+    void onAPhoneATableScrollsInsteadOfBreakingWords(String address) {
+        for (int width : PHONE_WIDTHS) {
+            page.setViewportSize(width, PHONE_HEIGHT);
+            open(address);
+            assertThat((List<?>) page.evaluate(BROKEN_WORDS)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"RESP, resp, 01-protocol.html#the-idea", "RDB, rdb, 07-persistence.html#snapshots",
         "ACL, acl, 10-security.html#the-idea", "skip list, skip-list, 02-storage-sorted-sets.html#the-idea",
         "rehash, rehashing, 02-storage.html#the-idea", "log compaction, aof-rewrite, 07-persistence.html#aof-rewrite",
@@ -99,6 +119,15 @@ class WholeBookBrowserTest extends BrowserSuite {
         assertThat(hitsFor(query).getFirst()).endsWith(address);
     }
 
+    /// A glossary's entry may come first, and is then followed by its section.
+    @ParameterizedTest
+    @CsvSource({"save data to disk, 07-persistence.html", "what if the master crashes, 08-replication.html",
+        "set a password, 10-security.html"})
+    void everydayWordsFindTheChapterOnTheirSubject(String query, String chapter) {
+        assertThat(hitsFor(query)).filteredOn(hit -> !hit.startsWith("glossary.html")).first().asString()
+                .startsWith(chapter);
+    }
+
     private List<String> hitsFor(String query) {
         open("index.html");
         page.locator("#search").fill(query);
@@ -117,11 +146,16 @@ class WholeBookBrowserTest extends BrowserSuite {
     }
 
     @ParameterizedTest
-    @CsvSource({"REP-5, REP-5", "pro-2, PRO-2"})
+    @CsvSource({"REP-5, REP-5", "pro-2, PRO-2", "REP5, REP-5", "REP 5, REP-5", "law REP-5, REP-5"})
     void theIdOfALawFindsItsRow(String query, String id) {
         open(hitsFor(query).getFirst());
         assertThat(page.locator("tr:has(:target) td").first()).hasText(id);
         assertThat(page.locator("tr:has(:target)")).isInViewport();
+    }
+
+    @Test
+    void aNameThatOnlyLooksLikeALawFindsNoRow() {
+        assertThat(hitsFor("CRC-64")).doesNotContain("laws.html#CRC-64");
     }
 
     @Test
@@ -135,10 +169,10 @@ class WholeBookBrowserTest extends BrowserSuite {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            sortedsets | tossed  | SkipList.java.html#SkipList.tossed(Bytes,double)
-            sortedsets | roomFor | #SortedSetEncodings.roomFor(Bytes,Ranking)
-            sortedsets | insert  | #SkipList.insert(Node)
-            keyspace   | serve   | #BlockedClients.serve(BlockedClientQueue,Place,Door)
+            sortedsets | tossed                                 | SkipList.java.html#SkipList.tossed(Bytes,double)
+            sortedsets | roomFor(Bytes, Ranking)                | #SortedSetEncodings.roomFor(Bytes,Ranking)
+            sortedsets | insert(Node)                           | #SkipList.insert(Node)
+            keyspace   | serve(BlockedClientQueue, Place, Door) | #BlockedClients.serve(BlockedClientQueue,Place,Door)
             """)
     void aShortPathLinksTheMethodThatItsStepDiscusses(String module, String name, String address) {
         open("storage/" + module + "/README.html");

@@ -65,6 +65,10 @@ final class Links {
             dead.add(page.file() + ": " + target);
             return target;
         }
+        if (parts.length == 1) {
+            source.ambiguity(file, text).ifPresent(
+                    choices -> dead.add("%s: %s must name one overload: write %s".formatted(page.file(), text, choices)));
+        }
         Optional<String> anchor = parts.length == 2 ? Optional.of(parts[1]) : source.anchor(file, text);
         Optional<Path> guidedPath = anchor.flatMap(section -> source.guidedPath(file, section));
         if (guidedPath.isPresent()) {

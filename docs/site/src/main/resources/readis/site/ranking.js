@@ -4,8 +4,8 @@
 
 const SEPARATOR = /[^\p{L}\p{N}]+/u;
 // lunr's own list of stop words includes commands, such as GET.
-const STOP_WORDS = new Set(("a an and are at be by can do does for from happen happens how i in is it my of on or the to " +
-  "what when where which why with work works").split(" "));
+const STOP_WORDS = new Set(("a an and are at be by can do does for from happen happens how i if in is it my of on or the " +
+  "to what when where which why with work works").split(" "));
 // Words that a question adds to a term without changing its subject.
 const EVERYDAY_WORDS = "redis readis run use need mean explain about exactly really actually";
 // Sections that use a concept without explaining it: quizzes, tasks, lists of links, and the glossary's whole tables.
@@ -22,6 +22,8 @@ const CHAPTER_BOOST = 2;
 const PHRASE_BOOST = 2;
 const DEFINITION_BOOST = 2;
 const HEADING_BOOST = 1.5;
+// The factor for the page whose subject fits the query best.
+const SUBJECT_BOOST = 3;
 const MOST_HITS = 20;
 
 const wordsOf = text => text.toLowerCase().split(SEPARATOR).filter(Boolean);
@@ -78,7 +80,7 @@ function boostOf(section, phrase) {
 
 // A page's opening has the page's whole title, and no heading.
 const sectionOf = ([link, page, title, text, listings, terms, isChapter]) => ({
-  link, page, heading: link.includes("#") ? title : "", text, listings, isChapter, defined: terms.map(phraseOf),
+  link, page, subject: page, heading: link.includes("#") ? title : "", text, listings, isChapter, defined: terms.map(phraseOf),
   title: phraseOf(title.replace(/^[\d.]+ · /, "")), phrase: phraseOf(page + " " + title + " " + text),
 });
 
@@ -102,18 +104,32 @@ function entriesNamed(query, entries) {
     .find(found => found.length > 0) ?? [];
 }
 
-// The row of the law whose ID is the query, such as REP-5, as a section of its own.
+// The row of the law whose ID is the query, such as REP-5, rep5 or "law REP 5", as a section of its own.
 function lawsNamed(query, sections) {
-  const id = query.toUpperCase();
-  const table = /^[A-Z]{3}-\d+$/.test(id)
-    && sections.find(({ link, text }) => link.startsWith("laws.html#") && text.includes(id + " "));
+  const [, module, number] = wordsOf(query).join("").toUpperCase().match(/^(?:LAW)?([A-Z]{3})(\d+)$/) ?? [];
+  const id = `${module}-${number}`;
+  // A table of laws begins with the first one, which CRC-64 does not have.
+  const table = sections.find(({ link, text }) =>
+    link.startsWith("laws.html#") && text.includes(module + "-1 ") && text.includes(id + " "));
   if (!table) return [];
   return [{ ...table, link: "laws.html#" + id, heading: id, text: table.text.slice(table.text.indexOf(id + " ")) }];
 }
 
+// A page's subject is stated by the glossary's entries that link to it, and by its opening. A chapter shares its title
+// with its module, whose opening asks the question that it answers. Matches there raise all the sections of that page.
+function favorSubject(matches) {
+  const fits = new Map();
+  matches.filter(({ section }) => section.isEntry || !section.heading)
+    .forEach(({ section, score }) => fits.set(section.subject, (fits.get(section.subject) ?? 0) + score));
+  const best = Math.max(...fits.values());
+  const boost = ({ subject }) => fits.has(subject) ? SUBJECT_BOOST ** (fits.get(subject) / best) : 1;
+  return matches.map(({ section, score }) => ({ section, score: score * boost(section) }));
+}
+
 // Takes the rows of search.js, and returns a function from a query to its best sections and glossary entries.
 function searcher(rows, glossary) {
-  const entries = glossary.map(entryOf);
+  const entries = glossary.map(entryOf)
+    .map(entry => ({ ...entry, subject: rows.find(([link]) => link === entry.taughtIn)?.[1] ?? entry.link }));
   const sections = [...rows.map(sectionOf), ...entries];
   const index = lunr(builder => {
     builder.pipeline.reset();
@@ -138,10 +154,9 @@ function searcher(rows, glossary) {
     if (terms.length === 0) return [];
     const phrase = phraseOf(query);
     // A section counts once for each of the query's words that it has.
-    const matches = index.query(clauses => clauses.term(terms))
-      .map(({ ref, score, matchData }) =>
-        ({ ref, score: score * Object.keys(matchData.metadata).length * boostOf(sections[ref], phrase) }))
-      .sort((a, b) => b.score - a.score).map(({ ref }) => sections[ref]);
+    const scored = index.query(clauses => clauses.term(terms)).map(({ ref, score, matchData }) =>
+      ({ section: sections[ref], score: score * Object.keys(matchData.metadata).length * boostOf(sections[ref], phrase) }));
+    const matches = favorSubject(scored).sort((a, b) => b.score - a.score).map(({ section }) => section);
     const named = entriesNamed(query, entries);
     // An entry is followed by the section that teaches its term.
     const ranked = [...lawsNamed(query, sections), ...named, ...matches].slice(0, MOST_HITS)

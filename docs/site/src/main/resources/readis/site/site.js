@@ -123,20 +123,30 @@ async function resultsFor(query) {
   return [items, `Results: ${best.length}`];
 }
 
+const LOADING = "Loading the search index …";
 const NOT_LOADED = "The search index could not be loaded. Press Enter to try again.";
 
-async function search() {
-  const query = field.value.trim();
-  const [items, summary] = await resultsFor(query).catch(() => [[notice(NOT_LOADED)], NOT_LOADED]);
-  if (query !== field.value.trim()) return;
+function showFound(query, items, summary) {
   found.replaceChildren(...items);
   // The first results take a moment, in which the reader may have clicked elsewhere.
   found.hidden = !query || !field.parentNode.contains(document.activeElement);
   document.getElementById("found-count").textContent = query && summary;
 }
 
-// A failure is reported by the search that needs the index.
-field.addEventListener("focus", () => loadIndex().catch(() => {}));
+async function search() {
+  const query = field.value.trim();
+  if (!index || !memberIndex) showFound(query, [notice(LOADING)], LOADING);
+  const [items, summary] = await resultsFor(query).catch(() => [[notice(NOT_LOADED)], NOT_LOADED]);
+  if (query === field.value.trim()) showFound(query, items, summary);
+}
+
+// Indexing blocks the page, so the sign appears before the first key. A failure is reported by the search.
+const { placeholder } = field;
+field.addEventListener("focus", async () => {
+  if (!index) field.placeholder = LOADING;
+  await loadIndex().catch(() => {});
+  field.placeholder = placeholder;
+});
 field.addEventListener("input", search);
 field.addEventListener("keydown", async event => {
   if (event.key !== "Enter") return;

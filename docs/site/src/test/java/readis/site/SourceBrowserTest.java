@@ -1,6 +1,7 @@
 package readis.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static readis.site.SmallSource.FIXTURE;
 import static readis.site.SmallSource.GATE;
 import static readis.site.SmallSource.PROPERTIES;
@@ -68,6 +69,35 @@ class SourceBrowserTest {
         assertThat(linksInLine(STORE, "put(key.length())")).containsExactly("put #Store.put(int)");
         assertThat(linksInLine(SERVER, "List.of(key)")).contains("put Store.java.html#Store.put(String)");
         assertThat(linksInLine(SERVER, "List.of(1)")).contains("put Store.java.html#Store.put(int)");
+    }
+
+    @Test
+    void aLinkAndItsNoteGoToTheOverloadThatItNames(@TempDir Path folder) throws IOException {
+        SmallBook named = SmallSource.in(folder);
+        named.edit("docs/redis-source-map.md", "`Store.size`", "`Store.put(int)`");
+        named.add("docs/short.md", "# Short\nRead [`Store`](../%s): `size`, `put(int)`.\n".formatted(STORE));
+        named.edit(PROPERTIES, "class StoreProperties {", "class StoreProperties {\nvoid aPutCounts(int helper) { }");
+        named.write();
+        assertThat(links(named.page("redis-source-map.html"), "td a"))
+                .contains("Store.put(int) Store.java.html#Store.put(int)");
+        assertThat(links(named.page("short.html"), "main p a")).endsWith("put(int) Store.java.html#Store.put(int)");
+        assertThat(named.page(page(STORE)).select(".note:contains(dbSize) + span").eachText())
+                .containsExactly("public void put(int count) {");
+        assertThat(named.page("laws.html").select("tr:has(#STO-1) a").attr("href")).endsWith(".aPutCounts()");
+    }
+
+    @Test
+    void aLinkThatFitsSeveralOverloadsOrNoneFailsTheBuild(@TempDir Path folder) throws IOException {
+        SmallBook vague = SmallSource.in(folder);
+        vague.add("docs/vague.md", """
+                # Vague
+                See [`Store.put`](../%1$s) and [`Store.size(int)`](../%1$s).
+
+                Read [`Store`](../%1$s): `put`.
+                """.formatted(STORE));
+        assertThatThrownBy(vague::write).isInstanceOf(DeadLinksException.class).hasMessageContainingAll(
+                "vague.md: Store.put must name one overload: write Store.put(String) or Store.put(int)",
+                "vague.md: Store.size(int) must name one overload: write Store.size()", "vague.md: put must name");
     }
 
     @Test

@@ -10,7 +10,9 @@ import readis.report.FileNames;
 /// The links of a page to other files of the project.
 final class Links {
 
-    private static final Pattern LINK = Pattern.compile("(?<!!)\\[([^\\[\\]\n]+)]\\(([^()#:\\s]+)(?:#[^()\\s]*)?\\)");
+    /// A link's text may name an array type, such as `byte[]`.
+    private static final Pattern LINK =
+            Pattern.compile("(?<!!)\\[((?:[^\\[\\]\n]|\\[])++)]\\(([^()#:\\s]+)(?:#[^()\\s]*)?\\)");
 
     private Links() {
     }

@@ -37,11 +37,6 @@ final class BookLinks {
         return page.file().resolveSibling(link.getDestination().replaceFirst("#.*", "")).normalize();
     }
 
-    /// The members that the text of a link names in a file, as `Dict.rehash`, `Dict#rehash` or `rehash()` do.
-    List<Member> named(Path file, String text) {
-        return index.named(file, text.replace('#', '.').replaceFirst("\\(.*\\)$", ""));
-    }
-
     void connect(BookPage page, String title) {
         linkSnippets(page, title);
         if (page.file().equals(SOURCE_MAP)) {
@@ -74,7 +69,7 @@ final class BookLinks {
     private void addCounterparts(BookPage page, List<TableCell> row) {
         String file = Tables.text(row.get(0));
         List<List<Member>> ours = Tables.all(Link.class, row.get(2)).stream()
-                .map(link -> named(fileOf(page, link), Tables.text(link))).toList();
+                .map(link -> index.named(fileOf(page, link), Tables.text(link))).toList();
         notes.addCounterpart(new Counterpart(Tables.text(row.get(1)) + (file.isBlank() ? "" : " (" + file + ")"),
                 Tables.all(Code.class, row.get(1)).size(), Tables.text(row.get(2)), ours));
     }

@@ -8,7 +8,7 @@ import java.util.List;
 /// @param inRedis such as `dictFind, dictAdd (dict.c)`
 /// @param functions how many of Redis's functions that names
 /// @param inReadis such as `Dict.find, Dict.put`
-/// @param members the overloads of each of those names
+/// @param members the member that each of those names means; none if its file is not indexed
 record Counterpart(String inRedis, int functions, String inReadis, List<List<Member>> members) {
 
     /// Whether each of Redis's functions is known to correspond to one of these members.

@@ -5,6 +5,7 @@ import static readis.site.Frame.escaped;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -160,9 +161,21 @@ final class GuidedPath {
         return reading.names().stream().flatMap(name -> members(reading, name).stream()).toList();
     }
 
-    /// All overloads of a name.
+    /// All overloads of a name, unless it has parameter types.
     List<Member> members(Reading reading, Code name) {
         return index.named(reading.file(), name.getLiteral());
+    }
+
+    /// Adds a link back to the end of this page to the chapter's questions, to which that end sends the reader.
+    void linkFromQuestions(Map<Path, BookPage> pages) {
+        closing().stream().flatMap(block -> Tables.all(Link.class, block).stream())
+                .filter(link -> link.getDestination().endsWith("#check-your-understanding"))
+                .flatMap(link -> Stream.ofNullable(pages.get(BookLinks.fileOf(readme, link))))
+                .forEach(chapter -> heading(chapter, "Check your understanding").ifPresent(questions -> {
+                    String href = new Hrefs(chapter.address()).to(address()) + "#after-the-path";
+                    BookLinks.insertAfter(questions, "If you came from the guided path, return to "
+                            + Hrefs.link(href, title()) + " after these questions.");
+                }));
     }
 
     /// Links this page from the README, and each name to read to its place on this page.

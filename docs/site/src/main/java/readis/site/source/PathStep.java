@@ -2,8 +2,6 @@ package readis.site.source;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.commonmark.node.Code;
 import org.commonmark.node.Heading;
@@ -25,26 +23,17 @@ record PathStep(int number, String title, List<Reading> readings) {
                     Node::getPrevious).toList().reversed();
         }
 
-        /// Whether the note means this overload, by "the private `f`" or "the `f` that takes a `parameter`".
-        boolean singlesOut(Member method) {
-            String note = note().stream().map(Tables::text).collect(Collectors.joining(" "));
-            String header = method.text().replaceFirst("(?s)\\{.*", "");
-            Pattern takes = Pattern.compile(Pattern.quote(method.simpleName()) + " that takes (?:an? )?(\\w+)");
-            return (header.contains("private ") && note.contains("private " + method.simpleName()))
-                    || takes.matcher(note).results()
-                            .anyMatch(found -> header.matches("(?s).* " + found.group(1) + "[,)].*"));
-        }
-
         String type() {
             return file.getFileName().toString().replaceFirst("\\.java$", "");
         }
 
         /// Two files of one step may have a method of the same name, and two of its notes may name the same method.
         String anchor(Code name) {
+            String simpleName = name.getLiteral().replaceFirst("\\(.*", "");
             long earlier = Stream.iterate(line.getPrevious(), block -> !(block instanceof Heading), Node::getPrevious)
-                    .map(Tables::text).filter(text -> text.matches("Read " + type() + ":.* " + name.getLiteral() + "[,.].*"))
+                    .map(Tables::text).filter(text -> text.matches("Read " + type() + ":.* " + simpleName + "[,.(].*"))
                     .count();
-            return "step-" + step + "-" + type() + "-" + name.getLiteral() + (earlier == 0 ? "" : "-" + (earlier + 1));
+            return "step-" + step + "-" + type() + "-" + simpleName + (earlier == 0 ? "" : "-" + (earlier + 1));
         }
     }
 
@@ -60,11 +49,8 @@ record PathStep(int number, String title, List<Reading> readings) {
     static void linkNames(BookPage page, SourceIndex index) {
         for (Node line : Tables.all(Paragraph.class, page.document()).stream().filter(PathStep::isReadLine).toList()) {
             Link file = Tables.all(Link.class, line).getFirst();
-            Reading reading = new Reading(0, BookLinks.fileOf(page, file), namesIn(line), line);
-            for (Code name : reading.names()) {
-                String anchor = index.named(reading.file(), name.getLiteral()).stream().filter(reading::singlesOut)
-                        .findFirst().map(overload -> "#" + overload.anchor()).orElse("");
-                Link link = new Link(file.getDestination() + anchor, null);
+            for (Code name : namesIn(line)) {
+                Link link = new Link(file.getDestination(), null);
                 name.insertBefore(link);
                 link.appendChild(name);
             }
@@ -77,7 +63,7 @@ record PathStep(int number, String title, List<Reading> readings) {
 
     private static boolean isReadLine(Node block) {
         return block instanceof Paragraph && block.getFirstChild().getNext() instanceof Link
-                && Tables.text(block).matches("Read \\S+: \\w+(, \\w+)*\\.");
+                && Tables.text(block).matches("Read \\S+: \\w+(\\(.*\\))?(, \\w+(\\(.*\\))?)*\\.");
     }
 
     String anchor() {

@@ -44,7 +44,6 @@ public final class SourceBrowser {
 
     private final SourceTree tree;
     private final SourceIndex index;
-    private final BookLinks bookLinks;
     private final LinkedCode code;
     private final FileLists lists;
     private final ExerciseMethods exercises;
@@ -82,7 +81,7 @@ public final class SourceBrowser {
         index = new SourceIndex(tree);
         Laws laws = new Laws(Optional.ofNullable(pages.get(Laws.PAGE)));
         Notes notes = new Notes();
-        bookLinks = new BookLinks(index, notes);
+        BookLinks bookLinks = new BookLinks(index, notes);
         code = new LinkedCode(index, laws, notes, new Terms(project), new HashMap<>());
         lists = new FileLists(tree, index, pages.keySet());
         exercises = new ExerciseMethods(project);
@@ -94,6 +93,7 @@ public final class SourceBrowser {
         }
         paths.sort(Comparator.comparing(path -> order.indexOf(path.readme())));
         paths.forEach(GuidedPath::linkFromReadme);
+        paths.forEach(path -> path.linkFromQuestions(pages));
         for (Path module : lists.modules()) {
             Optional.ofNullable(pages.get(module.resolve("README.md"))).filter(_ -> !module.equals(BOOK))
                     .ifPresent(readme -> linkFiles(readme, module));
@@ -117,7 +117,17 @@ public final class SourceBrowser {
 
     /// The anchor of the member that the text of a link names in a file.
     public Optional<String> anchor(Path file, String text) {
-        return bookLinks.named(file, text).stream().findFirst().map(Member::anchor);
+        return index.named(file, text).stream().findFirst().map(Member::anchor);
+    }
+
+    /// What the text of a link must be instead, if it fits several overloads or none of them. A file that does not compile
+    /// is not checked, because it may declare a method twice.
+    public Optional<String> ambiguity(Path file, String text) {
+        if (index.named(file, text).size() == 1 || index.errors().containsKey(file)) {
+            return Optional.empty();
+        }
+        return index.overloads(file, text).stream().map(member -> member.name() + member.parameters())
+                .reduce((earlier, later) -> earlier + " or " + later);
     }
 
     public boolean hasMember(Path file, String anchor) {

@@ -87,9 +87,22 @@ final class SourceIndex {
         return members.getOrDefault(file, List.of());
     }
 
-    /// What a page means by `name` in a file: all overloads, and of the least deeply nested members. A field is meant
-    /// only if there is no such method, and a type rather than its constructors.
-    List<Member> named(Path path, String name) {
+    /// What a page means by `text` in a file. `Dict.put` or `Dict#put` means all overloads, and `put(K, V)` only that one.
+    /// The name of a test means the annotated method, not a helper of the same name.
+    List<Member> named(Path path, String text) {
+        List<Member> overloads = overloads(path, text);
+        if (text.contains("(")) {
+            return overloads.stream().filter(member -> text.endsWith(member.simpleName() + member.parameters())).toList();
+        }
+        List<Member> tests = overloads.stream().filter(member -> member.file().isTest() && member.text().startsWith("@"))
+                .toList();
+        return tests.isEmpty() ? overloads : tests;
+    }
+
+    /// The least deeply nested members with the name in `text`, whatever their parameters. A field is meant only if there
+    /// is no such method, and a type rather than its constructors.
+    List<Member> overloads(Path path, String text) {
+        String name = text.replace('#', '.').replaceFirst("\\(.*\\)$", "");
         List<Member> all = file(path).map(this::members).orElse(List.of()).stream()
                 .filter(member -> member.isCalled(name)).toList();
         Comparator<Member> bestFirst =

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 final class Catalog {
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[(\\w+) ([^]]+)]\\(stages/([\\w-]+)\\.md#.*");
-    private static final Pattern CODE = Pattern.compile("\\[`([\\w.]+)`]\\(\\.\\./([^)]+)\\)");
+    private static final Pattern CODE = Pattern.compile("\\[`([^`]+)`]\\(\\.\\./([^)]+)\\)");
 
     private Catalog() {
     }
