@@ -75,9 +75,9 @@ class ValuePaneBrowserTest {
         restart();
         add(100, i -> "RPUSH k " + "x".repeat(5000) + "new");
         page.route(CONTENTS, held::add);
-        page.unroute("**/info");
+        held.getFirst().resume();
         assertThat(page.locator("#key-value")).isHidden();
-        page.unroute(CONTENTS);
+        page.unrouteAll();
         assertThat(page.locator("#key-value tr").last()).containsText("xnew");
         assertThat(page.locator("#key-value")).isVisible();
     }
