@@ -161,8 +161,12 @@ class DoubtsTest {
 
     @Test
     void aDoubtAboutATeamOutlastsItsExport() throws IOException {
-        String roster = "Student,ID,SIS Login ID,Section,Lab (31)%s\n"
-                + "Ada Lee,1,al,S,%s\nBen Kim,2,bk,S,%s\nCy Ng,3,cn,S,%s\n";
+        String roster = """
+                Student,ID,SIS Login ID,Section,Lab (31)%s
+                Ada Lee,1,al,S,%s
+                Ben Kim,2,bk,S,%s
+                Cy Ng,3,cn,S,%s
+                """;
         String withoutGroups = roster.formatted("", "", "", "");
         Map<String, String> team = Map.of("otters_1_900_A.java", "50");
         assertThat(instructor.grade(withoutGroups, team)).isFalse();
