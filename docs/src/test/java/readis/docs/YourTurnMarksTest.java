@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -23,9 +21,11 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import readis.seed.Seed;
 import readis.server.check.OneStage;
+import readis.server.check.OneStage.Mark;
 import readis.site.Program;
 
-/// The track `your-turn` gives the printed program nothing, the reference solutions everything, and a mistake no point.
+/// The track `your-turn` gives the printed program nothing, the reference solutions everything, and a mistake less than the
+/// stage's point, even with part marks.
 class YourTurnMarksTest {
 
     /// A row of `wrong.txt`.
@@ -47,7 +47,7 @@ class YourTurnMarksTest {
     @TempDir
     private static Path folder;
 
-    private static final Map<String, TinyProgram> solvedAlone = new HashMap<>();
+    private static SolvedTasks solutions;
     private static TinyProgram solved;
     /// Runs several stages at a time, because they mostly wait.
     private static ExecutorService pool;
@@ -55,6 +55,7 @@ class YourTurnMarksTest {
     @BeforeAll
     static void solveAllTasks() throws IOException {
         solved = TinyProgram.compile(YourTurnTask.allSolved(folder), folder.resolve("solved"));
+        solutions = new SolvedTasks(folder);
         pool = Executors.newFixedThreadPool(3);
     }
 
@@ -69,7 +70,7 @@ class YourTurnMarksTest {
     List<DynamicTest> threeSolutionsPassAndTheirFirstMistakesFail() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         for (String id : List.of("yt07", "yt21", "yt09")) {
-            tests.add(passes(id, solvedAlone(id)));
+            tests.add(passes(id, solutions.alone(id)));
             tests.addAll(allFail(List.of(firstMistake(id))));
         }
         return tests;
@@ -90,7 +91,7 @@ class YourTurnMarksTest {
     List<DynamicTest> aSolutionPassesAloneAtTheEndOfItsChapter() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         for (YourTurnTask task : TASKS) {
-            tests.add(passes(task.id(), solvedAlone(task.id())));
+            tests.add(passes(task.id(), solutions.alone(task.id())));
         }
         return tests;
     }
@@ -98,8 +99,13 @@ class YourTurnMarksTest {
     @TestFactory
     @Tag("ci")
     @Tag("slow")
-    List<DynamicTest> allSolutionsStillPassAtTheEndOfTheBook() {
-        return TASKS.stream().map(task -> passes(task.id(), solved)).toList();
+    List<DynamicTest> allSolutionsStillEarnFullMarksAtTheEndOfTheBook() {
+        return TASKS.stream().map(task -> {
+            long seed = Seed.random().nextLong();
+            Future<Mark> mark = pool.submit(() -> OneStage.withPartMarks(task.id(), solved.command(), GENEROUS, seed));
+            return DynamicTest.dynamicTest(task.id() + " with seed " + seed,
+                    () -> assertThat(mark.get().points()).as(mark.get().firstFailure()).isEqualTo(1));
+        }).toList();
     }
 
     @TestFactory
@@ -107,8 +113,8 @@ class YourTurnMarksTest {
     @Tag("slow")
     List<DynamicTest> otherCorrectSolutionsPass() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
-        for (String[] row : rows("right.txt").toList()) {
-            tests.add(check(row[0], solvedAlone(row[0]).replacing(row[1], row[2], row[3], folder), GENEROUS,
+        for (String[] row : SolvedTasks.rows("right.txt").toList()) {
+            tests.add(check(row[0], solutions.alone(row[0]).replacing(row[1], row[2], row[3], folder), GENEROUS,
                     failure -> assertThat(failure).as(row[3]).isEmpty()));
         }
         return tests;
@@ -120,7 +126,7 @@ class YourTurnMarksTest {
         List<DynamicTest> tests = new ArrayList<>();
         for (long seed : Seed.random().longs(100).toArray()) {
             for (YourTurnTask task : TASKS) {
-                tests.add(check(task.id(), solvedAlone(task.id()), GENEROUS, seed,
+                tests.add(check(task.id(), solutions.alone(task.id()), GENEROUS, seed,
                         failure -> assertThat(failure).isEmpty()));
             }
         }
@@ -138,13 +144,7 @@ class YourTurnMarksTest {
     @TestFactory
     @Tag("ci")
     @Tag("slow")
-    List<DynamicTest> theFirstMistakeInEachTaskLosesItsStage() throws IOException {
-        return allFail(TASKS.stream().map(task -> firstMistake(task.id())).toList());
-    }
-
-    @TestFactory
-    @Tag("long")
-    List<DynamicTest> everyMistakeLosesItsStage() throws IOException {
+    List<DynamicTest> noMistakeEarnsTheWholePoint() throws IOException {
         return allFail(mistakes().toList());
     }
 
@@ -153,13 +153,8 @@ class YourTurnMarksTest {
     }
 
     private static Stream<Mistake> mistakes() {
-        return rows("wrong.txt").map(row -> new Mistake(
+        return SolvedTasks.rows("wrong.txt").map(row -> new Mistake(
                 row[0].replace(" later", ""), row[0].endsWith(" later"), row[1], row[2], row[3], row[4]));
-    }
-
-    private static Stream<String[]> rows(String file) {
-        return YourTurnTask.read(YourTurnTask.SOLUTIONS.resolve(file)).lines().filter(line -> line.startsWith("yt"))
-                .map(line -> line.split(" \\| ", -1));
     }
 
     private static List<DynamicTest> allFail(List<Mistake> mistakes) throws IOException {
@@ -167,26 +162,20 @@ class YourTurnMarksTest {
         for (Mistake mistake : mistakes) {
             List<String> command = with(mistake).command();
             long seed = Seed.random().nextLong();
-            Future<Optional<String>> failure = pool.submit(() -> mistake.namesRule()
-                    ? OneStage.brokenRule(mistake.stage, command, SHORT, seed)
-                    : OneStage.firstFailure(mistake.stage, command, SHORT, seed));
-            tests.add(DynamicTest.dynamicTest(mistake.stage + " with seed " + seed, () ->
-                    assertThat(failure.get().orElse("the stage passed")).as(mistake.toString()).contains(mistake.step)));
+            Future<Mark> result = pool.submit(() -> OneStage.withPartMarks(mistake.stage, command, SHORT, seed));
+            tests.add(DynamicTest.dynamicTest(mistake.stage + " with seed " + seed, () -> {
+                Mark mark = result.get();
+                assertThat(mark.points()).as(mistake.toString()).isLessThan(1);
+                assertThat(mistake.namesRule() ? mark.brokenRule() : mark.firstFailure()).as(mistake.toString())
+                        .contains(mistake.step);
+            }));
         }
         return tests;
     }
 
     private static TinyProgram with(Mistake mistake) throws IOException {
-        return (mistake.showsLater ? solved : solvedAlone(mistake.stage))
+        return (mistake.showsLater ? solved : solutions.alone(mistake.stage))
                 .replacing(mistake.file, mistake.text, mistake.replacement, folder);
-    }
-
-    private static TinyProgram solvedAlone(String id) throws IOException {
-        if (!solvedAlone.containsKey(id)) {
-            YourTurnTask task = TASKS.stream().filter(other -> other.id().equals(id)).findFirst().orElseThrow();
-            solvedAlone.put(id, TinyProgram.compile(task.solvedAlone(folder), folder.resolve(id)));
-        }
-        return solvedAlone.get(id);
     }
 
     private static DynamicTest passes(String id, TinyProgram program) {

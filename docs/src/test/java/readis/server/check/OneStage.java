@@ -14,6 +14,13 @@ public final class OneStage {
 
     private static final long SEED = 1;
 
+    /// The texts are empty if the stage has passed.
+    ///
+    /// @param parts the card's table
+    /// @param brokenRule of the first part that has failed, on one line
+    public record Mark(double points, String parts, String brokenRule, String firstFailure) {
+    }
+
     private OneStage() {
     }
 
@@ -37,14 +44,19 @@ public final class OneStage {
     public static Optional<String> firstFailure(String id, List<String> command, Duration timeout, long seed)
             throws IOException {
         return checker(command, timeout, seed).check(new Selection().stage(id), _ -> { }, Duration.ZERO)
-                .map(report -> report.outcome() + "\n" + report.rule() + "\n" + report.transcript());
+                .map(OneStage::describe);
     }
 
-    /// Like [#firstFailure], but returns only the rule of the part that has failed, on one line.
-    public static Optional<String> brokenRule(String id, List<String> command, Duration timeout, long seed)
-            throws IOException {
-        return checker(command, timeout, seed).check(new Selection().stage(id), _ -> { }, Duration.ZERO)
-                .map(report -> report.rule().replaceAll("\\s+", " "));
+    /// Like [#firstFailure], with `--part-marks`.
+    public static Mark withPartMarks(String id, List<String> command, Duration timeout, long seed) throws IOException {
+        return checker(command, timeout, seed).withPartMarks(true).check(new Selection().stage(id), _ -> { }, Duration.ZERO)
+                .map(report -> new Mark(report.share(), report.progress(), report.rule().replaceAll("\\s+", " "),
+                        describe(report)))
+                .orElse(new Mark(1, "", "", ""));
+    }
+
+    private static String describe(FailureReport report) {
+        return report.outcome() + "\n" + report.rule() + "\n" + report.transcript();
     }
 
     private static Checker checker(List<String> command, Duration timeout, long seed) {

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Explains the failure of a stage that needs all earlier tasks. A task counts as missing if the program fails the first
-/// part of that task's own stage. This affects the report, and no points.
+/// Explains the failure of a stage that needs all earlier tasks. A task counts as missing if the program fails that
+/// task's own stage as early as the starter: by the first part that is not a set-up. This affects no points.
 record MissingTasks(ModelSequences.Runner runner) {
 
     /// A paragraph that names them; empty if there are none.
@@ -17,7 +17,7 @@ record MissingTasks(ModelSequences.Runner runner) {
         }
         String lines = missing.stream().map(task -> "  %s: %s\n".formatted(task.name(), Chapters.toRead(task).getFirst()))
                 .collect(Collectors.joining());
-        return "Earlier tasks are missing or broken. Each of these fails the first part of its own stage:\n" + lines
+        return "Earlier tasks are missing or broken. Each of these fails at the beginning of its own stage:\n" + lines
                 + "Solve them first, or ask your instructor how to catch up.\n\n";
     }
 
@@ -30,7 +30,9 @@ record MissingTasks(ModelSequences.Runner runner) {
         }
         List<Stage> missing = new ArrayList<>();
         for (Stage task : tasks) {
-            if (fails(task.steps().subList(0, Parts.of(task.steps()).all().getFirst().end()))) {
+            Parts.Part first = Parts.of(task.steps()).all().stream().filter(part -> !part.isSetUp()).findFirst()
+                    .orElseThrow();
+            if (fails(task.steps().subList(0, first.end()))) {
                 missing.add(task);
             }
         }

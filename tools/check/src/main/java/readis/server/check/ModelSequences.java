@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,6 +22,7 @@ import readis.server.check.model.Model;
 record ModelSequences(Runner runner, Duration shrinkingTime, Function<List<Step>, String> advice) {
 
     private static final String DEFINITIONS = "-- define --";
+    private static final String NOT_SHRUNK = "-- a random sequence, not shrunk --\n";
     private static final Pattern COMPARISON = Pattern.compile("-- compare a random sequence with the model of (.*) --");
 
     interface Runner {
@@ -57,7 +60,11 @@ record ModelSequences(Runner runner, Duration shrinkingTime, Function<List<Step>
     }
 
     /// Runs the rest of a stage: definitions, and then comparisons, each after the steps that set it up.
-    Optional<Mismatch> check(List<Step> stage, RandomGenerator random) throws IOException {
+    ///
+    /// @param isDone whether to leave out the comparison with this index
+    /// @param onSkip gets the index of each comparison that needs a command which the program lacks
+    Optional<Mismatch> check(List<Step> stage, RandomGenerator random, IntPredicate isDone, IntConsumer onSkip)
+            throws IOException {
         int definitions = fixedSteps(stage).size();
         int from = definitions + 1;
         for (int i = from; i < stage.size(); i++) {
@@ -65,7 +72,8 @@ record ModelSequences(Runner runner, Duration shrinkingTime, Function<List<Step>
             if (comparison.matches()) {
                 List<String> sequence = new Templates(stage.get(definitions).body(), random).draw(stage.get(i).body());
                 List<Step> setUp = stage.subList(from, i).stream().filter(step -> !step.isHeading()).toList();
-                Optional<Mismatch> mismatch = compare(new Subject(i, setUp, comparison.group(1)), sequence);
+                Optional<Mismatch> mismatch = isDone.test(i) ? Optional.empty()
+                        : compare(new Subject(i, setUp, comparison.group(1)), sequence, onSkip);
                 if (mismatch.isPresent()) {
                     return mismatch;
                 }
@@ -75,10 +83,15 @@ record ModelSequences(Runner runner, Duration shrinkingTime, Function<List<Step>
         return Optional.empty();
     }
 
-    private Optional<Mismatch> compare(Subject subject, List<String> sequence) throws IOException {
+    private Optional<Mismatch> compare(Subject subject, List<String> sequence, IntConsumer onSkip) throws IOException {
         try {
-            return attempt(subject, sequence).filter(first -> !subject.lacksPrerequisite(first))
-                    .map(first -> first.sequence().isEmpty() ? subject.mismatch("", first) : shrink(subject, first));
+            Optional<Difference> difference = attempt(subject, sequence);
+            if (difference.filter(subject::lacksPrerequisite).isPresent()) {
+                onSkip.accept(subject.comparison());
+                return Optional.empty();
+            }
+            return difference.map(first -> first.sequence().isEmpty() ? subject.mismatch("", first)
+                    : shrinkingTime.isZero() ? subject.mismatch(NOT_SHRUNK, first) : shrink(subject, first));
         } catch (UncheckedIOException failed) {
             throw failed.getCause();
         }

@@ -17,13 +17,24 @@ import java.util.stream.Stream;
 /// step at all, although that step is what makes a wrong one fail.
 record Parts(List<Step> steps, List<Part> all) {
 
-    private static final Pattern HEADING = Pattern.compile("# (\\d+)\\. (.*?)(?: \\(builds on ([\\d, ]+)\\))?");
+    private static final Pattern HEADING =
+            Pattern.compile("# (\\d+)\\. (.*?)(?: \\(builds on ([\\d, ]+)\\))?( \\(no credit\\))?");
 
     /// @param rule one sentence
     /// @param buildsOn the numbers of the earlier parts whose effects it relies on
+    /// @param isTrivial whether the starter or a constant reply passes it
     /// @param heading the index of its heading among the steps
     /// @param end the index after its last step
-    record Part(int number, String rule, List<Integer> buildsOn, int heading, int end) {
+    record Part(int number, String rule, List<Integer> buildsOn, boolean isTrivial, int heading, int end) {
+
+        /// Whether it only prepares later parts.
+        boolean isSetUp() {
+            return rule.startsWith("Set-up: ");
+        }
+
+        boolean earnsCredit() {
+            return !isTrivial && !isSetUp();
+        }
 
         boolean contains(int step) {
             return step >= heading && step < end;
@@ -49,7 +60,7 @@ record Parts(List<Step> steps, List<Part> all) {
         }
         List<Integer> buildsOn = Stream.ofNullable(found.group(3)).flatMap(numbers -> Stream.of(numbers.split(", ", -1)))
                 .map(Integer::valueOf).toList();
-        return new Part(Integer.parseInt(found.group(1)), found.group(2), buildsOn, index, end);
+        return new Part(Integer.parseInt(found.group(1)), found.group(2), buildsOn, found.group(4) != null, index, end);
     }
 
     Optional<Part> containing(int step) {
@@ -62,6 +73,12 @@ record Parts(List<Step> steps, List<Part> all) {
         IntStream.range(part.heading(), part.end()).forEach(needed::add);
         part.buildsOn().forEach(number -> needed.addAll(stepsNeededBy(all.get(number - 1))));
         return needed;
+    }
+
+    /// The parts that this one builds on, directly or not.
+    Stream<Part> prerequisitesOf(Part part) {
+        return part.buildsOn().stream().map(number -> all.get(number - 1))
+                .flatMap(earlier -> Stream.concat(prerequisitesOf(earlier), Stream.of(earlier)));
     }
 
     /// A part that begins by starting the program again needs no earlier start.

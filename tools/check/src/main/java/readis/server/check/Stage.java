@@ -28,6 +28,11 @@ record Stage(String id, String title, Track track, String section, List<String> 
         return Step.parse(TRANSCRIPT.matcher(section).results().flatMap(found -> found.group(1).lines()).toList());
     }
 
+    /// Whether it needs all tasks at once.
+    boolean isFinal() {
+        return Selection.FINAL_STAGES.contains(id);
+    }
+
     /// Whether a step starts a [Reference].
     boolean usesReadis() {
         return Stream.of(RandomSequences.COMPARE, CopySteps.COMPARE_REPLICA, CopySteps.ASK_REPLICA)

@@ -25,6 +25,14 @@ record Step(String line, List<String> body) {
         }
     }
 
+    /// A step with its index in the stage, which stays the same in a run that leaves out other steps.
+    record Indexed(int index, Step step) {
+
+        static List<Indexed> all(List<Step> steps) {
+            return IntStream.range(0, steps.size()).mapToObj(i -> new Indexed(i, steps.get(i))).toList();
+        }
+    }
+
     interface Action {
         void run(Arguments arguments) throws IOException;
     }
@@ -62,6 +70,16 @@ record Step(String line, List<String> body) {
 
     boolean writesFile() {
         return line.startsWith("-- write the ");
+    }
+
+    /// Whether it deletes the keys that the program may have loaded from its owner's folder.
+    boolean removesAllKeys() {
+        return line.startsWith("-- remove with DEL what ");
+    }
+
+    /// Whether its nested steps are skipped if the program lacks a command or a setting.
+    boolean isOptional() {
+        return line.startsWith("-- unless ");
     }
 
     boolean isHeading() {

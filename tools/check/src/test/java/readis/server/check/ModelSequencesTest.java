@@ -135,7 +135,9 @@ class ModelSequencesTest {
                 "-- compare a random sequence with the model of a server --", "1 time PING"));
         for (int failed : List.of(0, 1, 2)) {
             ModelSequences sequences = new ModelSequences(_ -> Optional.of(failure(failed, "")), Duration.ZERO, _ -> "");
-            assertThat(sequences.check(steps, new Random(seed)).isEmpty()).isEqualTo(failed == 1);
+            List<Integer> skipped = new ArrayList<>();
+            assertThat(sequences.check(steps, new Random(seed), _ -> false, skipped::add).isEmpty()).isEqualTo(failed == 1);
+            assertThat(skipped).isEqualTo(failed == 1 ? List.of(3) : List.of());
         }
     }
 
@@ -152,7 +154,8 @@ class ModelSequencesTest {
             new ModelSequences(attempt -> {
                 steps.addAll(attempt);
                 return Optional.empty();
-            }, GENEROUS, _ -> "").check(new Selection().stage(chapter.task()).steps(), new Random(seed));
+            }, GENEROUS, _ -> "").check(new Selection().stage(chapter.task()).steps(), new Random(seed), _ -> false,
+                    _ -> { });
             assertThat(steps).as(chapter.task()).hasSizeGreaterThan(100);
         }
     }
@@ -168,7 +171,9 @@ class ModelSequencesTest {
     @Test
     void withoutTimeToShrinkTheFirstFailureIsReported() throws IOException {
         assertThat(check(Duration.ZERO, ModelSequencesTest::killAfterSave).orElseThrow())
-                .containsPattern("from (\\d+) steps to \\1, when shrinking").contains("> SAVE", "docs/07-persistence.md");
+                .contains("not shrunk", "> SAVE", "docs/07-persistence.md");
+        assertThat(check(Duration.ofNanos(1), ModelSequencesTest::killAfterSave).orElseThrow())
+                .containsPattern("from (\\d+) steps to \\1, when shrinking");
     }
 
     @Test
@@ -199,7 +204,7 @@ class ModelSequencesTest {
     }
 
     private Optional<String> check(Duration shrinkingTime, ModelSequences.Runner runner) throws IOException {
-        return new ModelSequences(runner, shrinkingTime, Chapters::of).check(stage, new Random(seed))
+        return new ModelSequences(runner, shrinkingTime, Chapters::of).check(stage, new Random(seed), _ -> false, _ -> { })
                 .map(mismatch -> mismatch.summary() + mismatch.failure().text(mismatch.advice()));
     }
 

@@ -22,7 +22,7 @@ class StartsTest {
         Program.Launcher program = (flags, output) -> count.getAndIncrement() == 0 ? new ThreadedServer(Locking.PER_REQUEST)
                 : ChildProcess.launcher(List.of("sh", "-c", "sleep 600")).start(flags, output);
         Starts starts = new Starts(LONG, SHORT);
-        Checker checker = new Checker(program, program, 0, LONG, starts);
+        Checker checker = new Checker(program, program, 0, LONG, starts, false);
         Stage listening = new Selection().stage("jm1");
 
         assertThat(checker.check(listening)).isEmpty();
