@@ -171,7 +171,8 @@ class StageCheckTest {
         assertThat(card.allPassed()).isFalse();
         assertThat(results.resolve("card.txt")).content()
                 .contains("0.71 / 1", "0.71/1", "X        4. D works.", "X        7. G works.", "--seed 0 --part-marks --");
-        assertThat(results.resolve("card-transcript.txt")).content().containsSubsequence("> D", "is wrong", "G works.", "> G");
+        assertThat(results.resolve("card-transcript.txt")).content()
+                .containsSubsequence("> D", "is wrong", "G works.", "> G");
         assertThat(results.resolve("junit.xml")).content().contains("<failure message=\"0.71 of 1 points\"");
         assertThat(results.resolve("results.json")).content().contains("\"score\": 0.71", "\"failed\"");
     }
