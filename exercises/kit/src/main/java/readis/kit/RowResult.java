@@ -1,10 +1,9 @@
 package readis.kit;
 
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.List;
-import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import readis.report.Points;
 import readis.report.Report.Item;
 
 /// What a student gets for one row of a week.
@@ -21,7 +20,7 @@ record RowResult(String name, String title, Status status, List<Item> items, Str
 
     /// A row that is worth the points of its items.
     RowResult(String name, String title, Status status, List<Item> items, String failure, List<CompileError> errors) {
-        this(name, title, status, items, failure, errors, sum(items, Item::points));
+        this(name, title, status, items, failure, errors, BigDecimal.valueOf(points(items)));
     }
 
     /// A row for which no test has run.
@@ -36,15 +35,14 @@ record RowResult(String name, String title, Status status, List<Item> items, Str
         return new RowResult(name, title, status, items, failure, errors, points);
     }
 
-    /// Rounded half up to two decimals, as `--scale` rounds the marks of a class.
+    /// Rounded as `--scale` rounds the marks of a class.
     BigDecimal score() {
-        BigDecimal earned = sum(items, Item::score);
-        return earned.signum() == 0 ? earned
-                : maximum.multiply(earned).divide(sum(items, Item::points), 2, RoundingMode.HALF_UP);
+        double earned = Points.sum(items.stream().map(Item::score));
+        return earned == 0 ? BigDecimal.ZERO : Points.scale(earned, points(items), maximum);
     }
 
-    private static BigDecimal sum(List<Item> items, ToIntFunction<Item> points) {
-        return BigDecimal.valueOf(items.stream().mapToInt(points).sum());
+    private static int points(List<Item> items) {
+        return items.stream().mapToInt(Item::points).sum();
     }
 
     boolean hasFullMarks() {

@@ -66,7 +66,7 @@ record WeekReport(String heading, List<RowResult> rows, boolean isSuccess, Strin
     String junit() {
         List<Item> items = rows.stream().flatMap(row -> row.items().stream().map(item -> new Item(
                 row.name() + "/" + item.number(), item.title(), item.points(), item.passed(), item.tags(), item.output(),
-                item.hidden(), item.millis()))).toList();
+                item.hidden(), item.millis(), item.score()))).toList();
         return ReportFiles.junit(new Report("readis grade", heading, "task", items, "", ""));
     }
 

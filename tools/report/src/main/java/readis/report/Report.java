@@ -16,20 +16,23 @@ public record Report(String suite, String heading, String unit, List<Item> items
 
     private static final int TITLE_WIDTH = 50;
 
-    /// One row of the card, which earns all of its points or none.
+    /// One row of the card, which earns all of its points if it has passed.
     ///
     /// @param output what Gradescope and JUnit XML show for this item
     /// @param hidden whether Gradescope withholds the item until the due date
+    /// @param score with part marks, more than 0 although it has failed
     public record Item(String number, String title, int points, boolean passed, List<String> tags, String output,
-            boolean hidden, long millis) {
+            boolean hidden, long millis, double score) {
 
-        public int score() {
-            return passed ? points : 0;
+        /// For a row that earns all of its points or none.
+        public Item(String number, String title, int points, boolean passed, List<String> tags, String output,
+                boolean hidden, long millis) {
+            this(number, title, points, passed, tags, output, hidden, millis, passed ? points : 0);
         }
     }
 
-    public int score() {
-        return items.stream().mapToInt(Item::score).sum();
+    public double score() {
+        return Points.sum(items.stream().map(Item::score));
     }
 
     public int maxScore() {
@@ -40,7 +43,7 @@ public record Report(String suite, String heading, String unit, List<Item> items
     public String text() {
         int numberWidth = items.stream().mapToInt(item -> item.number().length()).max().orElse(1);
         StringBuilder text = new StringBuilder(padded(heading, TITLE_WIDTH + 3 + numberWidth));
-        text.append(" %4s / %s\n".formatted(score(), maxScore()));
+        text.append(" %4s / %s\n".formatted(Points.text(score()), maxScore()));
         items.forEach(item -> text.append(row(item, numberWidth)).append('\n'));
         return printable(text + notice + details);
     }
@@ -49,8 +52,8 @@ public record Report(String suite, String heading, String unit, List<Item> items
         String title = item.title().length() <= TITLE_WIDTH ? item.title()
                 : item.title().substring(0, TITLE_WIDTH - 3) + "...";
         return " %s %s  %s %6s   %s".formatted(item.passed() ? "ok" : "X ", padded(item.number(), numberWidth),
-                padded(title, TITLE_WIDTH), item.score() + "/" + item.points(), String.join(", ", item.tags()))
-                .stripTrailing();
+                padded(title, TITLE_WIDTH), Points.text(item.score()) + "/" + item.points(),
+                String.join(", ", item.tags())).stripTrailing();
     }
 
     private static String padded(String text, int width) {

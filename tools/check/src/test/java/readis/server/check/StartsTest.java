@@ -46,7 +46,7 @@ class StartsTest {
                 }""");
         Program.Launcher program = ChildProcess.launcher(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), source.toString()));
-        Checker checker = new Checker(program, program, 0, LONG, new Starts(Duration.ofHours(1), SHORT));
+        Checker checker = new Checker(program, program, 0, LONG, new Starts(Duration.ofHours(1), SHORT), false);
 
         assertThat(checker.check(new Selection().stage("jm1")).orElseThrow().outcome()).contains("idle and listens on port");
     }

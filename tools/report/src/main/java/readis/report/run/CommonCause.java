@@ -30,7 +30,7 @@ record CommonCause(String cause, long count, int submissions) {
 
     /// Turns any zero into `not graded`, because the same fault can show in another way.
     Outcome withholdZero(Outcome outcome) {
-        if (!outcome.score().equals(Optional.of(0))) {
+        if (!outcome.score().equals(Optional.of(0.0))) {
             return outcome;
         }
         Marks withheld = Marks.notGraded(

@@ -14,6 +14,7 @@ import readis.report.CsvFile;
 import readis.report.FileNames;
 import readis.report.Folders;
 import readis.report.OutputFiles;
+import readis.report.Points;
 import readis.report.Report;
 
 /// The scores of a class as CSV (RFC 4180), with a row per student and a column per task or stage.
@@ -44,9 +45,9 @@ public final class GradeSheet {
         }
 
         /// What the grader gave. An instructor who adjusts the first number does not change that.
-        Optional<Integer> score() {
-            return numbers.subList(2, numbers.size() - 1).stream().filter(points -> !points.isEmpty()).map(Integer::valueOf)
-                    .reduce(Integer::sum);
+        Optional<Double> score() {
+            return numbers.subList(2, numbers.size() - 1).stream().filter(points -> !points.isEmpty()).map(Double::valueOf)
+                    .reduce((one, other) -> Points.sum(Stream.of(one, other)));
         }
 
         String maxScore() {
@@ -119,7 +120,7 @@ public final class GradeSheet {
     static List<Line> read(Path file, int items) throws IOException {
         List<CsvRecord> records = records(file);
         int status = FIRST_HEADINGS.size() + items + 1;
-        String form = "[-.\\d]*,\\d*(,\\d{0,6}){%s},-?\\d+,[a-z ]+".formatted(items);
+        String form = "[-.\\d]*,\\d*(,(\\d{1,6}(\\.\\d\\d?)?)?){%s},-?\\d+,[a-z ]+".formatted(items);
         List<Line> lines = new ArrayList<>();
         for (CsvRecord record : records.subList(1, records.size())) {
             List<String> cells = record.getFields();
@@ -151,10 +152,10 @@ public final class GradeSheet {
     }
 
     /// The numbers of a [Line]. Without `points`, the scores are empty.
-    List<String> numbers(List<Integer> points, int maxScore) {
-        int score = points.stream().mapToInt(Integer::intValue).sum();
+    List<String> numbers(List<? extends Number> points, int maxScore) {
+        double score = Points.sum(points.stream());
         Stream<String> scores = points.isEmpty() ? Collections.nCopies(items + 2, "").stream()
-                : Stream.concat(Stream.of(score, maxScore), points.stream()).map(String::valueOf);
+                : Stream.<Number>concat(Stream.of(score, maxScore), points.stream()).map(Points::text);
         return Stream.concat(scores, Stream.of(String.valueOf(seed))).toList();
     }
 

@@ -1,8 +1,8 @@
 package readis.report.run;
 
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.Optional;
+import readis.report.Points;
 import readis.report.platform.Gradebook;
 import readis.report.platform.Platform;
 import readis.report.platform.Table;
@@ -21,10 +21,9 @@ record Maximum(BigDecimal points, boolean hasDecimalComma) {
         return Upload.number(text).map(points -> new Maximum(points, hasComma));
     }
 
-    /// Rounds half up to two decimals, which is what the platforms show.
-    String scale(int score, int fullMark) {
-        return points.multiply(BigDecimal.valueOf(score)).divide(BigDecimal.valueOf(fullMark), 2, RoundingMode.HALF_UP)
-                .min(points).stripTrailingZeros().toPlainString().replace('.', hasDecimalComma ? ',' : '.');
+    String scale(double score, int fullMark) {
+        return Points.scale(score, fullMark, points).stripTrailingZeros().toPlainString()
+                .replace('.', hasDecimalComma ? ',' : '.');
     }
 
     /// Empty if this is the grader's maximum.

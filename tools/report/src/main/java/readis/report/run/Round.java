@@ -20,11 +20,11 @@ import readis.report.platform.ClassRow;
 /// @param graded the students who have got a score, or a mark by `--settle`, in the round's finished runs
 /// @param replaced only in the files of older releases: the students whose score before the round does not count
 /// @param upload null if the round has written none, or an older release has
-record Round(String rosterHash, Map<String, Integer> scoresBefore, Set<String> graded, Set<String> replaced,
+record Round(String rosterHash, Map<String, Double> scoresBefore, Set<String> graded, Set<String> replaced,
         LastUpload upload) {
 
     /// A round that has had no run yet.
-    static Round begin(String rosterHash, Map<String, Integer> scoresBefore) {
+    static Round begin(String rosterHash, Map<String, Double> scoresBefore) {
         return new Round(rosterHash, scoresBefore, Set.of(), null, null);
     }
 
@@ -56,7 +56,7 @@ record Round(String rosterHash, Map<String, Integer> scoresBefore, Set<String> g
     Round withMarked(Set<String> students) {
         Set<String> all = new TreeSet<>(graded);
         all.addAll(students);
-        Map<String, Integer> before = new TreeMap<>(scoresBefore);
+        Map<String, Double> before = new TreeMap<>(scoresBefore);
         before.keySet().removeAll(students);
         return new Round(rosterHash, before, all, replaced, upload);
     }
@@ -79,7 +79,7 @@ record Round(String rosterHash, Map<String, Integer> scoresBefore, Set<String> g
         return graded.contains(row.idInSheet());
     }
 
-    Optional<Integer> scoreBefore(ClassRow row) {
+    Optional<Double> scoreBefore(ClassRow row) {
         return Optional.ofNullable(scoresBefore.get(row.idInSheet()))
                 .filter(_ -> replaced == null || !replaced.contains(row.idInSheet()) || row.work().isPresent());
     }

@@ -30,13 +30,13 @@ class GradedWithTest {
         }
         instructor = new Instructor(root);
         instructor.regrades = true;
-        instructor.with = new GradedWith("corrected", 7, "newer");
+        instructor.with = new GradedWith("corrected", 7, "newer", false);
     }
 
     @Test
     void aCorrectedOverlayAndANewerGraderAreRecorded() throws IOException {
         Path file = results.resolve("graded-with.json");
-        assertThat(GradedWith.read(file)).contains(new GradedWith("private", 7, "90027915"));
+        assertThat(GradedWith.read(file)).contains(new GradedWith("private", 7, "90027915", false));
         assertThat(instructor.grade(ROSTER.formatted(45, ""), LATE)).isTrue();
         assertThat(instructor.upload()).hasContent(ROSTER.formatted(45, 30));
         assertThat(GradedWith.read(file)).contains(instructor.with);
@@ -44,10 +44,16 @@ class GradedWithTest {
 
     @Test
     void aForgottenOverlayOrSeedIsRefused() {
-        instructor.with = new GradedWith("", 7, "");
+        instructor.with = new GradedWith("", 7, "", false);
         assertRefused(ROSTER.formatted(50, ""), "had --overlay private");
-        instructor.with = new GradedWith("private", 1, "");
+        instructor.with = new GradedWith("private", 1, "", false);
         assertRefused(ROSTER.formatted(50, ""), "had --seed 7");
+    }
+
+    @Test
+    void partMarksCannotBeAddedInARegrade() {
+        instructor.with = new GradedWith("private", 7, "", true);
+        assertRefused(ROSTER.formatted(50, ""), "had no --part-marks");
     }
 
     @Test

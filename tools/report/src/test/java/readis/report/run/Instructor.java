@@ -27,7 +27,7 @@ import readis.report.run.ClassRun.Marks;
 /// Grades exports as the command line does, into the folder `marks`. A Java file's text is its score.
 final class Instructor {
 
-    static final GradedWith PLAIN = new GradedWith("", 1, "");
+    static final GradedWith PLAIN = new GradedWith("", 1, "", false);
 
     Work work = new Work(List.of("task_1"), Course.FULL_MARK, Optional.of("exercise 01a"));
     String column = "Lab";
