@@ -27,7 +27,7 @@ class StartsTest {
         Program.Launcher program = (flags, output) -> count.getAndIncrement() == 0 ? new ThreadedServer(Locking.PER_REQUEST)
                 : ChildProcess.launcher(List.of("sh", "-c", "sleep 600")).start(flags, output);
         Starts starts = new Starts(LONG, SHORT);
-        Checker checker = new Checker(program, program, 0, LONG, starts);
+        Checker checker = new Checker(program, program, 0, LONG, starts, false);
         Stage listening = new Selection().stage("jm1");
 
         assertThat(checker.check(listening)).isEmpty();
@@ -46,7 +46,8 @@ class StartsTest {
                 }""");
         Program.Launcher program = ChildProcess.launcher(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), source.toString()));
-        Checker checker = new Checker(program, program, 0, Duration.ofSeconds(1), new Starts(Duration.ofHours(1), SHORT));
+        Checker checker = new Checker(program, program, 0, Duration.ofSeconds(1),
+                new Starts(Duration.ofHours(1), SHORT), false);
 
         assertThat(checker.check(new Selection().stage("jm1")).orElseThrow().outcome()).contains("idle and listens on port");
     }
