@@ -19,7 +19,7 @@ class StoredResultTest {
 
     private static final int KB = 1 << 10;
     private static final int LIMIT = 1600 * KB;
-    private static final List<String> STORES = List.of("COPY set target REPLACE", "SUNIONSTORE target set",
+    static final List<String> STORES = List.of("COPY set target REPLACE", "SUNIONSTORE target set",
             "SINTERSTORE target set set", "SDIFFSTORE target set none", "ZUNIONSTORE target 1 zset",
             "ZINTERSTORE target 2 zset zset", "ZDIFFSTORE target 1 zset", "ZRANGESTORE target zset 0 -1",
             "GEOSEARCHSTORE target zset FROMLONLAT 1 1 BYRADIUS 1 km", "GEORADIUS zset 1 1 1 km STORE target",
