@@ -29,6 +29,15 @@ class HalfDoneChangeTest {
         assertThatThrownBy(() -> server.connect().ask(command)).isInstanceOf(OutOfMemoryError.class);
     }
 
+    /// FLUSHDB counts its changes first, but a reload does not.
+    @Test
+    void clearingTheKeyspaceBeginsAChange() {
+        SteppedServer server = SteppedServer.started();
+        long before = server.keyspace.effects().progress();
+        server.keyspace.clear();
+        assertThat(server.keyspace.effects().progress()).isGreaterThan(before);
+    }
+
     @Test
     void aReadThatHasOnlyRemovedAnExpiredFieldFailsAlone() {
         SteppedServer server = SteppedServer.started();

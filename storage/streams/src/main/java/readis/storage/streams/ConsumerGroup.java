@@ -107,7 +107,8 @@ public final class ConsumerGroup {
             consumer.pending().put(entry.id(), entry);
         } catch (OutOfMemoryError full) {
             if (entry.consumer() == consumer) {
-                settle(entry.id());
+                pending.remove(entry.id());
+                sum.add(-PendingEntry.WEIGHT);
             }
             throw full;
         }
