@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("ci")
 class ValuePaneBrowserTest {
 
+    private static final int PHONE = 390;
     private static final Pattern LATER_PAGE = Pattern.compile("/key\\?.*cursor=");
     private static final Pattern CONTENTS = Pattern.compile("/key\\?.*count=100");
 
@@ -75,6 +76,7 @@ class ValuePaneBrowserTest {
         restart();
         add(100, i -> "RPUSH k " + "x".repeat(5000) + "new");
         page.route(CONTENTS, held::add);
+        page.route("**/info", Route::resume);
         held.getFirst().resume();
         assertThat(page.locator("#key-value")).isHidden();
         page.unrouteAll();
@@ -107,11 +109,13 @@ class ValuePaneBrowserTest {
     void aLargeValueIsMarkedFromAChangeUntilItIsReadAgain(String write) {
         openLargeList();
         pages.call(write);
-        assertThat(page.locator("#key-problem")).containsText("The key has changed");
+        assertThat(page.locator("#key-problem")).containsText("may be out of date");
         assertThat(page.locator("#key-value")).hasCSS("opacity", "0.5");
         page.locator("#key-value tr").last().scrollIntoViewIfNeeded();
         assertThat(page.locator("#key-problem")).isInViewport();
-        page.locator("#key-search button").click();
+        // On a phone, the pane hides the search and its button.
+        page.setViewportSize(PHONE, PHONE);
+        page.getByText("Read again").click();
         assertThat(page.locator("#key-value .code").first()).hasText("new");
         assertThat(page.locator("#key-problem")).isEmpty();
     }

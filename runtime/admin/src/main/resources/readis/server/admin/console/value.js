@@ -17,9 +17,9 @@ const MIN_EXTENDED_ITEM = 64 << 10;
 // A large value is read less often than every second, so that following it takes about 100 KB per second.
 const BYTES_PER_SECOND = 100_000;
 const NOT_FOUND = 404;
-// What every response says about the whole key, at little cost. If two responses disagree, the key has changed.
+// What every response says about the whole key, at little cost. If two responses disagree, the contents may differ too.
 const FACTS = ['run', 'type', 'encoding', 'length', 'memory'];
-const OUTDATED = 'The key has changed since these contents were read. Press Reload to read them now.';
+const OUTDATED = 'The key\'s size, memory or encoding has changed, so these contents may be out of date.';
 const TORN = 'The value changed while it was read, so items may be missing or repeated.';
 
 // The key in the pane, or null. `scale` multiplies how much is shown. `itemBytes` is where its items are cut, at least up to
@@ -107,8 +107,8 @@ async function check(key) {
     key.dueAt = 0;
     byId('key-found').hidden = true;
     show('key-problem', 'Loading …');
-  } else if (!agree(facts, shown) && !shown.isTorn) {
-    show('key-problem', OUTDATED);
+  } else if (!agree(facts, shown) && !byId('key-problem').hasChildNodes()) {
+    show('key-problem', OUTDATED, ' ', element('button', {type: 'button', click: load}, 'Read again'));
   }
   drawFacts(key, facts);
   return null;
