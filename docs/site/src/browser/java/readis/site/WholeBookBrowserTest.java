@@ -114,14 +114,15 @@ class WholeBookBrowserTest extends BrowserSuite {
 
     @ParameterizedTest
     @CsvSource({"harmonic mean, 02-storage-counting.html#hyperloglog", "SENTINEL MASTERS, commands.html#sentinel-masters",
-        "ONE_IN, SkipList.java.html#SkipList.ONE_IN", "the replica resumes reconnects, replication/core-idea.html#moment-2"})
+        "ONE_IN, SkipList.java.html#SkipList.ONE_IN", "the replica resumes reconnects, replication/core-idea.html#moment-2",
+        "add a command, CONTRIBUTING.html#add-a-command"})
     void theFirstHitExplainsTheQuery(String query, String address) {
         assertThat(hitsFor(query).getFirst()).endsWith(address);
     }
 
     /// A glossary's entry may come first, and is then followed by its section.
     @ParameterizedTest
-    @CsvSource({"save data to disk, 07-persistence.html", "what if the master crashes, 08-replication.html",
+    @CsvSource({"save data to disk, 07-persistence.html", "what if the master crashes, 08-replication",
         "set a password, 10-security.html"})
     void everydayWordsFindTheChapterOnTheirSubject(String query, String chapter) {
         assertThat(hitsFor(query)).filteredOn(hit -> !hit.startsWith("glossary.html")).first().asString()

@@ -80,8 +80,9 @@ function boostOf(section, phrase) {
 
 // A page's opening has the page's whole title, and no heading.
 const sectionOf = ([link, page, title, text, listings, terms, isChapter]) => ({
-  link, page, subject: page, heading: link.includes("#") ? title : "", text, listings, isChapter, defined: terms.map(phraseOf),
-  title: phraseOf(title.replace(/^[\d.]+ · /, "")), phrase: phraseOf(page + " " + title + " " + text),
+  link, page, subject: page, heading: link.includes("#") ? title : "", text, listings, isChapter,
+  defined: terms.map(phraseOf), title: phraseOf(title.replace(/^[\d.]+ · /, "")),
+  phrase: phraseOf(page + " " + title + " " + text),
 });
 
 const entryOf = ([link, heading, meaning, taughtIn]) => ({
@@ -117,13 +118,14 @@ function lawsNamed(query, sections) {
 
 // A page's subject is stated by the glossary's entries that link to it, and by its opening. A chapter shares its title
 // with its module, whose opening asks the question that it answers. Matches there raise all the sections of that page.
-function favorSubject(matches) {
+// A section whose heading is the query has that subject on any page.
+function favorSubject(matches, phrase) {
   const fits = new Map();
   matches.filter(({ section }) => section.isEntry || !section.heading)
     .forEach(({ section, score }) => fits.set(section.subject, (fits.get(section.subject) ?? 0) + score));
   const best = Math.max(...fits.values());
-  const boost = ({ subject }) => fits.has(subject) ? SUBJECT_BOOST ** (fits.get(subject) / best) : 1;
-  return matches.map(({ section, score }) => ({ section, score: score * boost(section) }));
+  const fitOf = ({ subject, title }) => title === phrase ? 1 : fits.has(subject) ? fits.get(subject) / best : 0;
+  return matches.map(({ section, score }) => ({ section, score: score * SUBJECT_BOOST ** fitOf(section) }));
 }
 
 // Takes the rows of search.js, and returns a function from a query to its best sections and glossary entries.
@@ -156,7 +158,7 @@ function searcher(rows, glossary) {
     // A section counts once for each of the query's words that it has.
     const scored = index.query(clauses => clauses.term(terms)).map(({ ref, score, matchData }) =>
       ({ section: sections[ref], score: score * Object.keys(matchData.metadata).length * boostOf(sections[ref], phrase) }));
-    const matches = favorSubject(scored).sort((a, b) => b.score - a.score).map(({ section }) => section);
+    const matches = favorSubject(scored, phrase).sort((a, b) => b.score - a.score).map(({ section }) => section);
     const named = entriesNamed(query, entries);
     // An entry is followed by the section that teaches its term.
     const ranked = [...lawsNamed(query, sections), ...named, ...matches].slice(0, MOST_HITS)
