@@ -138,8 +138,8 @@ class PartMarksTest {
     /// The commands keep the solution's arguments and flags, so the gates treat them correctly.
     private TinyProgram stub(String id, String commands, String reply) throws IOException {
         return solved.alone(id).replacing("Commands", "handler, List.of(flags)",
-                "syntax.matches(\"(%s)( .*)?\") ? (_, _) -> %s : handler, List.of(flags)".formatted(commands, literal(reply)),
-                folder);
+                "syntax.matches(\"(%s)( .*)?\") ? (_, _) -> %s : handler, List.of(flags)"
+                        .formatted(commands, literal(reply)), folder);
     }
 
     private static String literal(String reply) {
