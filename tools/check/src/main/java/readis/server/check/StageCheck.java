@@ -25,7 +25,7 @@ final class StageCheck {
         this.checker = checker;
         this.stage = stage;
         this.afterPassing = afterPassing;
-        random = new Random(31 * checker.seed() + stage.id().hashCode());
+        random = new Random(seed());
         results = new PartResults(Parts.of(stage.steps()));
     }
 
@@ -49,6 +49,8 @@ final class StageCheck {
     /// Later sequences are not shrunk. That takes many starts, and their cause is usually the part that has failed already.
     private FailureReport resumeAfter(FailureReport first) throws IOException {
         List<FailureReport> later = new ArrayList<>();
+        // How many numbers the shrinking has drawn depends on its budget of time, and the mark must not.
+        random.setSeed(seed());
         results.blockDependents();
         while (results.isWorthResuming() && !Thread.currentThread().isInterrupted()) {
             attempt(results.remainingSteps(), Duration.ZERO).ifPresent(later::add);
@@ -87,6 +89,10 @@ final class StageCheck {
 
     private Optional<Failure> run(List<Step> steps, Consumer<Target> inspection) throws IOException {
         return checker.run(Step.Indexed.all(steps), new Transcript(), random, inspection);
+    }
+
+    private long seed() {
+        return 31 * checker.seed() + stage.id().hashCode();
     }
 
     private void inspect(Target target) {
