@@ -137,8 +137,8 @@ class PartMarksTest {
 
     /// The commands keep the solution's arguments and flags, so the gates treat them correctly.
     private TinyProgram stub(String id, String commands, String reply) throws IOException {
-        return solved.alone(id).replacing("Commands", "handler, List.of(flags)",
-                "syntax.matches(\"(%s)( .*)?\") ? (_, _) -> %s : handler, List.of(flags)".formatted(commands, literal(reply)),
+        String constant = "syntax.matches(\"(%s)( .*)?\") ? (_, _) -> %s".formatted(commands, literal(reply));
+        return solved.alone(id).replacing("Commands", "handler, List.of(flags)", constant + " : handler, List.of(flags)",
                 folder);
     }
 
