@@ -80,7 +80,7 @@ class StartAdviceTest {
     void aSecondServerGetsFilesOfItsOwn(String options) throws IOException {
         start("--appendonly yes");
 
-        String added = after("add: ", refusal(options).get(1));
+        String added = after("add: ", refusal(options).getLast());
 
         assertThat(start(options + " " + added).isRunning()).isTrue();
     }

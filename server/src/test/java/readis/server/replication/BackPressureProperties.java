@@ -157,7 +157,10 @@ class BackPressureProperties {
             master.disk.inject(fault);
             SlowReplica replica = new SlowReplica(master, "PSYNC ? -1");
             replica.read(4);
-            assertThat(replica.isClosed).isEqualTo(!master.disk.failedCalls().isEmpty());
+            // The saved file is first read for its fingerprint, which the sync does not need.
+            boolean isSent = master.disk.failedCalls().isEmpty() || master.disk.failedCalls().size() == 1
+                    && fault.first() == master.disk.calls().indexOf("read dump.rdb");
+            assertThat(replica.isClosed).isEqualTo(!isSent);
             assertThat(replica.received.toString().contains("REDIS0011")).isEqualTo(!replica.isClosed);
             return master.disk;
         });
