@@ -121,7 +121,7 @@ function lawsNamed(query, sections) {
 // A section whose heading is the query has that subject on any page.
 function favorSubject(matches, phrase) {
   const fits = new Map();
-  matches.filter(({ section }) => section.isEntry || !section.heading)
+  matches.filter(({ section }) => section.isEntry || section.isOpening)
     .forEach(({ section, score }) => fits.set(section.subject, (fits.get(section.subject) ?? 0) + score));
   const best = Math.max(...fits.values());
   const fitOf = ({ subject, title }) => title === phrase ? 1 : fits.has(subject) ? fits.get(subject) / best : 0;
@@ -133,6 +133,8 @@ function searcher(rows, glossary) {
   const entries = glossary.map(entryOf)
     .map(entry => ({ ...entry, subject: rows.find(([link]) => link === entry.taughtIn)?.[1] ?? entry.link }));
   const sections = [...rows.map(sectionOf), ...entries];
+  // A page without headings has no opening, so a passing mention there states no subject.
+  sections.forEach((section, at) => section.isOpening = !section.heading && sections[at + 1]?.page === section.page);
   const index = lunr(builder => {
     builder.pipeline.reset();
     builder.searchPipeline.reset();
