@@ -54,7 +54,7 @@ class StageCheckTest {
             """;
 
     /// The requests that each start of the server has received.
-    private final List<StringBuffer> runs = new CopyOnWriteArrayList<>();
+    private final List<List<String>> runs = new CopyOnWriteArrayList<>();
     private String broken = "";
     private String silent = "";
 
@@ -151,8 +151,11 @@ class StageCheckTest {
 
     @Test
     void aSequenceRunsAfterAFailureAndIsNotShrunk() throws IOException {
-        String sequence = "-- start with --port {port} --\n%s-- compare a random sequence with the model of a server --\n"
-                + "9 times PING\n";
+        String sequence = """
+                -- start with --port {port} --
+                %s-- compare a random sequence with the model of a server --
+                9 times PING
+                """;
         broken = "DK";
         FailureReport report = checker(GENEROUS).check(stage("id", PARTS + "-- define --\n# 10. PING works.\n"
                 + sequence.formatted("") + "# 11. PING works with K.\n"
@@ -184,7 +187,7 @@ class StageCheckTest {
 
     /// Without a start that gets no request, such as the inspection's.
     private List<String> requests() {
-        return runs.stream().map(StringBuffer::toString).filter(run -> !run.isEmpty()).toList();
+        return runs.stream().map(run -> String.join("", run)).filter(run -> !run.isEmpty()).toList();
     }
 
     private Checker checker(Duration timeout) {
@@ -194,12 +197,12 @@ class StageCheckTest {
 
     /// Takes every capital letter for a request, so it gets PING wrong.
     private void serve(Socket client) throws IOException {
-        StringBuffer requests = new StringBuffer();
+        List<String> requests = new CopyOnWriteArrayList<>();
         runs.add(requests);
         InputStream input = client.getInputStream();
         for (int next = input.read(); next >= 0; next = input.read()) {
             if (Character.isUpperCase(next)) {
-                requests.append((char) next);
+                requests.add(Character.toString(next));
                 String reply = silent.indexOf(next) >= 0 ? "" : broken.indexOf(next) >= 0 ? "-ERR no\r\n" : "+OK\r\n";
                 client.getOutputStream().write(reply.getBytes(StandardCharsets.US_ASCII));
             }
