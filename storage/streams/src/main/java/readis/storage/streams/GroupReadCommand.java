@@ -6,6 +6,7 @@ import static readis.protocol.command.CommandFlag.WRITE;
 
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -74,14 +75,13 @@ final class GroupReadCommand {
             after.add(after(request.word(i + options.streams())));
         }
         DeliveryBudget budget = new DeliveryBudget(keyspace, session);
+        List<Map<StreamId, Reply>> reserved = new ArrayList<>(works.size());
         for (int i = 0; i < works.size(); i++) {
-            if (!after.get(i).equals(NEW)) {
-                reserveHistory(works.get(i), after.get(i), options, budget);
-            }
+            reserved.add(after.get(i).equals(NEW) ? Map.of() : reserveHistory(works.get(i), after.get(i), options, budget));
         }
         List<Reply.Entry> found = new ArrayList<>();
         for (int i = 0; i < works.size(); i++) {
-            List<Reply> entries = read(works.get(i), after.get(i), options, budget);
+            List<Reply> entries = read(works.get(i), after.get(i), reserved.get(i), options, budget);
             database.follow(works.get(i).key(), works.get(i).stream());
             if (!entries.isEmpty() || !after.get(i).equals(NEW)) {
                 found.add(new Reply.Entry(Reply.bulk(works.get(i).key()), new Reply.Array(entries)));
@@ -108,12 +108,18 @@ final class GroupReadCommand {
     }
 
     /// Changes nothing, so that a refused command leaves no consumer and no count of deliveries behind.
-    private static void reserveHistory(GroupWork work, StreamId after, ReadOptions options, DeliveryBudget budget) {
+    ///
+    /// @return the replies for the entries that it found, so that they need no second lookup
+    private static Map<StreamId, Reply> reserveHistory(GroupWork work, StreamId after, ReadOptions options,
+            DeliveryBudget budget) {
         Set<StreamId> pending = work.group().consumer(options.reader().orElseThrow().consumer())
                 .map(consumer -> consumer.pending().tailMap(after, false).keySet()).orElse(Set.of());
+        Map<StreamId, Reply> replies = new HashMap<>();
         long entries = 0;
         for (StreamId id : pending) {
-            work.stream().entry(id).ifPresentOrElse(budget::addReply, budget::addId);
+            Optional<StreamEntry> present = work.stream().entry(id);
+            present.ifPresentOrElse(budget::addReply, budget::addId);
+            present.ifPresent(entry -> replies.put(id, entry.reply()));
             budget.addClaim();
             entries++;
             if (entries > 1 && budget.isExceeded()) {
@@ -123,31 +129,36 @@ final class GroupReadCommand {
                 break;
             }
         }
+        return replies;
     }
 
-    private static List<Reply> read(GroupWork work, StreamId after, ReadOptions options, DeliveryBudget budget) {
+    private static List<Reply> read(GroupWork work, StreamId after, Map<StreamId, Reply> reserved, ReadOptions options,
+            DeliveryBudget budget) {
         Consumer consumer = work.consumer(options.reader().orElseThrow().consumer());
         if (!after.equals(NEW)) {
-            return history(work, consumer.pending().tailMap(after, false), options.count());
+            return history(work, consumer.pending().tailMap(after, false), reserved, options.count());
         }
         boolean isBehind = work.stream().lastPresent().isAfter(work.group().lastDelivered());
         return isBehind ? news(work, consumer, options, budget) : List.of();
     }
 
     /// Each entry counts as delivered once more, unless it is gone from the stream.
-    private static List<Reply> history(GroupWork work, NavigableMap<StreamId, PendingEntry> pending, long count) {
+    ///
+    /// @param reserved lacks the entries that have only just become pending, as with `STREAMS s s > 0`
+    private static List<Reply> history(GroupWork work, NavigableMap<StreamId, PendingEntry> pending,
+            Map<StreamId, Reply> reserved, long count) {
         List<Reply> replies = new ArrayList<>();
         for (Map.Entry<StreamId, PendingEntry> each : pending.entrySet()) {
             if (count > 0 && replies.size() == count) {
                 break;
             }
-            Optional<StreamEntry> present = work.stream().entry(each.getKey());
+            Optional<Reply> present = Optional.ofNullable(reserved.get(each.getKey()))
+                    .or(() -> work.stream().entry(each.getKey()).map(StreamEntry::reply));
             if (present.isPresent()) {
                 each.getValue().delivered(work.now(), Counters.next(each.getValue().deliveries()));
                 work.claimed(each.getKey(), each.getValue());
             }
-            replies.add(present.map(StreamEntry::reply)
-                    .orElseGet(() -> Reply.array(Reply.bulk(each.getKey().bytes()), Reply.NULL_ARRAY)));
+            replies.add(present.orElseGet(() -> Reply.array(Reply.bulk(each.getKey().bytes()), Reply.NULL_ARRAY)));
         }
         return replies;
     }

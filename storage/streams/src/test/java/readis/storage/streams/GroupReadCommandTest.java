@@ -44,6 +44,15 @@ class GroupReadCommandTest {
     }
 
     @Test
+    void aHistoryIncludesWhatTheSameCommandHasDeliveredBefore() {
+        talk.ask("XREADGROUP GROUP g p COUNT 1 STREAMS a >");
+        assertThat(talk.ask("XREADGROUP GROUP g p STREAMS a a a 0 > 0")).isEqualTo(Reply.array(
+                Reply.array(Reply.bulk("a"), Reply.array(entry("1-0"))),
+                Reply.array(Reply.bulk("a"), Reply.array(entry("2-0"))),
+                Reply.array(Reply.bulk("a"), Reply.array(entry("1-0"), entry("2-0")))));
+    }
+
+    @Test
     void readingIsReplayedAsWhatCameOfIt() {
         talk.ask("XREADGROUP GROUP g p COUNT 1 STREAMS a >");
         assertThat(talk.heardReplay()).containsExactly("XGROUP CREATECONSUMER a g p",
