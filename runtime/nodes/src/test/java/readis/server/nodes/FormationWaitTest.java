@@ -17,8 +17,8 @@ import readis.protocol.Reply;
 @Timeout(30)
 class FormationWaitTest {
 
-    private static final Reply INFO = Reply.bulk("cluster_state:ok\r\ncluster_slots_assigned:16384\r\n"
-            + "cluster_known_nodes:1\r\n");
+    private static final Reply INFO =
+            Reply.bulk("cluster_state:ok\r\ncluster_slots_assigned:16384\r\ncluster_known_nodes:1\r\n");
 
     private final List<Long> moments = new ArrayList<>();
 

@@ -17,6 +17,7 @@ class MemoryReserveTest {
 
         private static final List<byte[]> BLOCKS = new ArrayList<>(10_000);
 
+        @SuppressWarnings("ReachabilityFenceUsage") // the fence only keeps the reserve from being collected as a whole
         static void main() {
             MemoryReserve reserve = new MemoryReserve();
             boolean inEmptyHeap = hasRoomAfter(MB);
