@@ -14,14 +14,12 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.protocol.Request;
 import readis.tls.LocalCertificates;
 
 /// The admin pages over HTTPS.
-@Tag("ci")
 class AdminTlsTest {
 
     @TempDir

@@ -32,7 +32,6 @@ import readis.server.WireClient;
 import readis.server.nodes.FreePorts;
 
 /// `/metrics`: series change in their scenarios, and the dashboard shows only series that exist.
-@Tag("ci")
 class MetricsTest {
 
     private static final Pattern LINE = Pattern.compile("(?m)^redis_(\\w+)(\\{.*})? (\\S+)$");
@@ -62,6 +61,7 @@ class MetricsTest {
     }
 
     @Test
+    @Tag("ci")
     @NeedsLua
     void seriesChangeInTheirScenarios() throws IOException {
         try (AdminHarness pages = new AdminHarness(disk, "--dir", LosingDisk.root().toString(),
@@ -90,6 +90,7 @@ class MetricsTest {
 
     /// Replica-only series change too: during a full sync, when the link is up, on a write, and while idle.
     @Test
+    @Tag("ci")
     void aReplicaTellsOfItsMaster() {
         try (TestServer master = TestServer.start("--repl-diskless-sync-delay", "0", "--rdb-key-save-delay", "100000");
                 AdminHarness replica = new AdminHarness("--dir", folder.toString());
