@@ -3,6 +3,7 @@ package readis.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,5 +36,22 @@ class TlsPolicyTest {
     void aRestrictionThatCannotBeHonouredIsRefused(String protocols, String ciphers, String suites, String message) {
         assertThatThrownBy(() -> TlsPolicy.parse(protocols, ciphers, suites)).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void emptySettingsAllowBothVersionsAndTheirSuites() {
+        SSLParameters parameters = TlsPolicy.parse("", "", "").parameters();
+
+        assertThat(parameters.getProtocols()).containsExactlyInAnyOrder("TLSv1.2", "TLSv1.3");
+        assertThat(parameters.getCipherSuites()).contains("TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256",
+                "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
+    }
+
+    @Test
+    void theListsMayHave16Kilobytes() {
+        String longest = "ALL:".repeat(4 * 1024);
+
+        assertThat(TlsPolicy.parse("", longest, "")).isEqualTo(TlsPolicy.parse("", "", ""));
+        assertThatThrownBy(() -> TlsPolicy.parse("", longest + ":", "")).hasMessageContaining("too long");
     }
 }

@@ -2,8 +2,10 @@ package readis.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -12,6 +14,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +72,29 @@ class TrustTest {
                 CertificateAuthority.create("root").identity().chain().getFirst(), authority.identity().chain().getFirst());
 
         assertThat(Chain.build(List.of(peer), listed)).containsExactly(peer, listed.getLast());
+    }
+
+    @Test
+    void everyFormOfTheCheckRefusesAForeignChainUnlessItIsDisabled() {
+        X509Certificate[] peer = CertificateAuthority.create("other").issue("peer").chain().toArray(X509Certificate[]::new);
+        for (boolean isEnabled : List.of(true, false)) {
+            ChainVerifier verifier = new ChainVerifier(authority.identity().chain(), SecurityLevel.DEFAULT, isEnabled);
+
+            assertThat(Stream.of(catchThrowable(() -> verifier.checkClientTrusted(peer, "EC", (Socket) null)),
+                    catchThrowable(() -> verifier.checkClientTrusted(peer, "EC", (SSLEngine) null)),
+                    catchThrowable(() -> verifier.checkServerTrusted(peer, "EC", (Socket) null)),
+                    catchThrowable(() -> verifier.checkServerTrusted(peer, "EC", (SSLEngine) null))))
+                    .map(refusal -> refusal instanceof CertificateException).containsOnly(isEnabled);
+        }
+    }
+
+    @Test
+    void aFileThatIsMissingOrTooLargeIsNamed(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("ca.crt");
+        assertThatThrownBy(() -> PemFile.read(file)).hasMessage(file + ": No such file or directory");
+
+        Files.write(file, new byte[(4 << 20) + 1]);
+        assertThatThrownBy(() -> PemFile.read(file)).hasMessage(file + ": too large for a PEM file");
     }
 
     private static boolean accepts(CertificateAuthority trusted, Identity peer) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.server.config.ConfigurationException;
 import readis.server.network.TransportSocket;
+import readis.server.network.TransportSocket.Interest;
 import readis.server.process.Log;
 
 class ServerTlsTest {
@@ -184,6 +185,71 @@ class ServerTlsTest {
 
         assertThat(context.getServerSessionContext().getSessionCacheSize()).isEqualTo(7);
         assertThat(context.getServerSessionContext().getSessionTimeout()).isEqualTo(8);
+    }
+
+    @Test
+    void aSocketPassesOnItsAddressesKeepaliveAndHalfClose() throws IOException {
+        TlsHost host = new TlsHost("--tcp-keepalive", "7");
+        TransportSocket client = host.connect();
+        TransportSocket server = host.accepted.getLast();
+        assertThat(server.isTls()).isTrue();
+        assertThat(List.of(server.localAddress(), client.remoteAddress())).containsOnly(TlsHost.ADDRESS);
+        assertThat(host.keepAliveSeconds()).containsExactlyInAnyOrder(0, 7);
+
+        client.shutdownOutput();
+        server.write(bytes("bye"));
+
+        assertThat(isClosedByPeer(server)).isTrue();
+        assertThat(client.read(ByteBuffer.allocate(100))).isEqualTo(3);
+    }
+
+    @Test
+    void aBlockingCallerIsWokenByBufferedInput() throws IOException {
+        TlsHost host = new TlsHost();
+        host.connect().write(bytes("ab"));
+        TransportSocket server = host.accepted.getLast();
+
+        server.read(ByteBuffer.allocate(1));
+        assertThat(server.await(Interest.READ, 1)).isTrue();
+
+        server.read(ByteBuffer.allocate(100));
+        assertThat(server.await(Interest.READ, 1)).isFalse();
+    }
+
+    @Test
+    void eightHandshakesMayBePendingOnAFullServerAndAFinishedOneIsNot() throws IOException {
+        TlsHost host = new TlsHost("--maxclients", "1");
+        TransportSocket established = host.connect();
+        List<TransportSocket> stalled = new ArrayList<>();
+        for (int i = 0; i < 9; i++) {
+            stalled.add(host.connectPlain());
+        }
+
+        host.rounds(3);
+
+        assertThat(isClosedByPeer(stalled.get(0))).isTrue();
+        assertThat(isClosedByPeer(stalled.get(1))).isFalse();
+        assertThat(isClosedByPeer(established)).isFalse();
+    }
+
+    @Test
+    void aPeerThatTricklesItsHandshakeGainsNoTime() throws IOException {
+        TlsHost host = new TlsHost("--hz", "2");
+        TransportSocket slow = host.connectPlain();
+        for (String next : List.of("\26", "\3")) {
+            assertThat(isClosedByPeer(slow)).isFalse();
+            slow.write(bytes(next));
+            host.rounds(3);
+            IntStream.range(0, 10).forEach(_ -> host.tls.tick());
+        }
+
+        assertThat(isClosedByPeer(slow)).isTrue();
+    }
+
+    @Test
+    void eachWarningCountsTheFailuresSinceTheLastAndQuotesLittle() throws IOException {
+        assertThat(warnings(5, 5000, i -> i + "x".repeat(2000))).hasSize(3).last().asString().contains("(and 1 more")
+                .hasSizeLessThan(1100);
     }
 
     private static boolean isClosedByPeer(TransportSocket socket) throws IOException {

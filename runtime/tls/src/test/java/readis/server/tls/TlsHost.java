@@ -20,6 +20,7 @@ import readis.server.config.ConfigurationLine;
 import readis.server.config.ServerSettings;
 import readis.server.network.EventLoop;
 import readis.server.network.InMemoryNetwork;
+import readis.server.network.InMemorySocket;
 import readis.server.network.TransportSocket;
 import readis.server.network.TransportSocket.Interest;
 import readis.tls.LocalCertificates;
@@ -36,7 +37,8 @@ final class TlsHost {
     final List<TransportSocket> accepted = new ArrayList<>();
     final ServerTls tls;
     int clients;
-    private final EventLoop loop = new EventLoop(network.host(IP));
+    private final InMemoryNetwork.Host host = network.host(IP);
+    private final EventLoop loop = new EventLoop(host);
 
     TlsHost(String... directives) throws IOException {
         ServerSettings settings = ServerSettings.defaults();
@@ -94,6 +96,11 @@ final class TlsHost {
             socket.finishConnect();
             rounds(2);
         }
+    }
+
+    /// The keepalive time of each open socket.
+    List<Integer> keepAliveSeconds() {
+        return host.openSockets().stream().map(InMemorySocket::keepAliveSeconds).toList();
     }
 
     void rounds(int count) throws IOException {
