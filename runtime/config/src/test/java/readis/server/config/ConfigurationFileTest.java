@@ -12,6 +12,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import readis.build.NotOnWindows;
 import readis.persistence.LosingDisk;
 import readis.protocol.Bytes;
@@ -173,5 +175,38 @@ class ConfigurationFileTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         new ConfigurationFile(file).rewrite(directives);
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-r--r--"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"redis.conf, port 6379", "readis.yaml, '  port: 6379'"})
+    void laterAdditionsFollowTheSameSignature(String name, String lineWithoutEnd) throws IOException {
+        Path file = Files.writeString(directory.resolve(name), lineWithoutEnd);
+
+        password.set("a");
+        new ConfigurationFile(file).rewrite(directives);
+        bind.set("b");
+        new ConfigurationFile(file).rewrite(directives);
+
+        assertThat(file).content().containsOnlyOnce(ConfigurationFile.SIGNATURE);
+        assertThat(ConfigurationLine.ofFile(file)).map(ConfigurationLine::toRedisConf)
+                .containsExactly("port 6379", "requirepass a", "bind b");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            redis.conf  | sentinel myid old;sentinel other 1
+            readis.yaml | sentinel: [myid, old];sentinel: [other, 1]
+            """)
+    void anOutdatedStatementIsReplaced(String name, String lines) throws IOException {
+        Path file = Files.writeString(directory.resolve(name), lines.replace(';', '\n'));
+
+        new ConfigurationFile(file).rewrite(List.of(statement("sentinel myid", "new"), statement("sentinel other", "1")));
+
+        assertThat(ConfigurationLine.ofFile(file)).map(ConfigurationLine::toRedisConf)
+                .containsExactlyInAnyOrder("sentinel myid new", "sentinel other 1");
+    }
+
+    private static Directive<?> statement(String name, String value) {
+        return Directive.text(name, "").onlyInFiles().writtenAs(_ -> List.of(new Directive.Line(name + " " + value, true)));
     }
 }

@@ -45,4 +45,10 @@ class ServerArgumentsTest {
         assertThatThrownBy(() -> new ServerArguments(List.of("a.conf", word))).isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("'" + word + "'");
     }
+
+    @ParameterizedTest
+    @CsvSource({"--daemonize YES, true", "--daemonize yes --daemonize no, false", "--appendonly yes, false"})
+    void theLastDaemonizeOfTheCommandLineCounts(String commandLine, boolean daemonizes) {
+        assertThat(new ServerArguments(List.of(commandLine.split(" ", -1))).daemonizes()).isEqualTo(daemonizes);
+    }
 }
