@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import readis.protocol.command.InfoPage;
 
 /// When the files of `/proc` are read.
 class ProcessReportTest {
@@ -29,5 +30,20 @@ class ProcessReportTest {
     @Test
     void withoutProcTheResidentSizeIsUnknown() {
         assertThat(new ProcessReport(proc).residentBytes()).isEmpty();
+    }
+
+    /// The program's name may contain spaces and parentheses. Times are in hundredths of a second.
+    @Test
+    void cpuTimesAreFields14To17OfStat() throws IOException {
+        String start = "7 (a) b) S 4 5 6 7 8 9 10 11 12 13 ";
+        Files.writeString(Files.createDirectory(proc.resolve("self")).resolve("stat"), start + "140 150 160 170 18");
+        Files.writeString(Files.createDirectory(proc.resolve("thread-self")).resolve("stat"), start + "14 15 16 17 18");
+        InfoPage page = new InfoPage();
+
+        new ProcessReport(proc).report(page);
+
+        assertThat(page.text("CPU").lines()).containsExactly("# CPU", "used_cpu_sys:1.500000", "used_cpu_user:1.400000",
+                "used_cpu_sys_children:1.700000", "used_cpu_user_children:1.600000",
+                "used_cpu_sys_main_thread:0.150000", "used_cpu_user_main_thread:0.140000");
     }
 }
