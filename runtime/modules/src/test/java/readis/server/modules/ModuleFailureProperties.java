@@ -3,11 +3,16 @@ package readis.server.modules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
 
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
@@ -22,6 +27,8 @@ import readis.protocol.command.CommandHandler;
 import readis.protocol.command.Errors;
 import readis.protocol.command.Gate;
 import readis.protocol.command.Session;
+import readis.protocol.command.UserRule;
+import readis.server.process.Log;
 import readis.storage.KeyspaceEvent;
 import readis.storage.KeyspaceListener;
 import readis.storage.Place;
@@ -88,5 +95,51 @@ class ModuleFailureProperties {
             throw mistake;
         });
         assertThatThrownBy(() -> command.handle(SESSION, REQUEST)).isSameAs(mistake);
+    }
+
+    @Property(generation = GenerationMode.EXHAUSTIVE)
+    void anAclRuleDeniesAndKeepsItsSavedValue(@ForAll Failure failure) {
+        UserRule rule = new GuardedRule("probe", mock(UserRule.class, _ -> failure.happen()), failures, () -> { });
+
+        assertThat(rule.allows("value", Command.named("probe").runs((_, _) -> Reply.OK), REQUEST)).isFalse();
+        assertThat(rule.parse("value")).isEmpty();
+        assertThat(rule.saved("value")).isEqualTo("value");
+    }
+
+    @Example
+    void aWorkingListenerAndRuleGetTheirArgumentsAndGiveTheirAnswers() {
+        Place target = new Place(1, PLACE.key());
+        KeyspaceListener listener = mock(KeyspaceListener.class);
+        when(listener.listens()).thenReturn(true);
+        when(listener.listens(KeyspaceEvent.Kind.STRING)).thenReturn(true);
+        when(listener.refusal(PLACE)).thenReturn(Optional.of(Errors.SYNTAX));
+        UserRule rule = mock(UserRule.class);
+        when(rule.parse("text")).thenReturn(Optional.of("value"));
+        when(rule.saved("value")).thenReturn("text");
+        KeyspaceListener guardedListener = new GuardedListener(listener, failures);
+        UserRule guardedRule = new GuardedRule("probe", rule, failures, () -> { });
+
+        guardedListener.onCopy(PLACE, target);
+
+        verify(listener).onCopy(PLACE, target);
+        assertThat(List.of(guardedListener.listens(), guardedListener.listens(KeyspaceEvent.Kind.STRING)))
+                .containsOnly(true);
+        assertThat(guardedListener.refusal(PLACE)).contains(Errors.SYNTAX);
+        assertThat(guardedRule.parse("text")).contains("value");
+        assertThat(guardedRule.saved("value")).isEqualTo("text");
+    }
+
+    @Example
+    void failuresAreLoggedOncePerMinute() {
+        AtomicLong now = new AtomicLong();
+        ModuleFailures timed = new ModuleFailures("broken", () -> Instant.ofEpochMilli(now.get()));
+        List<Long> loggedAt = new ArrayList<>();
+
+        for (long millis : List.of(0L, 59_999L, 60_000L, 60_001L)) {
+            now.set(millis);
+            Log.capture((_, _) -> loggedAt.add(millis), () -> timed.run(Failure.EXCEPTION::happen));
+        }
+
+        assertThat(loggedAt).containsExactly(0L, 60_000L);
     }
 }
