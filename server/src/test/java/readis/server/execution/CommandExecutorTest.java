@@ -2,6 +2,7 @@ package readis.server.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,5 +92,17 @@ class CommandExecutorTest {
         assertThat(server.keyspace.misses()).isZero();
         server.connect().send("GET k");
         assertThat(server.keyspace.misses()).isOne();
+    }
+
+    @Test
+    void theWarningAboutHttpIsRepeatedAfterAMinute() {
+        List<Integer> warnedAfter = new ArrayList<>();
+
+        for (int millis : List.of(0, 60_000, 1)) {
+            server.advance(millis);
+            Log.capture((_, _) -> warnedAfter.add(millis), () -> server.connect().send("POST / HTTP/1.1"));
+        }
+
+        assertThat(warnedAfter).containsExactly(0, 1);
     }
 }

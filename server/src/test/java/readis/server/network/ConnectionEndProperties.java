@@ -99,4 +99,31 @@ class ConnectionEndProperties {
         SocketClient client = server.dial();
         assertThatThrownBy(() -> client.ask("PANIC")).isInstanceOf(UnrecoverableException.class);
     }
+
+    @Example
+    void runningOutOfHeapBetweenCommandsClosesOnlyThatConnection() {
+        SteppedServer server = SteppedServer.started();
+        SocketClient client = server.dial();
+        SocketClient other = server.dial();
+        client.client().connection().streams(() -> {
+            throw new OutOfMemoryError("simulated");
+        }, () -> { }, () -> 0);
+
+        assertThat(client.ask("ECHO discarded")).isEmpty();
+        assertThat(client.isDisconnected()).isTrue();
+        assertThat(other.ask("ECHO served")).containsExactly("served");
+    }
+
+    @Example
+    void aChangeThatRunsOutOfHeapEndsTheLoop() {
+        SteppedServer server = SteppedServer.started();
+        server.add(Command.named("large").runs((_, _) -> {
+            server.keyspace.effects().changed(1);
+            throw new OutOfMemoryError("simulated");
+        }));
+        SocketClient client = server.dial();
+        client.send("LARGE");
+
+        assertThatThrownBy(server::round).isInstanceOf(OutOfMemoryError.class);
+    }
 }

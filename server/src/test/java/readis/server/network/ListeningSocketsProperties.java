@@ -137,6 +137,15 @@ class ListeningSocketsProperties {
         assertThatThrownBy(() -> listen(server)).hasMessageContaining("Configured to not listen anywhere");
     }
 
+    @Example
+    void aTakenPortIsNamed() throws IOException {
+        SteppedServer server = new SteppedServer();
+        listen(server);
+
+        assertThatThrownBy(() -> listen(server)).hasMessageStartingWith("Failed listening on port 6379 (tcp): ")
+                .isInstanceOfSatisfying(PortUnavailableException.class, taken -> assertThat(taken.port()).isEqualTo(6379));
+    }
+
     private ListeningSockets listen(SteppedServer server) throws IOException {
         return ListeningSockets.open(server.services.settings(), Path.of("."), server.host, encryption, server.connections);
     }

@@ -100,4 +100,16 @@ class ClientPauseMachineProperties {
         assertThat(ClientPause.Holder.values()).filteredOn(pause::isHeldBy).containsExactly(ClientPause.Holder.SHUTDOWN);
         assertThat(pause.isOn()).isTrue();
     }
+
+    @Example
+    void aClockThatIsSetBackMovesTheEndOfAPause() {
+        ClientPause pause = new ClientPause(new TestClock());
+        pause.begin(100, ClientPause.Scope.WRITE);
+
+        pause.shiftEnd(-30);
+        assertThat(pause.remainingMillis()).as("the milliseconds that remain").isEqualTo(70);
+
+        pause.end();
+        assertThat(pause.remainingMillis()).as("the milliseconds that remain after UNPAUSE").isZero();
+    }
 }

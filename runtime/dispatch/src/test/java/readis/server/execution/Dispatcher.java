@@ -21,6 +21,7 @@ public final class Dispatcher {
 
     final TestClock time = new TestClock();
     final Keyspace keyspace = new Keyspace(new SipHash(1, 2), _ -> false);
+    final Statistics statistics = new Statistics(time::nanoTime);
     final Session session = new Session(1, true);
     final List<CommandGate> gates = new ArrayList<>();
     CommandHooks hooks = new CommandHooks() { };
@@ -36,7 +37,7 @@ public final class Dispatcher {
 
     CommandExecutor executor() {
         executor = executor.or(() -> Optional.of(
-                new CommandExecutor(table(), gates, hooks, keyspace, new LoopClock(time), new Statistics(time::nanoTime))));
+                new CommandExecutor(table(), gates, hooks, keyspace, new LoopClock(time), statistics)));
         return executor.orElseThrow();
     }
 

@@ -62,6 +62,22 @@ class FailingAloneTest {
         assertThat(effects.areComplete()).isTrue();
     }
 
+    @Test
+    void soMayACommandThatChangesMetadata() {
+        runOutOfHeapAfter(() -> { }, CommandFlag.METADATA);
+
+        assertEndsTheServer(CommandOrigin.CLIENT, dispatcher.session);
+    }
+
+    @Test
+    void theRestOfATransactionDoesNotRunAfterAHalfDoneChange() {
+        runOutOfHeapAfter(() -> database.find(KEY));
+        assertEndsTheServer(CommandOrigin.CLIENT, dispatcher.session);
+
+        assertThat(dispatcher.run(CommandOrigin.TRANSACTION, dispatcher.session, Request.of("GET", "k")))
+                .isEqualTo(Reply.error("ERR The server is exiting"));
+    }
+
     private void runOutOfHeapAfter(Runnable work, CommandFlag... flags) {
         dispatcher.commands.add(Command.named("large").flags(flags).runs((_, _) -> {
             work.run();
@@ -72,6 +88,7 @@ class FailingAloneTest {
     private void assertFailsAlone() {
         Reply reply = dispatcher.send("LARGE");
         assertThat(ReplyText.of(reply)).contains("OOM", "Java heap");
+        assertThat(dispatcher.statistics.commandsProcessed).as("the commands that were counted").isOne();
         assertThat(effects.areComplete()).isTrue();
     }
 

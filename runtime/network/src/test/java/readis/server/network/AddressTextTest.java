@@ -40,4 +40,9 @@ class AddressTextTest {
     void manyColonsBeforeALetterAreRefusedQuickly() {
         assertThat(assertTimeout(Duration.ofSeconds(30), () -> AddressText.literal(":".repeat(200_000) + "x"))).isEmpty();
     }
+
+    @Test
+    void theFirstOfTwoEqualRunsOfZerosIsShortened() {
+        assertThat(AddressText.host(InetAddress.ofLiteral("1:0:0:2:3:0:0:4"))).isEqualTo("1::2:3:0:0:4");
+    }
 }

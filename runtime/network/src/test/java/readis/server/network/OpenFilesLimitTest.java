@@ -24,4 +24,12 @@ class OpenFilesLimitTest {
                 "Your current 'ulimit -n' of 112 is not enough for the server to start. Please increase your open file "
                         + "limit to at least 10112");
     }
+
+    @Test
+    void oneClientIsEnoughAndTheLimitItselfMayBeSet() throws IOException {
+        OpenFilesLimit.bound(maxClients, 113, 80);
+        maxClients.set("1");
+
+        assertThat(maxClients.value()).isOne();
+    }
 }

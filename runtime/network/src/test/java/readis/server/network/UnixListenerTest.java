@@ -47,4 +47,15 @@ class UnixListenerTest {
         assertThatThrownBy(() -> UnixListener.open(path, 0, 1)).hasMessageContaining("is not a socket");
         assertThat(path).hasContent("data");
     }
+
+    @Test
+    @NotOnWindows("a socket's file is a reparse point")
+    void aStaleFileIsReplacedButAFolderIsNot() throws IOException {
+        Path path = Files.createFile(directory.resolve("s"));
+        UnixListener.open(path, 0, 1).close();
+        assertThat(path).doesNotExist();
+
+        Files.createDirectory(path);
+        assertThatThrownBy(() -> UnixListener.open(path, 0, 1)).hasMessageContaining("is not a socket");
+    }
 }
