@@ -29,8 +29,14 @@ final class FolderServers {
     static final int ELSEWHERE = 3;
     static final Path SNAPSHOT = LosingDisk.root().resolve("dump.rdb");
 
+    private static final int FIRST_PORT = 7000;
     private static final Pattern FILE_COMMAND = Pattern.compile("(mv|cp) [^']*'([^']*)' [^']*'([^']*)'");
     private static final Pattern OPTION = Pattern.compile("--(\\w+ (no one|\\S+))");
+    /// A PING, or a GETACK at shutdown, moves the replication offset. Timing would then decide whether a resync is partial.
+    private static final List<String> COMMON_SETTINGS = List.of("appendfsync always", "repl-ping-replica-period 3600",
+            "repl-timeout 7200", "shutdown-timeout 0");
+    private static final Duration TICK = Duration.ofMillis(100);
+    private static final int MAX_TICKS = 100;
 
     private final InMemoryServers world = new InMemoryServers(Seed.random().nextLong());
     private final Map<Integer, SharedDisk> folders = new HashMap<>();
@@ -44,7 +50,7 @@ final class FolderServers {
     }
 
     static String address(int server) {
-        return "10.0.0.%s 700%s".formatted(server + 1, server);
+        return "10.0.0.%s %s".formatted(server + 1, FIRST_PORT + server);
     }
 
     SharedDisk folder(int server) {
@@ -59,7 +65,8 @@ final class FolderServers {
     Optional<String> tryToStart(int server, List<String> settings) {
         SharedDisk folder = folder(server);
         Map<Path, Bytes> before = folder.files().contents();
-        List<String> lines = new ArrayList<>(List.of("port 700" + server, "appendfsync always"));
+        List<String> lines = new ArrayList<>(COMMON_SETTINGS);
+        lines.add("port " + (FIRST_PORT + server));
         lines.addAll(settings);
         try {
             world.start(ServerMode.STANDALONE, "10.0.0." + (server + 1), folder.files(), lines, new Machine() {
@@ -124,7 +131,15 @@ final class FolderServers {
     }
 
     boolean isLinked(int server) {
-        return "up".equals(running.get(server).inspector().replication().get("master_link_status"));
+        return "up".equals(replication(server).get("master_link_status"));
+    }
+
+    private boolean isMaster(int server) {
+        return replication(server).get("role").equals("master");
+    }
+
+    private Map<String, String> replication(int server) {
+        return running.get(server).inspector().replication();
     }
 
     /// Sends each command, and returns the last reply.
@@ -144,6 +159,10 @@ final class FolderServers {
         return running.get(server).inspector().setting("dbfilename");
     }
 
+    boolean hasSnapshot(int server) {
+        return folder(server).files().exists(SNAPSHOT.resolveSibling(snapshotName(server)));
+    }
+
     void stop(int server) {
         running.get(server).send("SHUTDOWN");
         world.runUntil(running.get(server)::isDown);
@@ -155,9 +174,26 @@ final class FolderServers {
         folder(server).exited(server);
     }
 
-    /// Long enough for a chain of replicas to connect, each a second after its master.
+    /// Runs until no link has been about to change for three ticks, which is long enough for a scheduled save.
     void settle() {
-        world.runFor(Duration.ofMillis(3500));
+        int quietTicks = 0;
+        for (int tick = 0; quietTicks < 3; tick++) {
+            assertThat(tick).as("the ticks until the links settle").isLessThan(MAX_TICKS);
+            world.runFor(TICK);
+            quietTicks = running.keySet().stream().anyMatch(this::isChanging) ? 0 : quietTicks + 1;
+        }
+    }
+
+    /// Whether the server is in a FAILOVER, or has yet to connect to a master that can serve it.
+    private boolean isChanging(int server) {
+        if (!replication(server).get("master_failover_state").equals("no-failover")) {
+            return true;
+        }
+        if (isMaster(server) || isLinked(server)) {
+            return false;
+        }
+        int master = Integer.parseInt(replication(server).get("master_port")) - FIRST_PORT;
+        return isRunning(master) && (isMaster(master) || isLinked(master));
     }
 
     /// Long enough for a write to reach the replicas that are connected.

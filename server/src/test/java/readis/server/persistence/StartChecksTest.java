@@ -252,6 +252,71 @@ class StartChecksTest {
         assertThat(servers.keys(0)).containsExactly("0:backup");
     }
 
+    /// Server 0 has stopped with a write in its AOF, and server 1 has replaced `dump.rdb` with the data of another master.
+    private void takeOverFromAnAofMaster() {
+        servers.start(0, AOF);
+        servers.call(0, "SET order paid");
+        servers.stop(0);
+        servers.start(ELSEWHERE);
+        servers.call(ELSEWHERE, "SET other v");
+        servers.start(1, "replicaof " + address(ELSEWHERE));
+        servers.settle();
+    }
+
+    @Test
+    void afterATakeoverTheRefusalNamesTheAdviceThatKeepsTheAof() {
+        takeOverFromAnAofMaster();
+        servers.stop(1);
+
+        List<String> lines = refusal(0, AOF).lines().toList();
+        assertThat(lines.getLast()).contains("If another server", "choose the second");
+        servers.runFileCommands(0, lines.get(2));
+        servers.start(0, AOF);
+        assertThat(servers.keys(0)).containsExactly("0:order");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {NO_SAVE_POINTS, "replicaof 10.0.0.3 7002"})
+    void theSnapshotOfARunningServerDoesNotRefuseAnAof(String setting) {
+        takeOverFromAnAofMaster();
+
+        for (int run = 0; run < 2; run++) {
+            servers.start(0, AOF, setting);
+            assertThat(servers.keys(0)).containsExactly("0:order");
+            servers.stop(0);
+        }
+        servers.crash(1);
+        servers.start(1);
+        assertThat(servers.keys(1)).containsExactly("0:other");
+    }
+
+    @Test
+    void aMasterThatTurnsOnTheAofDoesNotLoadThatOfItsReplica() {
+        servers.start(0);
+        servers.start(1, AOF, FOLLOWS_0);
+        servers.settle();
+        servers.stop(1);
+        servers.call(0, "SET order paid");
+        servers.stop(0);
+
+        servers.startAsAdvised(0, List.of(AOF));
+        assertThat(servers.keys(0)).containsExactly("0:order");
+    }
+
+    @Test
+    void aReplicasSaveIsNoRestoreForAnAofWithAnotherName() {
+        String name = "appendfilename shop.aof";
+        servers.start(0, AOF, name);
+        servers.call(0, "SAVE", "SET order paid");
+        servers.crash(0);
+        servers.start(1, FOLLOWS_0);
+        servers.stop(1);
+
+        assertThat(refusal(0, name)).contains("Can't start with appendonly no");
+        servers.start(0, AOF, name);
+        assertThat(servers.keys(0)).containsExactly("0:order");
+    }
+
     @Test
     void theAofOfAReplicaDoesNotRefuseItsMaster() {
         servers.start(1, AOF, FOLLOWS_0);

@@ -40,6 +40,7 @@ final class ClusterMembership {
         }
     }
 
+    /// A replica has no slots, so all its keys count: its next sync would erase what it has written alone.
     private static void requireOwnKeys(NodeConfigFile file, SavedSlots slots, long now) throws InterruptedException {
         String strays = StrayKeys.describe(file, slots.own());
         if (!strays.isEmpty()) {

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import readis.persistence.Background;
@@ -137,6 +138,14 @@ final class FileOrder {
         return stored.isPresent() && (aof.isWrittenByAnother() || file.equals(snapshot) && !stored.equals(known));
     }
 
+    /// Whether an AOF with another `appendfilename` continues `file`. Its server would take a new `file` for a restore.
+    boolean isPairedWithOtherAofName(Path file) {
+        String names = ".*" + Pattern.quote(".manifest." + file.getFileName() + SUFFIX);
+        return filesBeside(aof.manifestFile(), names).stream().filter(other -> !other.equals(recordFile(file)))
+                .flatMap(other -> read(other).stream())
+                .anyMatch(stored -> stored.isContinuedByAof() && fingerprint.equals(Optional.of(stored.snapshot())));
+    }
+
     /// Whether the AOF continues the snapshot `other`, and this server's snapshot is neither continued nor a copy of it.
     boolean aofContinuesOnly(Path other) {
         return known.filter(OrderRecord::isContinuedByAof).isEmpty() && read(recordFile(other))
@@ -247,10 +256,9 @@ final class FileOrder {
 
     /// After a rewrite, the records of other snapshots must name the new base to stay valid.
     private void carryRecords(AofExtent before, AofExtent after) throws IOException {
-        for (String name : disk.list(aof.manifestFile().getParent())) {
-            Path file = aof.manifestFile().resolveSibling(name);
-            boolean isRecord = name.startsWith(aof.manifestFile().getFileName() + ".") && name.endsWith(SUFFIX);
-            Optional<OrderRecord> stored = isRecord && !file.equals(recordFile(snapshot)) ? read(file) : Optional.empty();
+        String names = Pattern.quote(aof.manifestFile().getFileName().toString()) + "(\\..*)?" + Pattern.quote(SUFFIX);
+        for (Path file : filesBeside(aof.manifestFile(), names)) {
+            Optional<OrderRecord> stored = file.equals(recordFile(snapshot)) ? Optional.empty() : read(file);
             if (stored.isPresent() && stored.get().isContinuedByAof() && stored.get().base() == before.base()) {
                 String other = stored.get().snapshot();
                 boolean isBehind = changesLogged > changesAtStart || stored.get().orderOf(before, other) == Order.AOF_NEWER;
@@ -273,6 +281,16 @@ final class FileOrder {
             return OrderRecord.parse(new String(input.readNBytes(SAMPLE_BYTES), StandardCharsets.US_ASCII));
         } catch (IOException | UncheckedIOException unreadable) {
             return Optional.empty();
+        }
+    }
+
+    /// The files in the folder of `file` whose names match the regular expression; none if the folder cannot be listed.
+    List<Path> filesBeside(Path file, String names) {
+        try {
+            return disk.list(file.getParent()).stream().filter(name -> name.matches(names)).map(file::resolveSibling)
+                    .toList();
+        } catch (IOException | UncheckedIOException unlisted) {
+            return List.of();
         }
     }
 

@@ -2,8 +2,10 @@ package readis.server.persistence;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import readis.persistence.Background;
 import readis.persistence.Disk;
@@ -94,8 +96,13 @@ public final class SnapshotClaim {
         awaitsFirstSync = false;
     }
 
-    /// A replica can resume from the shared file, where an empty folder would have got a full sync. That writes no snapshot,
-    /// so a save takes its place.
+    /// Whether the server has changed to an own file that does not exist yet.
+    public boolean lacksOwnFile() {
+        return awaitsFirstSync && !disk.exists(saves.file());
+    }
+
+    /// A replica that starts before its master can resume from the shared file, where an empty folder would have got a full
+    /// sync. That writes no snapshot, so a save takes its place.
     public void synchronizedWithMaster() {
         choose();
         if (awaitsFirstSync) {
@@ -144,10 +151,15 @@ public final class SnapshotClaim {
         if (hasChosen || !saves.hasFileName()) {
             return;
         }
-        if (isTakenByAnother()
-                || !usesOwnFile() && (order.isPairedWithForeignAof(file) || order.wasReplacedByAnother(file))) {
+        if (isTakenByAnother() || !usesOwnFile() && isNeededByAnother(file)) {
             changeToOwnFile("Another server uses " + file);
         }
+    }
+
+    /// For a master, an AOF with another name may just be the one that it used before.
+    private boolean isNeededByAnother(Path file) {
+        return order.isPairedWithForeignAof(file) || order.wasReplacedByAnother(file)
+                || !isMaster && order.isPairedWithOtherAofName(file);
     }
 
     /// @param reason the beginning of the sentence in the log
@@ -203,9 +215,11 @@ public final class SnapshotClaim {
                 .filter(file -> !file.equals(saves.file()) && !claim.isTakenByAnother(file)).findFirst().orElseThrow();
     }
 
-    /// `dump.rdb` for `dump-PORT.rdb`.
-    Path sharedFile() {
-        return saves.file().resolveSibling(stem(port.getAsInt()) + ".rdb");
+    /// `dump.rdb` for a server that uses its own file, and otherwise each `dump-PORT.rdb` in the folder.
+    List<Path> filesOfOthers() {
+        String stem = stem(port.getAsInt());
+        return usesOwnFile() ? List.of(saves.file().resolveSibling(stem + ".rdb"))
+                : order.filesBeside(saves.file(), Pattern.quote(stem) + "(-\\d+){1,2}\\.rdb");
     }
 
     private String stem(int serverPort) {

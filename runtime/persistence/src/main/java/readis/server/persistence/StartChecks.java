@@ -37,6 +37,11 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
         }
         aof.readManifest();
         Order found = order.check();
+        if (found == Order.SNAPSHOT_NEWER && claim.isTakenByAnother() && aof.isWanted()) {
+            // The newer data is that of a running server, whose snapshot no advice may move.
+            claim.avoidOthers();
+            found = order.check();
+        }
         if (aof.isWanted()) {
             requireCurrentAof(found, isReplica);
         } else if (found == Order.AOF_NEWER) {
@@ -116,25 +121,31 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
         return aof.isWanted() && aof.isWrittenByAnother();
     }
 
-    /// A server that has left `dump.rdb` may find the AOF of the server that kept it. No record compares those two files.
+    /// A newer snapshot may have this server's data, migrated by a full sync, or that of another server that has taken the
+    /// file over. The files are the same in both cases, so the user must choose.
     private void requireCurrentAof(Order found, boolean isReplica) {
         Path snapshot = saves.file();
-        boolean isSnapshotAtRisk = found == Order.SNAPSHOT_NEWER || !isReplica && disk.exists(snapshot);
-        if (isSnapshotAtRisk && claim.usesOwnFile() && order.aofContinuesOnly(claim.sharedFile())) {
-            refuse("""
-                    Can't start with appendonly yes: %s continues %s, and may lack writes that are in %s.
-                    To keep them, add:%s
-                    To continue without those writes, move them away and start again: %s"""
-                    .formatted(aofFolder(), claim.sharedFile(), snapshot, optionForOwnAof(port.getAsInt()),
-                            aside(snapshot)));
+        if (found == Order.SNAPSHOT_NEWER || !isReplica && disk.exists(snapshot)) {
+            claim.filesOfOthers().stream().filter(order::aofContinuesOnly).findFirst().ifPresent(this::refuseAofOfAnother);
         }
         if (found == Order.SNAPSHOT_NEWER) {
             refuse("""
                     Can't start with appendonly yes: %s has writes that are not in %s.
                     To keep them, move the older AOF away and start again: %s
-                    To continue without those writes, move them away and start again: %s"""
+                    To continue without those writes, move them away and start again: %s
+                    The first command leaves only the snapshot's data, and the second only the AOF's. If another server \
+                    in this folder has saved that snapshot, this server's data is in the AOF, so choose the second."""
                     .formatted(snapshot, aofFolder(), aofAside(), aside(snapshot)));
         }
+    }
+
+    /// No record compares this server's snapshot with the AOF of the server that saves to `other`.
+    private void refuseAofOfAnother(Path other) {
+        refuse("""
+                Can't start with appendonly yes: %s continues %s, and may lack writes that are in %s.
+                To keep them, add:%s
+                To continue without those writes, move them away and start again: %s"""
+                .formatted(aofFolder(), other, saves.file(), optionForOwnAof(port.getAsInt()), aside(saves.file())));
     }
 
     /// For a replica, the AOF may be that of its master, which has yet to start.
