@@ -25,6 +25,12 @@ class StartChecksTest {
         return servers.tryToStart(server, List.of(settings)).orElseThrow();
     }
 
+    /// A snapshot contains the second in which it was saved, so this one differs from the last. The clock is virtual.
+    private void stopASecondLater(int server) {
+        servers.call(server, "DEBUG SLEEP 1");
+        servers.stop(server);
+    }
+
     /// Server 0 has stopped, and server 1 has taken over and saved a write.
     private void failOver(String... settingsOfMaster) {
         servers.start(0, settingsOfMaster);
@@ -142,7 +148,7 @@ class StartChecksTest {
         servers.settle();
         servers.call(0, "CONFIG SET appendonly yes");
         servers.settle();
-        servers.stop(1);
+        stopASecondLater(1);
         servers.call(0, "SET order paid");
         servers.stop(0);
         servers.start(0);
@@ -310,7 +316,7 @@ class StartChecksTest {
         servers.call(0, "SAVE", "SET order paid");
         servers.crash(0);
         servers.start(1, FOLLOWS_0);
-        servers.stop(1);
+        stopASecondLater(1);
 
         assertThat(refusal(0, name)).contains("Can't start with appendonly no");
         servers.start(0, AOF, name);
