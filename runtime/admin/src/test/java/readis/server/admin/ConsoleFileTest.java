@@ -15,10 +15,11 @@ class ConsoleFileTest {
     private static final Map<String, String> TYPES =
             Map.of("js", "text/javascript", "html", "text/html", "css", "text/css", "svg", "image/svg+xml");
 
+    /// A hidden file, such as the Finder's `.DS_Store`, is no part of the console.
     @Test
     void everyFileOfTheConsoleIsServedWithItsType() throws IOException {
         try (Stream<Path> files = Files.list(FOLDER)) {
-            for (Path file : files.toList()) {
+            for (Path file : files.filter(path -> !path.getFileName().toString().startsWith(".")).toList()) {
                 String name = file.getFileName().toString();
                 ConsoleFile served = ConsoleFile.at("/" + name).orElseThrow();
 

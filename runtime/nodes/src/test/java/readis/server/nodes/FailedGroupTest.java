@@ -53,8 +53,8 @@ class FailedGroupTest {
 
         assertThat(printed()).contains("Starting 2 servers.", one + "   master", two + "   replica of " + one,
                 "Warning: 'requirepass' no longer applies", "Warning: master " + one + " persists nothing",
-                "Warning: the nodes of this group persist differently", one + " | Error",
-                two + " | has exited with status 1").doesNotContain("cluster");
+                "Warning: the nodes of this group persist differently", two + " | has exited with status 1")
+                .containsPattern(one + " \\| .*readis\\.server\\.Main").doesNotContain("cluster");
         assertThat(lastRun).hasContent("requirepass old\n");
     }
 
