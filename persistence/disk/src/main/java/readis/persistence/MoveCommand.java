@@ -33,6 +33,11 @@ public final class MoveCommand {
     }
 
     private static String quoted(String path) {
-        return "'" + path.replace("'", OperatingSystem.IS_WINDOWS ? "''" : "'\\''") + "'";
+        return OperatingSystem.IS_WINDOWS ? quotedForPowerShell(path) : "'" + path.replace("'", "'\\''") + "'";
+    }
+
+    /// PowerShell also ends a string at a typographic apostrophe, U+2018 to U+201B. Each kind is escaped by doubling it.
+    static String quotedForPowerShell(String path) {
+        return "'" + path.replaceAll("['\u2018-\u201B]", "$0$0") + "'";
     }
 }
