@@ -310,6 +310,20 @@ class StartChecksTest {
     }
 
     @Test
+    void aBackupNamedAfterADateIsNotTheSnapshotOfAnotherServer() {
+        servers.start(0, AOF, "dbfilename dump-20240131.rdb");
+        servers.stop(0);
+        servers.start(0, AOF);
+        servers.call(0, "SET order paid");
+        servers.stop(0);
+        servers.start(0);
+        servers.stop(0);
+
+        servers.start(0, AOF);
+        assertThat(servers.keys(0)).containsExactly("0:order");
+    }
+
+    @Test
     void aReplicasSaveIsNoRestoreForAnAofWithAnotherName() {
         String name = "appendfilename shop.aof";
         servers.start(0, AOF, name);

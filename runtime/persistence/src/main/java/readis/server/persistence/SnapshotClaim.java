@@ -219,7 +219,7 @@ public final class SnapshotClaim {
     List<Path> filesOfOthers() {
         String stem = stem(port.getAsInt());
         return usesOwnFile() ? List.of(saves.file().resolveSibling(stem + ".rdb"))
-                : order.filesBeside(saves.file(), Pattern.quote(stem) + "(-\\d+){1,2}\\.rdb");
+                : order.filesBeside(saves.file(), Pattern.quote(stem) + "-\\d{1,5}(-\\d+)?\\.rdb");
     }
 
     private String stem(int serverPort) {
