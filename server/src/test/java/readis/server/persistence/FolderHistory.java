@@ -16,8 +16,9 @@ import readis.protocol.Bytes;
 
 /// Runs each step of a history in one folder and in the oracle, which has a folder per server, and compares the keys.
 ///
-/// The law has two exceptions, and the comparison allows for no others: a server that starts while no other holds `dump.rdb`
-/// takes that file over, and a start may be refused.
+/// The law has two exceptions: a server that starts while no other holds `dump.rdb` takes that file over, and a start may be
+/// refused. After a takeover or a copy, the comparison also allows for a resync that is partial only in the shared folder;
+/// see [#saveInPlaceOfFullSyncs].
 final class FolderHistory {
 
     static final List<Integer> SERVERS = List.of(0, 1, 2);
