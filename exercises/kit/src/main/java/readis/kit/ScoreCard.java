@@ -42,11 +42,6 @@ public record ScoreCard(Exercise exercise, List<TaskResult> tasks, List<CompileE
                 errors, notes, List.of(), isStarter);
     }
 
-    /// Whether the student's code and the public tests compile, but the overlay does not.
-    boolean hasOnlyHiddenErrors() {
-        return !errors.isEmpty() && errors.stream().noneMatch(this::isPublic);
-    }
-
     /// The same points, without anything that could give away a hidden test: its name, its input, or output that it caused.
     ScoreCard withoutHiddenTests() {
         List<TaskResult> shown = tasks.stream()

@@ -20,12 +20,13 @@ import readis.report.sandbox.Sandbox;
 class OwnTaskTest {
 
     private static final Pattern FENCE = Pattern.compile("(?ms)^```\\w+\n(.*?)^```$");
-    private static final Set<String> PATH_OPTIONS = Set.of("--overlay", "--class", "--roster", "--results");
+    private static final Set<String> PATH_OPTIONS = Set.of("--overlay", "--submission", "--class", "--roster", "--results");
 
     @TempDir
     private Path folder;
     private final Course course = Course.here();
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private String trial;
     private String command;
     private String expectedLines;
 
@@ -45,17 +46,28 @@ class OwnTaskTest {
         Sources.write(folder.resolve("submissions/ada/SlotRouter.java"), router);
         Sources.write(folder.resolve("submissions/bob/SlotRouter.java"), router);
         Sources.write(folder.resolve("gradebook.csv"), "ID,Slots\nada,\nbob,\n");
-        command = fences.get(3).strip().replace("./readis grade ", "") + (Sandbox.isAvailable() ? "" : " --no-sandbox");
-        expectedLines = fences.get(4);
+        trial = fences.get(3).strip().replace("./readis grade ", "");
+        command = fences.get(4).strip().replace("./readis grade ", "") + (Sandbox.isAvailable() ? "" : " --no-sandbox");
+        expectedLines = fences.get(5);
+    }
+
+    private int run(String options) {
+        String[] words = options.split(" ", -1);
+        for (int i = 1; i < words.length; i++) {
+            words[i] = PATH_OPTIONS.contains(words[i - 1]) ? folder.resolve(words[i]).toString() : words[i];
+        }
+        return new Grade(course, new PrintStream(output, true, UTF_8)).commandLine().execute(words);
+    }
+
+    @Test
+    void theInstructorsOwnAnswerGetsTheTasksPoints() {
+        assertThat(run(trial + " --results trial")).isZero();
+        assertThat(output.toString(UTF_8)).contains(" 10 / 10");
     }
 
     @Test
     void theReferenceSolutionGetsOnlyThePublicTasksPoints() {
-        String[] words = command.split(" ", -1);
-        for (int i = 1; i < words.length; i++) {
-            words[i] = PATH_OPTIONS.contains(words[i - 1]) ? folder.resolve(words[i]).toString() : words[i];
-        }
-        int status = new Grade(course, new PrintStream(output, true, UTF_8)).commandLine().execute(words);
+        int status = run(command);
 
         assertThat(output.toString(UTF_8).lines()).containsSequence(expectedLines.lines().toList());
         assertThat(status).isZero();

@@ -11,8 +11,14 @@ public final class ShellWords {
     /// Adds quotes only where the shell needs them.
     public static String quote(String word) {
         if (OperatingSystem.IS_WINDOWS) {
-            return word.matches("[\\w./\\\\=:+-]+") ? word : "\"" + word.replace("\"", "\"\"") + "\"";
+            return quoteForWindows(word);
         }
         return word.matches("[\\w./=:,@+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /// PowerShell splits `-Dfile.encoding=UTF-8` at the dot and `-XX:+UseSerialGC` at the colon, unless they are quoted.
+    static String quoteForWindows(String word) {
+        boolean isPlain = word.matches("[\\w./\\\\=:+-]+") && !word.matches("-.*[.:].*");
+        return isPlain ? word : "\"" + word.replace("\"", "\"\"") + "\"";
     }
 }

@@ -3,6 +3,7 @@ package readis.report.run;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,14 +12,15 @@ import java.util.stream.Collectors;
 import readis.report.Report;
 import readis.report.platform.ClassRow;
 
-/// The instructor's `--settle ID=MARK` and `--settle ID`. They apply to the submissions that earlier runs have listed, so
-/// none covers work that the instructor has not seen.
+/// The instructor's `--settle ID=MARK`, `--settle ID` and `--settle 'task 4'`. They apply to the submissions and tests that
+/// earlier runs have listed, so none covers work that the instructor has not seen.
 ///
 /// @param marks by ID, in the column's points; empty for a cell that stays as it is
 /// @param newlyMarked the IDs of the students whose mark enters this round's upload
-record Decisions(Map<String, String> marks, Set<String> newlyMarked) {
+/// @param tasks the hidden tasks whose zeros are accepted
+record Decisions(Map<String, String> marks, Set<String> newlyMarked, Set<String> tasks) {
 
-    static final Decisions NONE = new Decisions(Map.of(), Set.of());
+    static final Decisions NONE = new Decisions(Map.of(), Set.of(), Set.of());
 
     /// A decision may be repeated or changed.
     ///
@@ -27,9 +29,15 @@ record Decisions(Map<String, String> marks, Set<String> newlyMarked) {
         BigDecimal maximum = list.upload.flatMap(Upload::maximum).map(Maximum::points).filter(points -> points.signum() > 0)
                 .orElse(BigDecimal.valueOf(fullMark));
         Map<String, String> marks = new HashMap<>();
+        Set<String> tasks = new HashSet<>();
         for (String option : options) {
             boolean hasMark = option.contains("=") && doubts.of(option).isEmpty();
             String id = hasMark ? option.substring(0, option.lastIndexOf('=')) : option;
+            if (doubts.tasks().containsKey(id) && doubts.tasks().get(id).state() != HiddenTask.State.COMPILED) {
+                require(!hasMark, option, "a task is settled with its zeros. Leave out the mark");
+                tasks.add(id);
+                continue;
+            }
             require(doubts.of(id).stream().anyMatch(doubt -> !doubt.isSettled() || doubt.isDecided()), option,
                     "'" + id + "' is in no doubt. Use an ID from the last run's list of doubts, or leave the option out");
             String mark = "";
@@ -44,7 +52,7 @@ record Decisions(Map<String, String> marks, Set<String> newlyMarked) {
             require(marks.getOrDefault(id, mark).equals(mark), option, "another --settle has the same ID. Keep only one");
             marks.put(id, mark);
         }
-        return new Decisions(marks, newlyMarked(marks, doubts, list));
+        return new Decisions(marks, newlyMarked(marks, doubts, list), tasks);
     }
 
     private static void require(boolean condition, String option, String problem) throws IOException {

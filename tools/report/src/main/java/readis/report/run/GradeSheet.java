@@ -50,6 +50,11 @@ public final class GradeSheet {
                     .reduce((one, other) -> Points.sum(Stream.of(one, other)));
         }
 
+        /// @param item counted from 0
+        boolean hasPoints(int item) {
+            return Upload.number(numbers.get(2 + item)).filter(points -> points.signum() > 0).isPresent();
+        }
+
         String maxScore() {
             return numbers.get(1);
         }

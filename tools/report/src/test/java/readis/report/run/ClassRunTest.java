@@ -42,7 +42,8 @@ class ClassRunTest {
     private List<String> rows(Optional<Path> roster) throws IOException {
         Path results = root.resolve("marks");
         ClassList list = ClassList.read(root.resolve("class"), _ -> Map.of(), roster, Optional.empty(), results);
-        isComplete = new ClassRun(List.of("a"), Instructor.PLAIN, results, printed::append).run(list, 2, (student, _) -> {
+        isComplete = new ClassRun(List.of("a"), Map.of(), Instructor.PLAIN, results, printed::append)
+                .run(list, 2, (student, _) -> {
             List<String> notes = new ArrayList<>(student.notes());
             student.parts().forEach(part -> notes.add(part.name()));
             return new ClassRun.Marks(List.of(student.parts().size()), 9, "graded", notes);
@@ -64,7 +65,8 @@ class ClassRunTest {
         export("ada.zip");
         Path results = root.resolve("marks");
         ClassList list = ClassList.read(root.resolve("class"), _ -> Map.of(), Optional.empty(), Optional.empty(), results);
-        boolean hasNoDoubts = new ClassRun(List.of("a"), Instructor.PLAIN, results, printed::append).run(list, 1, (_, _) -> {
+        boolean hasNoDoubts = new ClassRun(List.of("a"), Map.of(), Instructor.PLAIN, results, printed::append)
+                .run(list, 1, (_, _) -> {
             // A folder with content cannot be deleted as a file.
             Files.createDirectories(new ResultsFolder(results).pending().sheet().resolve("content"));
             return new ClassRun.Marks(List.of(9), 9, "graded", List.of());
@@ -142,7 +144,7 @@ class ClassRunTest {
     private boolean succeeds(ClassRun.Marks... marks) throws IOException {
         export((marks.length - 1) + "/a");
         ClassList list = ClassList.read(root.resolve("class"), _ -> Map.of(), Optional.empty(), Optional.empty(), root);
-        return new ClassRun(List.of("a"), Instructor.PLAIN, root, printed::append)
+        return new ClassRun(List.of("a"), Map.of(), Instructor.PLAIN, root, printed::append)
                 .run(list, 1, (student, _) -> marks[Integer.parseInt(student.name())]);
     }
 

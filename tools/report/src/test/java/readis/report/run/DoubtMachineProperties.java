@@ -25,7 +25,8 @@ import net.jqwik.api.statistics.Statistics;
 import readis.persistence.FileTrees;
 
 /// The law of the exit status. After any history, a run that is not refused ends with 0 exactly when each student's latest
-/// submission has a score or a decision, and no match is in doubt. A Java file whose text is no number cannot be graded.
+/// submission has a score or a decision, and no match is in doubt. Only a new score or a new decision undoes a penalty.
+/// A Java file whose text is no number cannot be graded.
 class DoubtMachineProperties {
 
     private static final List<String> NAMES = List.of("Ada Lee", "Ben Kim", "Cy Ng");
@@ -47,7 +48,11 @@ class DoubtMachineProperties {
     private final Set<Integer> open = new TreeSet<>();
     /// The marks that decisions have given, or an empty string.
     private final Map<Integer, String> decided = new TreeMap<>();
+    /// The students whose mark was lowered on the platform, and who have had neither a new score nor a new decision since.
+    private final Set<Integer> penalized = new TreeSet<>();
     private final Set<String> events = new TreeSet<>();
+    private int penalties;
+    private boolean awaitsImport;
     private boolean hasStranger;
     private boolean isStrangerListed;
     private boolean isStrangerSettled;
@@ -59,7 +64,8 @@ class DoubtMachineProperties {
         root = Files.createTempDirectory("doubts");
         instructor = new Instructor(root);
         List.of(handedIn, cells, latest, decided).forEach(Map::clear);
-        List.of(open, events).forEach(Set::clear);
+        List.of(open, penalized, events).forEach(Set::clear);
+        penalties = 0;
         hasStranger = false;
         isStrangerListed = false;
         isStrangerSettled = false;
@@ -84,7 +90,8 @@ class DoubtMachineProperties {
         for (Step step : history) {
             perform(step);
         }
-        for (String event : List.of("open and absent", "settled", "refused", "changed after a decision")) {
+        for (String event : List.of("open and absent", "settled", "refused", "changed after a decision",
+                "penalty kept")) {
             Statistics.label(event).collect(events.contains(event));
             Statistics.label(event).coverage(coverage -> coverage.check(true).count(count -> count > 0));
         }
@@ -101,10 +108,7 @@ class DoubtMachineProperties {
             case SETTLE -> settle(student, "", step.variant());
             case SETTLE_WITH_MARK -> settle(student, step.variant() ? "0" : "20", step.variant());
             case IMPORT -> importUpload();
-            case PENALTY -> {
-                importUpload();
-                cells.put(student, "7");
-            }
+            case PENALTY -> penalize(student);
             case STRANGER -> addOrSettleStranger();
         }
     }
@@ -112,6 +116,7 @@ class DoubtMachineProperties {
     /// The instructor repairs a submission that is in doubt, and grades it alone.
     private void correct(int student) throws IOException {
         if (open.remove(student)) {
+            penalized.remove(student);
             run(Map.of(id(student) + "/A.java", "30"), List.of());
         }
     }
@@ -127,6 +132,9 @@ class DoubtMachineProperties {
             return;
         }
         boolean isNew = !mark.equals(decided.put(student, mark));
+        if (isNew && !mark.isEmpty()) {
+            penalized.remove(student);
+        }
         grade(exported, option);
         if (isNew && !mark.isEmpty() && decided.containsKey(student)) {
             events.add("settled");
@@ -142,7 +150,22 @@ class DoubtMachineProperties {
         }
     }
 
+    /// Every penalty gives a new number, because a roster that equals the last one begins no round.
+    private void penalize(int student) throws IOException {
+        importUpload();
+        if (!cells.get(student).isEmpty()) {
+            penalties++;
+            cells.put(student, "7." + penalties);
+            penalized.add(student);
+        }
+    }
+
+    /// Importing an upload twice would undo the penalties in between.
     private void importUpload() throws IOException {
+        if (!awaitsImport) {
+            return;
+        }
+        awaitsImport = false;
         for (int student = 0; student < NAMES.size(); student++) {
             cells.put(student, uploaded(student));
         }
@@ -156,7 +179,9 @@ class DoubtMachineProperties {
                     events.add("changed after a decision");
                 }
                 open.remove(student);
-                if (!work.matches("\\d+")) {
+                if (work.matches("\\d+")) {
+                    penalized.remove(student);
+                } else {
                     open.add(student);
                 }
             }
@@ -178,11 +203,16 @@ class DoubtMachineProperties {
         Files.deleteIfExists(instructor.upload());
         boolean succeeds = instructor.grade(roster(), files);
         instructor.regrades = true;
+        awaitsImport = true;
         assertThat(succeeds).as(output()).isEqualTo(open.isEmpty() && isStrangerListed == isStrangerSettled);
         String doubts = instructor.lines().stream().dropWhile(line -> !line.startsWith("In doubt"))
                 .collect(Collectors.joining("\n"));
         for (int student = 0; student < NAMES.size(); student++) {
             assertThat(doubts.contains(id(student) + "=MARK")).as(output()).isEqualTo(open.contains(student));
+        }
+        for (int student : penalized) {
+            events.add("penalty kept");
+            assertThat(uploaded(student)).as(output()).isEqualTo(cells.get(student));
         }
     }
 

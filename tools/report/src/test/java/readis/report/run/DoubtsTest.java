@@ -74,7 +74,8 @@ class DoubtsTest {
     void usage() throws IOException {
         writeCardsForDoubts();
         assertThat(grade("", "", DOUBTFUL)).isFalse();
-        assertThat(instructor.says("not returned Participant 2", "the doubt is open")).isTrue();
+        assertThat(instructor.lines()).noneMatch(line -> line.startsWith("not returned")).last().asString()
+                .startsWith("If you have imported this upload, export a fresh roster");
         assertThat(grade(50, 0, DOUBTFUL)).as("a cell is no decision").isFalse();
 
         assertThat(settle("Participant 2=0", 50, 0, DOUBTFUL)).isTrue();
@@ -147,6 +148,18 @@ class DoubtsTest {
         instructor.decisions = List.of("ben=9");
         assertThat(instructor.grade(roster, files)).isTrue();
         assertThat(instructor.upload()).content().contains("ben,9");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"7,25|''|0,5", "7,5|''|0,5", "7.25|''|0.5", "1.2|3,5|0,5", "7|''|0.5"})
+    void theMarkHasTheDecimalSeparatorOfARosterWithoutAMaximum(String quiz, String lab, String mark) throws IOException {
+        String roster = "ID;Quiz;Lab\nada;%s;%s\nben;;%%s\n".formatted(quiz, lab);
+        Map<String, String> files = Map.of("ben/A.java", "unclear");
+        instructor.grade(roster.formatted(""), files);
+        instructor.regrades = true;
+        instructor.decisions = List.of("ben=0,5");
+        instructor.grade(roster.formatted(""), files);
+        assertThat(instructor.upload()).hasContent(roster.formatted(mark));
     }
 
     @Test

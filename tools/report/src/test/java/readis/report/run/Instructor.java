@@ -35,6 +35,7 @@ final class Instructor {
     List<String> decisions = List.of();
     Scaling scaling = Scaling.UNDECIDED;
     GradedWith with = PLAIN;
+    Map<String, String> hiddenTests = Map.of();
     ClassRun.Grader grader = (student, card) -> grade(student, card, "");
     Consumer<String> listener = _ -> { };
     private final Path root;
@@ -78,7 +79,7 @@ final class Instructor {
         ClassOptions options = new ClassOptions(export, roster, roster.map(_ -> column), scaling, regrades, decisions, 1,
                 results());
         try (UnpackedExport unpacked = UnpackedExport.of(export)) {
-            return new ClassRun(work.columns(), with, results(), listener.andThen(output::append))
+            return new ClassRun(work.columns(), hiddenTests, with, results(), listener.andThen(output::append))
                     .run(options.list(unpacked, _ -> Map.of(), work, with), 1, grader);
         }
     }

@@ -11,6 +11,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import readis.report.Folders;
 import readis.report.platform.UnpackedExport;
 import readis.report.run.ClassList.Work;
@@ -35,9 +37,10 @@ class PartMarksSheetTest {
         award(0.7);
     }
 
-    @Test
-    void anUnscaledMarkHasTheRostersDecimalComma() throws IOException {
-        instructor.grade("ID;Lab\nPoints Possible;1,00\nbob;\n", BOB);
+    @ParameterizedTest
+    @ValueSource(strings = {"Points Possible;1,00", "ada;0,5"})
+    void anUnscaledMarkHasTheRostersDecimalComma(String row) throws IOException {
+        instructor.grade("ID;Lab\n" + row + "\nbob;\n", BOB);
         assertThat(instructor.upload()).content().contains("bob;0,7");
         assertThat(instructor.sheet()).content().contains(",0.7,1,0.7,");
     }

@@ -37,7 +37,7 @@ class UploadTest {
         AtomicInteger score = new AtomicInteger(70);
         ClassList list = ClassList.read(root.resolve("class"), _ -> Map.of(), Optional.of(roster), Optional.of(column),
                 results).outOf(100, scaling);
-        new ClassRun(List.of("a"), Instructor.PLAIN, results, output::append).run(list, 1, (student, card) -> {
+        new ClassRun(List.of("a"), Map.of(), Instructor.PLAIN, results, output::append).run(list, 1, (student, card) -> {
             if (student.name().equals("eve")) {
                 throw new IOException("the grader failed");
             }
@@ -86,7 +86,8 @@ class UploadTest {
                 line -> assertThat(line).startsWith("unmatched stranger: "),
                 line -> assertThat(line).contains("To assign a submission"),
                 line -> assertThat(line).startsWith("If a submission needs no mark"),
-                line -> assertThat(line).matches(" +--settle .unmatched stranger."));
+                line -> assertThat(line).matches(" +--settle .unmatched stranger."),
+                line -> assertThat(line).startsWith("If you have imported this upload, export a fresh roster"));
     }
 
     @Test
