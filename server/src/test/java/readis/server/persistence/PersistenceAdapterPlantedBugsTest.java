@@ -48,7 +48,7 @@ class PersistenceAdapterPlantedBugsTest {
     @Test
     @Rejects("SRV-52")
     void aSaveIsNotRecordedAsNewer() {
-        PlantedBug.in(FileOrder.class).replace("changesInSnapshot = changes;", "")
+        PlantedBug.in(ChangeCounts.class).replace("inSnapshot = changes + replacements;", "")
                 .assertCaughtBy(FileOrderProperties.class, "aStartServesTheLastValueOrIsRefused");
     }
 
@@ -70,6 +70,13 @@ class PersistenceAdapterPlantedBugsTest {
     @Rejects("SRV-56")
     void aReplicaDoesNotReturnToItsOwnFile() {
         PlantedBug.in(StartChecks.class).replace("own -> returnTo(own, isReplica)", "_ -> { }")
+                .assertCaughtBy(SharedFolderProperties.class, "oneFolderServesEveryWriteOfAFolderEach");
+    }
+
+    @Test
+    @Rejects("SRV-56")
+    void aClaimTakesNoLock() {
+        PlantedBug.in(SnapshotClaim.class).replace("claim.take(saves.file());", "")
                 .assertCaughtBy(SharedFolderProperties.class, "oneFolderServesEveryWriteOfAFolderEach");
     }
 

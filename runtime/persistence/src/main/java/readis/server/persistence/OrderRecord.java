@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import readis.persistence.aof.AofExtent;
 
-/// The content of the file in which [FileOrder] records whether the snapshot or the AOF has the newer data:
+/// The content of the file in which the [OrderStore] records whether the snapshot or the AOF has the newer data:
 ///
 ///     order=LOGGING aof-base=2 aof-bytes=187 snapshot=5f3a09c1
 ///

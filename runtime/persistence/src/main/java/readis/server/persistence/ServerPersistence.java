@@ -66,6 +66,7 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
     private final DatasetLoader loader;
     private final ReplicationFiles replicationFiles;
     private final DataDirectory directory;
+    private final OrderStore orderStore;
     private final FileOrder order;
     private final SnapshotClaim snapshotClaim;
     private final StartChecks checks;
@@ -87,9 +88,12 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
                 snapshots, () -> persistence.snapshot(true), loader::aofBaseReader, functions, loading, replay), offset);
         saving = new SaveRoom(new Saves.Surroundings(keyspace.effects(), disk, this::path, clock, NOTICES, snapshots,
                 () -> persistence.snapshot(false)));
-        order = new FileOrder(disk, keyspace.effects(), aof.log(), saving.saves(), NOTICES);
-        snapshotClaim = new SnapshotClaim(disk, saving.saves(), () -> port.getAsInt(), order, NOTICES);
-        checks = new StartChecks(disk, saving.saves(), aof.log(), snapshotClaim, order, () -> port.getAsInt(), clock);
+        orderStore = new OrderStore(disk, aof.log(), saving.saves(), NOTICES);
+        order = new FileOrder(orderStore, keyspace.effects(), aof.log(), saving.saves());
+        OtherServers others = new OtherServers(orderStore, aof.log());
+        snapshotClaim = new SnapshotClaim(disk, saving.saves(), () -> port.getAsInt(), order, others, NOTICES);
+        checks = new StartChecks(disk, saving.saves(), aof.log(), snapshotClaim, order, others, () -> port.getAsInt(),
+                clock);
         replicationFiles = new ReplicationFiles(disk, worker, persistence, keyspace.effects(), saving.saves(), aof.log(),
                 snapshots, loader, snapshotClaim, order::dataReplaced);
     }
@@ -171,7 +175,7 @@ public final class ServerPersistence implements Subsystem, KeyspaceListener {
 
     /// Reads the last snapshot into memory (DEBUG RELOAD); see [DatasetLoader#reload].
     public boolean reload(boolean flushes, boolean merges) {
-        order.noteSnapshot();
+        orderStore.noteSnapshot();
         return loader.reload(saving.saves(), flushes, merges);
     }
 

@@ -36,6 +36,7 @@ public final class SnapshotClaim {
     private final Saves saves;
     private final IntSupplier port;
     private final FileOrder order;
+    private final OtherServers others;
     private final Notices notices;
     private boolean isMaster;
     /// Whether it has become a master by a promotion, or by a start that names its own file. An old master must be able to
@@ -46,11 +47,12 @@ public final class SnapshotClaim {
     /// Whether it has changed to its own file, and has not synchronized with a master since.
     private boolean awaitsFirstSync;
 
-    SnapshotClaim(Disk disk, Saves saves, IntSupplier port, FileOrder order, Notices notices) {
+    SnapshotClaim(Disk disk, Saves saves, IntSupplier port, FileOrder order, OtherServers others, Notices notices) {
         this.disk = disk;
         this.saves = saves;
         this.port = port;
         this.order = order;
+        this.others = others;
         this.notices = notices;
         claim = new FileClaim(disk);
     }
@@ -158,8 +160,8 @@ public final class SnapshotClaim {
 
     /// For a master, an AOF with another name may just be the one that it used before.
     private boolean isNeededByAnother(Path file) {
-        return order.isPairedWithForeignAof(file) || order.wasReplacedByAnother(file)
-                || !isMaster && order.isPairedWithOtherAofName(file);
+        return others.isPairedWithForeignAof(file) || others.wasReplaced(file)
+                || !isMaster && others.isPairedWithOtherAofName(file);
     }
 
     /// @param reason the beginning of the sentence in the log
@@ -219,7 +221,7 @@ public final class SnapshotClaim {
     List<Path> filesOfOthers() {
         String stem = stem(port.getAsInt());
         return usesOwnFile() ? List.of(saves.file().resolveSibling(stem + ".rdb"))
-                : order.filesBeside(saves.file(), Pattern.quote(stem) + "-\\d{1,5}(-\\d+)?\\.rdb");
+                : others.store().filesBeside(saves.file(), Pattern.quote(stem) + "-\\d{1,5}(-\\d+)?\\.rdb");
     }
 
     private String stem(int serverPort) {

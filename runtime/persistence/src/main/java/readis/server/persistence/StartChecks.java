@@ -20,8 +20,8 @@ import readis.server.persistence.OrderRecord.Order;
 /// its first advice keeps the data that is at risk.
 ///
 /// Owned by the command thread.
-record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim claim, FileOrder order, IntSupplier port,
-        InstantSource clock) {
+record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim claim, FileOrder order, OtherServers others,
+        IntSupplier port, InstantSource clock) {
 
     /// Also claims the files, and reads the AOF's manifest.
     ///
@@ -126,7 +126,7 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
     private void requireCurrentAof(Order found, boolean isReplica) {
         Path snapshot = saves.file();
         if (found == Order.SNAPSHOT_NEWER || !isReplica && disk.exists(snapshot)) {
-            claim.filesOfOthers().stream().filter(order::aofContinuesOnly).findFirst().ifPresent(this::refuseAofOfAnother);
+            claim.filesOfOthers().stream().filter(others::aofContinuesOnly).findFirst().ifPresent(this::refuseAofOfAnother);
         }
         if (found == Order.SNAPSHOT_NEWER) {
             refuse("""
