@@ -19,6 +19,9 @@ import readis.protocol.Bytes;
 /// The law has two exceptions: a server that starts while no other holds `dump.rdb` takes that file over, and a start may be
 /// refused. After a takeover or a copy, the comparison also allows for a resync that is partial only in the shared folder;
 /// see [#saveInPlaceOfFullSyncs].
+///
+/// The history decides which server holds `dump.rdb`, by the manual's rules. If the locks did, one that was never taken
+/// would turn each lost write into an excused takeover.
 final class FolderHistory {
 
     static final List<Integer> SERVERS = List.of(0, 1, 2);
@@ -50,6 +53,10 @@ final class FolderHistory {
     private Optional<Integer> owner = Optional.empty();
     /// The bytes of `dump.rdb`. Two saves of the same data in one second are the same file.
     private Bytes contents = Bytes.of("");
+    /// The running servers that must have claimed their snapshot by now, whatever its name.
+    private final Set<Integer> claimants = new HashSet<>();
+    /// The server that the current step tells to save, by SAVE or by SHUTDOWN.
+    private Optional<Integer> toldToSave = Optional.empty();
     /// The servers that started while no other held `dump.rdb`, and after its owner last changed it.
     private final Set<Integer> mayTakeOver = new HashSet<>();
     /// The servers whose `dump.rdb` has just been taken over.
@@ -97,6 +104,10 @@ final class FolderHistory {
 
     void run(Step step) {
         int server = step.server();
+        toldToSave = Optional.of(server).filter(_ -> step.action() == Action.SAVE || step.action() == Action.STOP);
+        if (oracle.isRunning(server) && step.action() == (oracle.isMaster(server) ? Action.SAVE : Action.PROMOTE)) {
+            claimants.add(server); // A master claims at its first save, and a replica at its promotion.
+        }
         switch (step.action()) {
             case WRITE -> write();
             case SAVE -> call(server, "SAVE");
@@ -113,7 +124,10 @@ final class FolderHistory {
                 }
             }
         }
+        toldToSave = Optional.empty();
         both(NEW_LINKS.contains(step.action()) ? FolderServers::settle : FolderServers::replicate);
+        claimants.removeIf(claimant -> !oracle.isRunning(claimant));
+        SERVERS.stream().filter(oracle::isRunning).filter(oracle::isLinked).forEach(claimants::add);
         saveInPlaceOfFullSyncs();
         dispossessed.forEach(former -> oracle.folder(former).files().delete(SNAPSHOT));
         dispossessed.clear();
@@ -140,9 +154,11 @@ final class FolderHistory {
         }
         Bytes before = contents;
         contents = shared.folder(0).files().contents().get(SNAPSHOT);
+        if (!toldToSave.equals(Optional.of(server))) {
+            claimants.add(server); // Its master has answered, and sent this snapshot.
+        }
         // A replica without a claim saves what it has loaded: the owner's data, unless it has an AOF.
-        boolean isHolder = shared.folder(0).holder(SNAPSHOT).equals(Optional.of(server));
-        if (isHolder || owner.isEmpty() || settings.get(server).contains("appendonly yes")) {
+        if (claimants.contains(server) || owner.isEmpty() || settings.get(server).contains("appendonly yes")) {
             owner.filter(former -> former != server && mayTakeOver.contains(server)).ifPresent(dispossessed::add);
             owner = Optional.of(server);
             if (!contents.equals(before)) {
@@ -175,7 +191,7 @@ final class FolderHistory {
     private void start(int server, List<String> role) {
         run(new Step(server, Action.STOP, 0));
         mayTakeOver.remove(server);
-        if (shared.folder(0).holder(SNAPSHOT).isEmpty()) {
+        if (claimants.stream().noneMatch(this::usesSharedSnapshot)) {
             mayTakeOver.add(server);
         }
         List<String> wanted = new ArrayList<>(settings.get(server));
@@ -189,10 +205,17 @@ final class FolderHistory {
         List<String> advised = refusal.isEmpty() ? wanted : shared.startAsAdvised(server, wanted);
         hasInherited |= refusal.filter(reason -> reason.contains("copy the snapshot")).isPresent() || isTakingOver(server);
         oracle.start(server, advised.stream().filter(line -> !line.startsWith("dbfilename")).toArray(String[]::new));
+        if (oracle.isMaster(server) && !advised.contains(NO_SAVE_POINTS)) {
+            claimants.add(server);
+        }
+    }
+
+    private boolean usesSharedSnapshot(int server) {
+        return shared.snapshotName(server).equals(SNAPSHOT.getFileName().toString());
     }
 
     private boolean isTakingOver(int server) {
-        return mayTakeOver.contains(server) && shared.snapshotName(server).equals(SNAPSHOT.getFileName().toString())
+        return mayTakeOver.contains(server) && usesSharedSnapshot(server)
                 && owner.filter(former -> former != server).isPresent();
     }
 

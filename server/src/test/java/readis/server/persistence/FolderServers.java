@@ -134,7 +134,7 @@ final class FolderServers {
         return "up".equals(replication(server).get("master_link_status"));
     }
 
-    private boolean isMaster(int server) {
+    boolean isMaster(int server) {
         return replication(server).get("role").equals("master");
     }
 

@@ -21,10 +21,6 @@ final class SharedDisk {
         return files;
     }
 
-    Optional<Integer> holder(Path file) {
-        return Optional.ofNullable(claims.get(file));
-    }
-
     /// Claims end with the process.
     void exited(int server) {
         claims.values().removeIf(holder -> holder == server);
