@@ -5,11 +5,13 @@ import static readis.server.persistence.FolderServers.ELSEWHERE;
 import static readis.server.persistence.FolderServers.SNAPSHOT;
 import static readis.server.persistence.FolderServers.address;
 
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import readis.persistence.LosingDisk;
+import readis.server.process.Log;
 
 /// The refusals of a start in a shared folder, and what their advice leads to.
 class StartChecksTest {
@@ -202,11 +204,93 @@ class StartChecksTest {
     @Test
     void aSecondMasterIsAdvisedToCopyTheSnapshot() {
         servers.start(0);
-        assertThat(refusal(1)).contains("will be empty").doesNotContain("cp ");
         servers.call(0, "SET order paid", "SAVE");
 
+        assertThat(refusal(1)).containsSubsequence("will be empty", "cp ", "--dbfilename").doesNotContain("--dir");
         servers.startAsAdvised(1, List.of());
         assertThat(servers.keys(1)).containsExactly("0:order");
+    }
+
+    @Test
+    void aSecondMasterIsAdvisedAnotherFolderIfNothingIsSaved() {
+        servers.start(0);
+
+        assertThat(refusal(1)).containsSubsequence("--dir", "--dbfilename").doesNotContain("empty", "cp ");
+    }
+
+    @Test
+    void aReplicaIsAdvisedAnotherFolderEvenIfDataIsSaved() {
+        servers.start(0, AOF);
+        servers.call(0, "SET order paid", "SAVE");
+
+        assertThat(refusal(1, AOF, FOLLOWS_0)).containsSubsequence("--dir", "--appenddirname").doesNotContain("empty");
+    }
+
+    @Test
+    void aMasterIsWarnedIfTheDataIsOnlyInTheOtherServersAof() {
+        servers.start(0, AOF);
+        servers.call(0, "SET order paid");
+
+        assertThat(refusal(1, AOF)).contains("will be empty").doesNotContain("--dir");
+    }
+
+    @Test
+    void aMasterWithASingleFileAofIsNotSentToAnotherFolder() {
+        servers.start(0);
+        files.put(SNAPSHOT.resolveSibling("appendonly.aof"), new byte[0]);
+
+        assertThat(refusal(1, AOF)).doesNotContain("--dir", "empty");
+    }
+
+    @Test
+    void afterAFailoverAndBackTheRefusalNamesTheAdviceThatKeepsTheNewerWrite() {
+        failOver();
+        servers.start(0, "replicaof " + address(1));
+        servers.settle();
+        servers.stop(1);
+        servers.call(0, "REPLICAOF NO ONE", "RENAME order shipped");
+
+        String refusal = refusal(1, FOLLOWS_0);
+        assertThat(refusal).containsSubsequence("failover and back, move the file away", "loses its own writes", "add:");
+        servers.runFileCommands(1, refusal);
+        servers.start(1, FOLLOWS_0);
+        servers.settle();
+        assertThat(servers.keys(1)).containsExactly("0:shipped");
+    }
+
+    @Test
+    void aBackupNamedAfterThePortIsNotCalledTheServersData() {
+        servers.start(0);
+        servers.call(0, "SET old v", "SAVE", "RENAME old new");
+        files.put(SNAPSHOT.resolveSibling("dump-7000.rdb"), files.contents().get(SNAPSHOT).toArray());
+        servers.stop(0);
+
+        String refusal = refusal(0);
+        assertThat(refusal).containsSubsequence("may have writes", "a backup", "old data, so move it away", "add:");
+        servers.runFileCommands(0, refusal);
+        servers.start(0);
+        assertThat(servers.keys(0)).containsExactly("0:new");
+    }
+
+    /// As after `redis-cli --rdb dump.rdb`. The last steps are the manual's way back.
+    @ParameterizedTest
+    @ValueSource(strings = {"appendonly no", AOF})
+    void aLoneServerReportsThatItsSnapshotWasReplaced(String appendonly) {
+        servers.start(ELSEWHERE);
+        servers.call(ELSEWHERE, "SAVE");
+        servers.start(0, NO_SAVE_POINTS, appendonly);
+        files.put(SNAPSHOT, servers.folder(ELSEWHERE).files().contents().get(SNAPSHOT).toArray());
+
+        StringBuilder log = new StringBuilder();
+        Log.capture((_, values) -> log.append(Arrays.toString(values)), () -> servers.call(0, "SET order paid", "SAVE"));
+        assertThat(log).contains("has been replaced").doesNotContain("Another server");
+
+        servers.stop(0);
+        files.delete(SNAPSHOT);
+        servers.runFileCommands(0, "mv '%s' '%s'".formatted(SNAPSHOT.resolveSibling("dump-7000.rdb"), SNAPSHOT));
+        servers.start(0, NO_SAVE_POINTS, appendonly);
+        assertThat(servers.snapshotName(0)).isEqualTo("dump.rdb");
+        assertThat(servers.keys(0)).containsExactly("0:order");
     }
 
     @Test

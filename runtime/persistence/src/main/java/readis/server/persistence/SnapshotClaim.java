@@ -146,8 +146,8 @@ public final class SnapshotClaim {
         hasChosen = true;
     }
 
-    /// Changes `dbfilename` if another server uses the snapshot, or has used it since this one started. Only a claim makes
-    /// the server leave its own file, because the next start would return to that one.
+    /// Changes `dbfilename` if another server uses the snapshot, or any program has written it since this one started. Only
+    /// a claim makes the server leave its own file, because the next start would return to that one.
     void avoidOthers() {
         Path file = saves.file();
         if (hasChosen || !saves.hasFileName()) {
@@ -155,19 +155,20 @@ public final class SnapshotClaim {
         }
         if (isTakenByAnother() || !usesOwnFile() && isNeededByAnother(file)) {
             changeToOwnFile("Another server uses " + file);
+        } else if (!usesOwnFile() && others.wasReplaced(file)) {
+            changeToOwnFile(file + " has been replaced or created by another program");
         }
     }
 
     /// For a master, an AOF with another name may just be the one that it used before.
     private boolean isNeededByAnother(Path file) {
-        return others.isPairedWithForeignAof(file) || others.wasReplaced(file)
-                || !isMaster && others.isPairedWithOtherAofName(file);
+        return others.isPairedWithForeignAof(file) || !isMaster && others.isPairedWithOtherAofName(file);
     }
 
     /// @param reason the beginning of the sentence in the log
     void changeToOwnFile(String reason) {
         Path own = ownFile(port.getAsInt());
-        saves.cancel("another server uses that file");
+        saves.cancel("the server changes its dbfilename");
         saves.rename(own.getFileName().toString());
         order.leaveSnapshot();
         awaitsFirstSync = true;

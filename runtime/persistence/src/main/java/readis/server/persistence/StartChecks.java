@@ -16,8 +16,8 @@ import readis.persistence.snapshot.Saves;
 import readis.protocol.Bytes;
 import readis.server.persistence.OrderRecord.Order;
 
-/// Chooses the snapshot with which a server starts, and refuses a start that would lose data. A refusal changes no data, and
-/// its first advice keeps the data that is at risk.
+/// Chooses the snapshot with which a server starts, and refuses a start that would lose data. A refusal changes no data. It
+/// states only what the server knows, and says what each choice gives up.
 ///
 /// Owned by the command thread.
 record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim claim, FileOrder order, OtherServers others,
@@ -30,10 +30,10 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
         boolean namesOwnFile = claim.usesOwnFile();
         claim.earlierOwnFile().ifPresent(own -> returnTo(own, isReplica));
         if (isAofTaken()) {
-            refuseToShare(aof.manifestFile());
+            refuseToShare(aof.manifestFile(), isReplica);
         }
         if (!isReplica && !claim.startAsMaster(namesOwnFile)) {
-            refuseToShare(saves.file());
+            refuseToShare(saves.file(), isReplica);
         }
         aof.readManifest();
         Order found = order.check();
@@ -58,43 +58,52 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
         claim.avoidOthers();
     }
 
+    /// Only its name ties `own` to this server: it may be outdated, a backup, or the file of a replica in another container.
     /// A master with save points may be meant to serve either file, so the user must choose.
     private void returnTo(Path own, boolean isReplica) {
         if (isReplica && claim.isMarked(own)) {
             refuse("""
-                    Can't start as a replica: the last server on this port was a master, and a sync would erase its writes \
-                    in %s.
-                    To keep them, start it as a master, and let the others follow it. For that, add: --dbfilename %s \
+                    Can't start as a replica: the server that saved %s was a master, and a sync would erase its writes.
+                    Compare that file with the master's data first. If the master's is newer, as after a failover and \
+                    back, move the file away: a server that follows this one loses its own writes.
+                    To keep the file's writes, start this server as a master. For that, add: --dbfilename %s \
                     --replicaof no one
-                    To continue without those writes, move them away and start again: %s"""
+                    To continue without those writes, as a replica, move them away and start again: %s"""
                     .formatted(own, own.getFileName(), aside(own)));
         }
         if (!isReplica && saves.hasPoints()) {
             refuse("""
-                    Can't start: the last server on this port saved its data in %s, not in %s.
-                    To keep that data, add: --dbfilename %s
+                    Can't start: %s is named after this server's port, and may have writes that are not in %s.
+                    If it is outdated, a backup, or the file of a replica with the same port, using it would serve old \
+                    data, so move it away. Servers with the same port each need their own --dir.
+                    To keep that data, and use it instead of %s, add: --dbfilename %s
                     To continue without it, move it away and start again: %s"""
-                    .formatted(own, saves.file(), own.getFileName(), aside(own)));
+                    .formatted(own, saves.file(), saves.file().getFileName(), own.getFileName(), aside(own)));
         }
-        claim.changeToOwnFile("The last server on this port had a snapshot of its own");
+        claim.changeToOwnFile("A snapshot in this folder is named after this port");
     }
 
     /// Not permanent: a retry succeeds once the other server has stopped.
-    private void refuseToShare(Path file) {
+    private void refuseToShare(Path file, boolean isReplica) {
         String reason = """
                 Can't start: another server writes %s.
-                %sTo give this server files of its own, add:%s"""
-                .formatted(file, adviceOnData(), optionsForOwnFiles(port.getAsInt()));
+                %sTo give this server files of its own in this folder, add:%s"""
+                .formatted(file, firstAdvice(isReplica), optionsForOwnFiles(port.getAsInt()));
         reason.lines().forEach(NOTICES::warning);
         throw new UnrecoverableException(reason);
     }
 
-    /// What the server would lack with [files of its own][#optionsForOwnFiles]: nothing, if it has an AOF of its own.
-    private String adviceOnData() {
-        if (aof.isWanted() && !isAofTaken() && disk.exists(aof.manifestFile())) {
+    /// Another folder, if the server needs no data from this one. Otherwise what it would lack with [files of its
+    /// own][#optionsForOwnFiles]: nothing, if it has an AOF of its own.
+    private String firstAdvice(boolean isReplica) {
+        if (aof.isWanted() && !isAofTaken() && (disk.exists(aof.manifestFile()) || aof.existingPath().isPresent())) {
             return "";
         }
-        if (!saves.hasFileName() || !disk.exists(saves.file())) {
+        boolean hasSnapshot = saves.hasFileName() && disk.exists(saves.file());
+        if (isReplica || (!hasSnapshot && !isAofTaken())) {
+            return "The simplest fix is a folder for each server: create one, and name it with --dir.\n";
+        }
+        if (!hasSnapshot) {
             return "With files of its own, this server will be empty, and its replicas will copy that.\n";
         }
         if (!claim.isTakenByAnother()) {
@@ -102,7 +111,7 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
         }
         return """
                 With files of its own, this server will be empty, and its replicas will copy that.
-                To keep the saved data, first copy the snapshot: %s
+                To keep the saved data, without any writes since that save, first copy the snapshot: %s
                 """.formatted(MoveCommand.copy(saves.file(), claim.ownFile(port.getAsInt())));
     }
 
@@ -144,7 +153,8 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
         refuse("""
                 Can't start with appendonly yes: %s continues %s, and may lack writes that are in %s.
                 To keep them, add:%s
-                To continue without those writes, move them away and start again: %s"""
+                To continue without those writes, move them away and start again: %s
+                The first choice leaves out the data in that AOF, and the second leaves only that data."""
                 .formatted(aofFolder(), other, saves.file(), optionForOwnAof(port.getAsInt()), aside(saves.file())));
     }
 
@@ -154,7 +164,10 @@ record StartChecks(Disk disk, Saves saves, AppendOnlyLog aof, SnapshotClaim clai
             refuse("""
                     Can't start with appendonly no: %s has writes that are not in %s.
                     To keep them, start once with --appendonly yes, and send SAVE and then CONFIG SET appendonly no.
-                    To continue without those writes, move them away and start again: %s"""
+                    To continue without those writes, move them away and start again: %s
+                    The first choice replaces the snapshot with the AOF's data, and the second leaves only the snapshot's. \
+                    If that AOF is another server's, both take it from that server: give this one a new folder \
+                    instead, with a copy of any snapshot, and name it with --dir."""
                     .formatted(aofFolder(), saves.file(), aofAside()));
         }
     }
