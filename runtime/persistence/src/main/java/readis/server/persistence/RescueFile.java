@@ -11,13 +11,17 @@ import readis.server.process.Log;
 /// The snapshot that a master writes when a write has exhausted the heap halfway: `DBFILENAME.rescue`.
 ///
 /// It has the acknowledged changes that would otherwise be lost. But it may also hold half a command, so it never replaces
-/// the snapshot or an earlier rescue file, and no start loads it unless the operator chooses it.
+/// the snapshot, and no start loads it unless the operator chooses it.
+///
+/// A restart loop must not fill the disk, so further exits write `.rescue.2` and then keep replacing `.rescue.3`. The first
+/// file has the writes from before the first exit, and the third the latest.
 ///
 /// Owned by the command thread.
 public final class RescueFile {
 
     private static final Log LOG = Log.of(RescueFile.class);
     private static final Pattern NAME = Pattern.compile("(.+)\\.rescue(\\.\\d+)?");
+    private static final int MAX_FILES = 3;
 
     private final ReplicationFiles files;
 
@@ -34,7 +38,7 @@ public final class RescueFile {
         }
         try {
             files.snapshots().cancel(); // frees the old values that a background save holds
-            Path file = unusedName(saves.file());
+            Path file = nextName(saves.file());
             files.snapshots().writeNow(files.persistence().snapshot(false), file);
             describe(file, saves.file().getFileName().toString());
         } catch (IOException | RuntimeException failed) {
@@ -42,9 +46,9 @@ public final class RescueFile {
         }
     }
 
-    private Path unusedName(Path snapshot) {
+    private Path nextName(Path snapshot) {
         Path file = snapshot.resolveSibling(snapshot.getFileName() + ".rescue");
-        for (int number = 2; files.disk().exists(file); number++) {
+        for (int number = 2; number <= MAX_FILES && files.disk().exists(file); number++) {
             file = snapshot.resolveSibling(snapshot.getFileName() + ".rescue." + number);
         }
         return file;
