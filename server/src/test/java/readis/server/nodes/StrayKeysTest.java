@@ -1,6 +1,7 @@
 package readis.server.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import readis.persistence.UnrecoverableException;
+import readis.protocol.OperatingSystem;
+import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.RequestEncoder;
 import readis.protocol.WireBuffer;
@@ -52,6 +56,27 @@ class StrayKeysTest {
         assertThat(refusal).isInstanceOf(UnrecoverableException.class).message().doesNotContain("\"bar\"")
                 .containsPattern("outside its own slots: all of database 3, (\"\\{foo}\\d+\", ){19}and more\\.");
         assertThat(own.toFile().list()).containsExactlyInAnyOrder("generated.conf", "nodes.conf", "appendonly.aof");
+    }
+
+    @Test
+    @Timeout(60)
+    void otherUsersCanReadNeitherTheCopyNorItsPassword() throws IOException {
+        Path yaml = Files.writeString(folder.resolve("nodes.yaml"), """
+                dir: '%s'
+                nodes: [{port: 7000, shard: a}]
+                """.formatted(folder.toString().replace("'", "''")));
+        List<NodeSettings> group = NodeSettings.ofFile(yaml).orElseThrow();
+
+        try (TemporaryFolder copy = TemporaryFolder.create();
+                LocalServer server = StrayKeys.serveCopy(new NodeConfigFile(group.getFirst(), group), copy, "s3cret");
+                BlockingClient client = new BlockingClient(server.port())) {
+            assertThatIOException().isThrownBy(() -> client.ask("INFO")).withMessageContaining("NOAUTH");
+            assertThat(client.ask("AUTH", "s3cret")).isEqualTo(Reply.OK);
+            assertThat(server.process().info().commandLine().orElse("")).doesNotContain("s3cret");
+            if (!OperatingSystem.IS_WINDOWS) {
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(copy.path()))).isEqualTo("rwx------");
+            }
+        }
     }
 
     private static Throwable check(List<NodeConfigFile> nodes) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import readis.cluster.HashSlot;
@@ -14,10 +15,12 @@ import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.command.Spelling;
 import readis.server.config.ConfigurationException;
+import readis.server.config.ConfigurationLine;
 import readis.server.process.ServerCommandLine;
 
 /// Finds the keys of a stopped node that it could not serve in its cluster. Only a replay shows which keys an AOF has, so a
-/// temporary server loads a copy of the node's files.
+/// temporary server loads a copy of the node's files. Other users of the machine must not read that copy, so it is in a
+/// folder that only its owner can open, and the server requires a random password.
 final class StrayKeys {
 
     private static final int MAX_NAMES = 20;
@@ -31,14 +34,11 @@ final class StrayKeys {
     /// Names the first of them, and each database other than 0 that has keys. Empty if there are none.
     static String describe(NodeConfigFile file, BitSet ownSlots) throws InterruptedException {
         System.out.printf("Checking the keys of %s, which has run outside its cluster.%n", file.node().port());
-        List<String> settings = new ArrayList<>(List.of("--bind", NodeEndpoint.LOOPBACK, "--save", ""));
-        file.node().resolvedLines().stream().filter(line -> FOR_LOADING.stream().anyMatch(line::sets))
-                .flatMap(line -> Stream.concat(Stream.of("--" + line.name()), line.values().stream()))
-                .forEach(settings::add);
+        String password = UUID.randomUUID().toString();
         try (TemporaryFolder copy = TemporaryFolder.create()) {
-            copyData(file, copy.path());
-            try (LocalServer server = LocalServer.start("its server", ServerCommandLine.readis(), copy.path(), settings);
+            try (LocalServer server = serveCopy(file, copy, password);
                     BlockingClient client = new BlockingClient(server.port())) {
+                client.ask("AUTH", password);
                 while (info(client, "persistence").anyMatch("loading:1"::equals)) {
                     TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
                 }
@@ -48,6 +48,17 @@ final class StrayKeys {
             throw new ConfigurationException("Cannot check the keys of node %s: %s. To see why, start it alone again."
                     .formatted(file.node().port(), failed.getMessage()));
         }
+    }
+
+    /// The settings go into a file, because `ps` would show the password and the arguments of modules.
+    static LocalServer serveCopy(NodeConfigFile file, TemporaryFolder copy, String password) throws IOException {
+        copyData(file, copy.path());
+        List<String> lines = new ArrayList<>(List.of("requirepass " + password));
+        file.node().resolvedLines().stream().filter(line -> FOR_LOADING.stream().anyMatch(line::sets))
+                .map(ConfigurationLine::toRedisConf).forEach(lines::add);
+        Path settings = Files.write(Files.createTempFile(copy.path(), "check", ".conf"), lines);
+        List<String> command = Stream.concat(ServerCommandLine.readis().stream(), Stream.of(settings.toString())).toList();
+        return LocalServer.start("its server", command, copy.path(), List.of("--bind", NodeEndpoint.LOOPBACK, "--save", ""));
     }
 
     private static void copyData(NodeConfigFile file, Path copy) throws IOException {
