@@ -40,7 +40,8 @@ public final class RawString extends StringValue implements Elastic {
         return value instanceof RawString raw ? raw : new RawString(value.bytes().toArray(), value.length());
     }
 
-    /// The string that a command is about to change up to byte `end`: `present`, or else an empty one.
+    /// The string that a command is about to change up to byte `end`: `present`, or else an empty one with room for
+    /// exactly `end` bytes. As in Redis, only a string that grows gets spare room.
     ///
     /// @throws readis.protocol.command.CommandException if a large new array would not fit twice: reading it takes a copy
     public static RawString toChange(Optional<StringValue> present, long end, Keyspace keyspace, Session session) {
@@ -49,12 +50,12 @@ public final class RawString extends StringValue implements Elastic {
         if (needed > capacity && needed >= SMALLEST_CHECKED) {
             keyspace.requireMemory(session, 2 * needed - capacity);
         }
-        return present.map(RawString::from).orElseGet(RawString::empty);
+        return present.map(RawString::from).orElseGet(() -> empty(Math.toIntExact(end)));
     }
 
-    /// A changeable string of no bytes.
-    public static RawString empty() {
-        return new RawString(new byte[0], 0);
+    /// A changeable string of no bytes, with room for `capacity`.
+    static RawString empty(int capacity) {
+        return new RawString(new byte[capacity], 0);
     }
 
     /// Takes `array` over without a copy: the caller promises never to touch it again.

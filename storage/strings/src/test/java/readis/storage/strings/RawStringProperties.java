@@ -100,7 +100,7 @@ class RawStringProperties {
     @Property
     @Law("STO-11")
     void isAnArrayOfBytes(@ForAll("writes") List<Write> writes) {
-        isAnArray(writes, () -> new Real(RawString.empty()));
+        isAnArray(writes, () -> new Real(RawString.empty(0)));
     }
 
     @Property

@@ -18,14 +18,14 @@ class RawStringTest {
 
     @Test
     void aGapIsFilledWithZeros() {
-        RawString raw = RawString.empty();
+        RawString raw = RawString.empty(0);
         raw.overwrite(2, Bytes.of("x"));
         assertThat(raw.bytes()).isEqualTo(Bytes.of("\0\0x"));
     }
 
     @Test
     void whatIsChangeableAlreadyIsTakenAsItIs() {
-        RawString raw = RawString.empty();
+        RawString raw = RawString.empty(0);
         assertThat(RawString.from(raw)).isSameAs(raw);
     }
 }
