@@ -1,7 +1,6 @@
 package readis.server;
 
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,11 +21,12 @@ class HeapPlantedBugsTest {
                 .assertCaughtBy(HeapCeilingProperties.class, "noCommandAddsData");
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"theTotalIsTheSumAfterEveryCommand", "theTotalIsTheSumAfterSomeWrites"})
     @Rejects("STO-80")
-    void aValueThatIsPutBackIsNotWeighedAgain() {
+    void aValueThatIsPutBackIsNotWeighedAgain(String property) {
         PlantedBug.in(Database.class).replace("follow(key, value);", "notePartDeadlines(key, value);")
-                .assertCaughtBy(RunningTotalProperties.class, "theTotalIsTheSumAfterEveryCommand");
+                .assertCaughtBy(RunningTotalProperties.class, property);
     }
 
     @ParameterizedTest

@@ -23,6 +23,7 @@ import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
+import readis.protocol.command.CommandFlag;
 import readis.seed.Seed;
 import readis.storage.Database;
 import readis.storage.Value;
@@ -30,7 +31,6 @@ import readis.workload.Workload;
 
 /// The keyspace's running total after every command of the table, on a whole server. Some commands ask for that total
 /// between looking a value up and changing it.
-@Tag("ci")
 class RunningTotalProperties {
 
     private static final int SESSIONS = 6;
@@ -84,9 +84,27 @@ class RunningTotalProperties {
         return Arbitraries.of(workload.commands().stream().map(Command::fullName).toList());
     }
 
+    @Provide
+    Arbitrary<String> writes() {
+        return Arbitraries.of(workload.commands().stream().filter(command -> command.has(CommandFlag.WRITE))
+                .map(Command::fullName).toList());
+    }
+
     @Property(generation = GenerationMode.EXHAUSTIVE, tries = 3000)
+    @Tag("ci")
     @Law("STO-80")
     void theTotalIsTheSumAfterEveryCommand(@ForAll("commands") String name, @ForAll Limit limit) {
+        runSessions(name, limit);
+    }
+
+    /// A sample of the same, which takes a few seconds.
+    @Property(generation = GenerationMode.RANDOMIZED, tries = 60)
+    @Law("STO-80")
+    void theTotalIsTheSumAfterSomeWrites(@ForAll("writes") String name, @ForAll Limit limit) {
+        runSessions(name, limit);
+    }
+
+    private void runSessions(String name, Limit limit) {
         Command command = workload.commands().stream().filter(row -> row.fullName().equals(name)).findFirst().orElseThrow();
         RandomGenerator random = new SplittableRandom(Seed.random().nextLong() + name.hashCode() + limit.name().hashCode());
         SmallHeap heap = servers.computeIfAbsent(limit, Limit::newServer);
