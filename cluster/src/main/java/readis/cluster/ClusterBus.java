@@ -9,6 +9,9 @@ import readis.protocol.Reply;
 
 /// The node-to-node protocol. It receives network events and ticks, passes them to failure detection and elections, and
 /// sends through a [ClusterNetwork].
+///
+/// [VoteGranting] decides whether this node votes (law CLU-12). [ReplicaElection] decides when it asks for votes (law
+/// CLU-19), and whether it has won (law CLU-13). Together they allow one winner per shard and epoch (law CLU-6).
 public final class ClusterBus {
 
     private final ClusterContext cluster;

@@ -3,8 +3,9 @@ package readis.cluster;
 /// Changes this node's role, both in the map and in the server's replication.
 ///
 /// A node that changes shards still has its old data, offset and link age. Unlike in Redis 7.2, it therefore
-/// [awaits a sync][ClusterMap#isAwaitingSync] before it may replace its new master. A failover also gives it a new master,
-/// but its data stays valid. No message tells the two cases apart, so any of three signs counts as a change of shards:
+/// [awaits a sync][ClusterMap#isAwaitingSync] before it may replace its new master (law CLU-21). A failover also gives it a
+/// new master, but its data stays valid. No message tells the two cases apart, so any of three signs counts as a change of
+/// shards:
 ///
 /// 1. **The new master [was seen leading another shard][#markOtherShards].** Shard IDs cannot show every such move,
 ///    because a node keeps its ID through CLUSTER RESET SOFT.

@@ -2,7 +2,7 @@ package readis.cluster;
 
 /// The cluster's logical clock and this node's last vote: the counterparts of Raft's `currentTerm` and `votedFor`.
 ///
-/// Both are durable, and only CLUSTER RESET HARD lowers them. No other class writes them.
+/// Both are durable (laws CLU-6 and CLU-11), and only CLUSTER RESET HARD lowers them. No other class writes them.
 final class Epochs {
 
     private final Runnable onChange;

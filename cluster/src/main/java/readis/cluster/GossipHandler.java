@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import readis.cluster.ClusterMessage.GossipEntry;
 
-/// Processes what a heartbeat says about third nodes (Redis: `clusterProcessGossipSection`).
+/// Processes what a heartbeat says about third nodes (Redis: `clusterProcessGossipSection`). That includes the
+/// masters' failure reports, which the [FailureDetector] counts before it declares FAIL (law CLU-14).
 record GossipHandler(ClusterContext cluster, Membership members, FailureDetector detector) {
 
     /// How far the sender's clock may be ahead of this node's.

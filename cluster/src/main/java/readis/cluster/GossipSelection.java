@@ -7,7 +7,8 @@ import java.util.random.RandomGenerator;
 import readis.cluster.ClusterMessage.GossipEntry;
 
 /// Chooses the nodes that a heartbeat gossips about: a random tenth of the cluster, at least three, plus every suspected
-/// node, so that failure reports reach a majority before they expire.
+/// node, so that failure reports reach a majority before they expire. The time limit of a failover depends on that
+/// (law CLU-9).
 record GossipSelection(ClusterLinks links, RandomGenerator random) {
 
     private static final int NODES_PER_ENTRY = 10;

@@ -5,7 +5,7 @@ import java.util.Optional;
 /// The state of a CLUSTER FAILOVER, on the replica and on its master (Redis: `clusterHandleManualFailover`).
 ///
 /// The master pauses writes and reports its replication offset. The replica starts its election only when it has reached
-/// that offset, so no write is lost. Both sides give up after five seconds.
+/// that offset, so no write is lost (law CLU-17). Both sides give up after five seconds.
 ///
 ///     replica:  Inactive --> AwaitingOffset --> CatchingUp --> Ready        (FORCE starts at Ready)
 ///     master:   Inactive --> Paused

@@ -24,10 +24,10 @@ import readis.cluster.ClusterMessage.Publication;
 import readis.cluster.MessageFormat.Extension;
 import readis.protocol.Bytes;
 
-/// Parses a bus message. The format is in `package-info`.
+/// Parses a bus message, as the inverse of [MessageEncoder] (law CLU-10). The format is in `package-info`.
 ///
 /// Names from a message end up in `nodes.conf`, so a name that contains one of that file's separators makes the message
-/// invalid.
+/// invalid (law CLU-18).
 final class MessageDecoder {
 
     private static final int TYPE_AT = 12;

@@ -11,6 +11,7 @@ import readis.cluster.ClusterMessage.Publication;
 import readis.protocol.Bytes;
 
 /// Identifies the sender of a message, applies its header, and dispatches on its type (Redis: `clusterProcessPacket`).
+/// No message may crash the node or lower its current epoch (law CLU-18).
 record MessageReceiver(ClusterContext cluster, ClusterLinks links, MessageSender sender, HeartbeatHandler heartbeats,
         FailureDetector detector, SlotClaims claims, ManualFailover manual, ReplicaElection election, VoteGranting votes) {
 

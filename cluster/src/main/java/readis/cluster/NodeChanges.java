@@ -11,7 +11,7 @@ import readis.protocol.Request;
 import readis.protocol.command.CommandException;
 import readis.protocol.command.Errors;
 
-/// The CLUSTER subcommands that change membership, roles and epochs, or look up one node or slot.
+/// The CLUSTER subcommands that change membership, roles and epochs, or look up one node or slot (law CLU-22).
 final class NodeChanges {
 
     private final ClusterContext cluster;

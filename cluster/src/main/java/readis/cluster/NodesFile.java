@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import readis.protocol.RandomId;
 
 /// Formats `nodes.conf`, the saved [ClusterMap], and the nearly identical reply to CLUSTER NODES
-/// (Redis: `clusterGenNodeDescription`).
+/// (Redis: `clusterGenNodeDescription`). [NodesReader] restores what it saves (law CLU-4).
 ///
 ///     <id> <ip:port@bus-port[,host]> <flags> <master or -> <ping> <pong> <epoch> <link> <slots> ...
 ///     vars currentEpoch 3 lastVoteEpoch 0

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Reads the text of a [NodesFile] (Redis: `clusterLoadConfig`).
+/// Reads the text of a [NodesFile] (law CLU-4; Redis: `clusterLoadConfig`).
 final class NodesReader {
 
     private static final int FIRST_SLOT = 8;

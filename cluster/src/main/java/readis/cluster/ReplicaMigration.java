@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /// Moves a spare replica to an *orphaned* master, one that has lost its last replica (Redis: `clusterHandleSlaveMigration`).
 ///
 /// No election is needed, because every replica applies the same rule: among the masters with the most replicas, the replica
-/// with the smallest ID moves.
+/// with the smallest ID moves (law CLU-20).
 final class ReplicaMigration {
 
     private static final long DELAY_MS = 5000;

@@ -10,7 +10,8 @@ import readis.storage.Keyspace;
 import readis.storage.KeyspaceEvent;
 import readis.storage.KeyspaceListener;
 
-/// The keys of each slot. It observes the keyspace, so `storage` knows nothing of slots (Redis: `slotToKeyAddEntry`).
+/// The keys of each slot (law CLU-2). It observes the keyspace, so `storage` knows nothing of slots (Redis:
+/// `slotToKeyAddEntry`).
 ///
 /// Loading from a file publishes no events. The index can therefore miss keys, but never has extra ones, so comparing its
 /// size with the database's shows whether it must be rebuilt.

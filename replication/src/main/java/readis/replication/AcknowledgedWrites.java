@@ -10,8 +10,8 @@ import readis.protocol.command.Session;
 /// The clients blocked in WAIT or WAITAOF (Redis: `clients_waiting_acks`).
 ///
 /// The server records the offset at the end of each client's last write. A replica that has acknowledged that offset has
-/// all of the client's writes. Replicas acknowledge once per second; when a client blocks, REPLCONF GETACK asks them to do
-/// so at once.
+/// all of the client's writes (law REP-7). Replicas acknowledge once per second; when a client blocks, REPLCONF GETACK asks
+/// them to do so at once.
 ///
 /// Owned by the command thread.
 final class AcknowledgedWrites {

@@ -8,7 +8,7 @@ import readis.replication.Handshake.Outcome;
 import readis.replication.ReplicationAction.HoldWrites;
 import readis.replication.ReplicationEvent.FailoverWanted;
 
-/// A coordinated failover, which loses no write (Redis: `failoverCommand`, `updateFailoverStatus`):
+/// A coordinated failover, which loses no write (laws REP-8 and REP-17; Redis: `failoverCommand`, `updateFailoverStatus`):
 ///
 ///     Idle --> WaitingForSync    writes are paused until a replica has acknowledged the whole stream
 ///                   |

@@ -7,7 +7,8 @@ import java.util.Optional;
 import readis.protocol.Request;
 import readis.protocol.command.Command;
 
-/// Remembers where each [StreamFeature] last occurs in the stream, so that no replica is sent bytes that it cannot apply.
+/// Remembers where each [StreamFeature] last occurs in the stream, so that no replica is sent bytes that it cannot apply
+/// (law REP-16).
 ///
 ///     stream    SET .. SET .. HPEXPIREAT .. SET .. SET
 ///                    ^ a                ^ end   ^ b          Redis 7.2 may resume at b, but not at a

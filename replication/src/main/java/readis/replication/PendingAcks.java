@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import readis.protocol.Request;
 
 /// The acknowledgements that a [streaming][MasterLink.Streaming] replica owes its master. Like a reply to a client, an ACK
-/// waits until the AOF has been written.
+/// waits until the AOF has been written (law REP-11).
 ///
 /// Owned by the command thread.
 final class PendingAcks {

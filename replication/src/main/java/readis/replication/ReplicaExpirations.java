@@ -3,7 +3,7 @@ package readis.replication;
 import java.util.function.Supplier;
 import readis.storage.DeadlinePolicy;
 
-/// A replica does not delete expired keys: it hides them from clients until the master's DEL arrives.
+/// A replica does not delete expired keys: it hides them from clients until the master's DEL arrives (law REP-14).
 ///
 /// @param replication a supplier, because it is built on the keyspace that uses this policy
 /// @param policy the policy of a master

@@ -15,7 +15,7 @@ import readis.protocol.command.Session;
 import readis.storage.Effects;
 import readis.storage.hashes.FieldsClause;
 
-/// The gates of replication: READONLY, NOREPLICAS and MASTERDOWN.
+/// The gates of replication: READONLY, NOREPLICAS and MASTERDOWN (law REP-13).
 ///
 /// Owned by the command thread.
 public final class ReplicationGates {

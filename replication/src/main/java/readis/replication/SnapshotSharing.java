@@ -20,6 +20,8 @@ import readis.storage.EffectEncoder;
 /// `updateSlavesWaitingBgsave`).
 ///
 /// A snapshot shows the data at one offset, and the backlog keeps the stream from there until each replica has received it.
+/// So a replica's history is a prefix of its master's (law REP-1).
+///
 /// A diskless snapshot goes straight to the sockets, at the pace of the slowest replica. Otherwise it is written to a file,
 /// which each replica receives at its own pace.
 ///
