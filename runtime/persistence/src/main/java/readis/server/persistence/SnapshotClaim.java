@@ -36,6 +36,7 @@ public final class SnapshotClaim {
     private final Saves saves;
     private final IntSupplier port;
     private final FileOrder order;
+    private final OtherServers others;
     private final Notices notices;
     private boolean isMaster;
     /// Whether it has become a master by a promotion, or by a start that names its own file. An old master must be able to
@@ -46,11 +47,12 @@ public final class SnapshotClaim {
     /// Whether it has changed to its own file, and has not synchronized with a master since.
     private boolean awaitsFirstSync;
 
-    SnapshotClaim(Disk disk, Saves saves, IntSupplier port, FileOrder order, Notices notices) {
+    SnapshotClaim(Disk disk, Saves saves, IntSupplier port, FileOrder order, OtherServers others, Notices notices) {
         this.disk = disk;
         this.saves = saves;
         this.port = port;
         this.order = order;
+        this.others = others;
         this.notices = notices;
         claim = new FileClaim(disk);
     }
@@ -144,8 +146,8 @@ public final class SnapshotClaim {
         hasChosen = true;
     }
 
-    /// Changes `dbfilename` if another server uses the snapshot, or has used it since this one started. Only a claim makes
-    /// the server leave its own file, because the next start would return to that one.
+    /// Changes `dbfilename` if another server uses the snapshot, or any program has written it since this one started. Only
+    /// a claim makes the server leave its own file, because the next start would return to that one.
     void avoidOthers() {
         Path file = saves.file();
         if (hasChosen || !saves.hasFileName()) {
@@ -153,19 +155,20 @@ public final class SnapshotClaim {
         }
         if (isTakenByAnother() || !usesOwnFile() && isNeededByAnother(file)) {
             changeToOwnFile("Another server uses " + file);
+        } else if (!usesOwnFile() && others.wasReplaced(file)) {
+            changeToOwnFile(file + " has been replaced or created by another program");
         }
     }
 
     /// For a master, an AOF with another name may just be the one that it used before.
     private boolean isNeededByAnother(Path file) {
-        return order.isPairedWithForeignAof(file) || order.wasReplacedByAnother(file)
-                || !isMaster && order.isPairedWithOtherAofName(file);
+        return others.isPairedWithForeignAof(file) || !isMaster && others.isPairedWithOtherAofName(file);
     }
 
     /// @param reason the beginning of the sentence in the log
     void changeToOwnFile(String reason) {
         Path own = ownFile(port.getAsInt());
-        saves.cancel("another server uses that file");
+        saves.cancel("the server changes its dbfilename");
         saves.rename(own.getFileName().toString());
         order.leaveSnapshot();
         awaitsFirstSync = true;
@@ -219,7 +222,7 @@ public final class SnapshotClaim {
     List<Path> filesOfOthers() {
         String stem = stem(port.getAsInt());
         return usesOwnFile() ? List.of(saves.file().resolveSibling(stem + ".rdb"))
-                : order.filesBeside(saves.file(), Pattern.quote(stem) + "-\\d{1,5}(-\\d+)?\\.rdb");
+                : others.store().filesBeside(saves.file(), Pattern.quote(stem) + "-\\d{1,5}(-\\d+)?\\.rdb");
     }
 
     private String stem(int serverPort) {
