@@ -204,7 +204,7 @@ public final class BenchCommand implements Callable<Integer> {
         List<Dataset> datasets = given.hasMatchedOption("--tests") ? Dataset.select(Dataset.all(), tests) : Dataset.all();
         List<String> settings = appendonly ? LOG_KEPT : NOTHING_KEPT;
         try (LocalServer redis = redis(folder, settings); LocalServer readis = readis(folder, settings)) {
-            System.out.print(new WideTrial(datasets, rounds).run(redis, readis));
+            System.out.print(new WideTrial(datasets, rounds, System.err).run(redis, readis));
         }
     }
 

@@ -1,6 +1,7 @@
 package readis.server.bench;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +18,9 @@ import readis.server.nodes.LocalServer;
 ///
 /// CPU time leaves out the client, which would limit the throughput of a long reply. The rounds are averaged, because a
 /// median would drop the round that a garbage collection falls into.
-record WideTrial(List<Dataset> datasets, int rounds) {
+///
+/// @param progress gets a line for each case
+record WideTrial(List<Dataset> datasets, int rounds, PrintStream progress) {
 
     private static final long ROUND_NANOS = Duration.ofMillis(30).toNanos();
     /// A short round may pay for collecting an earlier case's garbage. So a case above this ratio is timed again, in long
@@ -82,11 +85,11 @@ record WideTrial(List<Dataset> datasets, int rounds) {
                 dataset.into(redis.client());
                 dataset.into(readis.client());
                 for (String line : dataset.cases()) {
-                    System.err.printf("%s %s: %s; %s%n", dataset.name(), dataset.size(), line, rest);
+                    progress.printf("%s %s: %s; %s%n", dataset.name(), dataset.size(), line, rest);
                     if (hasCommands(redis.client(), line)) {
                         results.add(compare(dataset, line, redis, readis));
                     } else {
-                        System.err.println("skipped: redis-server lacks a command; select a newer one with --against");
+                        progress.println("skipped: redis-server lacks a command; select a newer one with --against");
                     }
                     rest.finishRound();
                 }

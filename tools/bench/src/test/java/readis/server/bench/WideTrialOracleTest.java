@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +24,8 @@ class WideTrialOracleTest {
             size = LLEN k
             """;
 
+    private final ByteArrayOutputStream progress = new ByteArrayOutputStream();
+
     @TempDir
     private Path folder;
 
@@ -34,6 +38,7 @@ class WideTrialOracleTest {
     @Test
     void aCommandThatTheOtherServerLacksIsSkipped() throws IOException {
         assertThat(run("LLEN k\nLLEN k ; NEWER k")).contains("2 cases").doesNotContain("NEWER");
+        assertThat(progress.toString()).containsSubsequence("list 10: LLEN k ; NEWER k", "skipped: ");
     }
 
     @Test
@@ -49,7 +54,7 @@ class WideTrialOracleTest {
     private String run(String cases) throws IOException {
         assumeTrue(Files.exists(Path.of("/proc/self/schedstat")), "needs Linux's CPU times");
         try (LocalServer first = start("first"); LocalServer second = start("second")) {
-            return new WideTrial(Dataset.parse(LIST + cases), 1).run(first, second);
+            return new WideTrial(Dataset.parse(LIST + cases), 1, new PrintStream(progress)).run(first, second);
         }
     }
 
