@@ -148,9 +148,12 @@ END
 # The loop that a student repeats. Its first build skips the tests and finds none compiled, as in a fresh clone.
 check_edit_loop() (
     edited=client-cli/src/main/java/readis/client/Scratch.java
+    moved=expiration/src/main/java/readis/expiration/ClockDeadlines.java
     rm -r protocol/target/test-classes
     for round in 1 2; do
         echo "package readis.client; interface Scratch { int ROUND = $round; }" >$edited
+        # New line numbers change only the bodies of methods.
+        sed -i '1i // An edit.' $moved
         touch "$work/round"
         for verb in --version 'simulate --help' 'test protocol/workload'; do
             # shellcheck disable=SC2086 # a verb and its argument
@@ -159,8 +162,9 @@ check_edit_loop() (
         done
     done
     compiled=$(find . -name '*.class' -newer "$work/round" -printf '%P\n' | sed 's|/target/.*||' | sort -u | xargs)
-    [ "$compiled" = client-cli ] || refute "only client-cli was edited, but these modules were compiled: $compiled"
+    [ "$compiled" = 'client-cli expiration' ] || refute "two modules were edited, but these were compiled: $compiled"
     rm $edited
+    sed -i 1,2d $moved
 )
 
 # Maven runs on the default JDK, or on GitHub's JDK 17, so it has to find JDK 25 for javac, the tests and other programs.

@@ -5,10 +5,13 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -30,10 +33,13 @@ final class MavenBuild {
     private final Object session;
     /// Maven's `MavenProject` for each module's folder.
     private final Map<Path, Object> projects = new LinkedHashMap<>();
+    /// Each module's folder, by its [#coordinates].
+    private final Map<String, Path> folders = new HashMap<>();
 
     MavenBuild(Object session) {
         this.session = session;
         elements(call(session, "getProjects")).forEach(project -> projects.put(folder(project), project));
+        projects.forEach((folder, project) -> folders.put(coordinates(project), folder));
     }
 
     /// The `-D` options. One that is added applies to the rest of the build, and is a system property of its tests.
@@ -43,6 +49,12 @@ final class MavenBuild {
 
     boolean isSet(String option) {
         return Boolean.parseBoolean(options().getProperty(option));
+    }
+
+    /// Also looks where a plugin does: in the JVM's properties, and in those of the pom and the user's settings.
+    boolean isSet(Path module, String option) {
+        String fallback = System.getProperty(option, properties(module).getProperty(option));
+        return Boolean.parseBoolean(options().getProperty(option, fallback));
     }
 
     boolean isQuiet() {
@@ -78,6 +90,30 @@ final class MavenBuild {
     List<Path> upstream(Path module) {
         return elements(call(call(session, "getProjectDependencyGraph"), "getUpstreamProjects", project(module), true))
                 .map(MavenBuild::folder).collect(Collectors.toList());
+    }
+
+    /// The jars of other modules that the main classes are compiled against. A pom may put a jar of tests among them.
+    Set<Path> compileJars(Path module) {
+        Set<Path> jars = new HashSet<>();
+        addCompileJars(module, jars);
+        return jars;
+    }
+
+    private void addCompileJars(Path module, Set<Path> jars) {
+        elements(call(project(module), "getDependencies")).forEach(dependency -> {
+            Path needed = folders.get(coordinates(dependency));
+            if (needed != null && !List.of("test", "runtime").contains(String.valueOf(call(dependency, "getScope")))) {
+                boolean isOfTests =
+                        "test-jar".equals(call(dependency, "getType")) || "tests".equals(call(dependency, "getClassifier"));
+                if (jars.add(jar(needed, isOfTests ? "-tests" : ""))) {
+                    addCompileJars(needed, jars);
+                }
+            }
+        });
+    }
+
+    private static String coordinates(Object projectOrDependency) {
+        return call(projectOrDependency, "getGroupId") + ":" + call(projectOrDependency, "getArtifactId");
     }
 
     /// The jars that Maven has resolved for the module's latest goal.
