@@ -86,7 +86,9 @@ final class Launcher {
         if (!file.endsWith(".java") || !new File(file).isFile()) {
             throw new IllegalArgumentException("example needs an existing .java file, not '" + file + "'");
         }
-        return Program.EXAMPLE.run(file, words.subList(1, words.size()));
+        List<String> arguments = words.subList(1, words.size());
+        return ExampleFile.needsLibraries(Path.of(file)) ? Program.EXAMPLE.run(file, arguments)
+                : Program.EXAMPLE.runWithoutBuild(file, arguments);
     }
 
     private static boolean asksForHelp(List<String> words) {

@@ -102,6 +102,40 @@ class WindowsLauncherTest {
                 .containsSubsequence("--help", "readis-server.jar", "classes", "jedis.jar");
     }
 
+    /// The toy has no real library, so only the build can be seen.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | void main() { IO.println("readis.protocol.Bytes, redis.clients"); }
+            false | void main() { new Plain(); }
+            false | package a.b; class Run { void main() { new a.c.Plain(); } }
+            false | void main() { IO.println(mistyped); }
+            false | void main() { IO.println( }
+            true  | import redis.clients.jedis.*; void main() { }
+            true  | import static readis.protocol.Bytes.EMPTY; void main() { }
+            true  | void main() { IO.println(readis.protocol.Bytes.EMPTY); }
+            true  | void main() { IO.println(mistyped); IO.println(new com.google.gson.Gson()); }
+            true  | void main() { new Indirect(); }
+            true  | package readis.protocol; class Run { void main() { IO.println(Bytes.EMPTY); } }
+            true  | void main() throws Exception { Class.forName("readis.server.Main"); }
+            """)
+    void anExampleCausesABuildOnlyIfItNeedsMoreThanTheJdk(boolean isBuilt, String source) throws Exception {
+        clone.write("mine/Plain.java", "class Plain { }");
+        clone.write("mine/a/c/Plain.java", "package a.c; public class Plain { }");
+        clone.write("mine/Indirect.java", "class Indirect { void run() { new Library(); } }");
+        clone.write("mine/Library.java", "class Library { void run() { new redis.clients.jedis.Jedis(); } }");
+        String folder = source.startsWith("package ") ? source.replaceAll("package |;.*", "").replace('.', '/') : "";
+        clone.run("example", clone.write("mine/" + folder + "/Run.java", source).toString());
+        assertThat(!clone.mavenRuns().isEmpty()).isEqualTo(isBuilt);
+    }
+
+    @Test
+    void anExampleWithoutABuildRunsOnceWithItsArgumentsAndItsInput() throws Exception {
+        clone.write("Echo.java", "void main(String[] words) { IO.println(words[0] + IO.readln()); System.exit(7); }");
+        assertThat(ToyClone.finish(clone.command("example", "Echo.java", "--help"), " me\n"))
+                .isEqualTo(new Outcome(7, "--help me\n"));
+        assertThat(clone.mavenRuns()).isEmpty();
+    }
+
     @Test
     void aProgramGetsItsArgumentsUnchangedAndDecidesTheStatus() throws Exception {
         ProcessBuilder command = clone.command("cli", "*", "", "a b", "say \"hi\"", "a&b^%PATH%", "@pom.xml");
