@@ -27,7 +27,8 @@ final class Checksums {
     private static UnaryOperator<byte[]> loadAbi() {
         try {
             return Runtime.version().feature() < 25 ? UnaryOperator.identity()
-                    : (UnaryOperator<byte[]>) Class.forName("Abi").getConstructor().newInstance();
+                    : (UnaryOperator<byte[]>) Class.forName("Abi").asSubclass(UnaryOperator.class)
+                            .getConstructor().newInstance();
         } catch (ReflectiveOperationException failed) {
             throw new IllegalStateException("Cannot load testing/summary/jdk25/Abi.java", failed);
         }
