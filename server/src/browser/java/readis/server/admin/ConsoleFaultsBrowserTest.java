@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import readis.protocol.Bytes;
 import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.WireClient;
@@ -126,6 +127,57 @@ class ConsoleFaultsBrowserTest {
         assertThat(page.locator(".entry").last()).hasText(entry);
         assertThat(page.locator("#prompt")).hasText(prompt);
         assertThat(pages.call("GET k")).isEqualTo(Reply.bulk("kept"));
+    }
+
+    @Test
+    void aCommandDoesNotOvertakeAPausedOne() {
+        pages.call("CLIENT PAUSE 60000 WRITE");
+        open("command");
+        enter("#command-line", "SET o 1");
+        enter("#command-line", "GET o");
+        assertThat(page.locator(".entry").last()).containsText("Waiting for an earlier command");
+        page.waitForCondition(() -> pages.call("INFO clients").toString().contains("blocked_clients:1"));
+        enter("#command-line", "CLIENT UNPAUSE");
+        assertThat(page.locator(".entry")).hasText(new String[] {
+            "> SET o 1OK", "> GET o\"1\"", "> CLIENT UNPAUSESent ahead of an earlier command.OK"});
+    }
+
+    @Test
+    void thePollsGoOnWhileManyCommandsWait() {
+        open("command");
+        for (int i = 0; i < 7; i++) {
+            enter("#command-line", "XREAD BLOCK 0 STREAMS s $");
+        }
+        page.waitForRequest("**/info", () -> { });
+        page.waitForResponse("**/info", () -> { });
+        assertThat(page.locator("#state")).hasText("live");
+        assertThat(page.locator(".entry pre")).hasCount(0);
+    }
+
+    @Test
+    void thePollsGoOnWhileTheMemoryIsSampled() {
+        pages.call("SET k v");
+        open("command");
+        page.route("**/memory?*", held::add);
+        page.locator("nav a[href='#overview']").click();
+        page.waitForCondition(() -> !held.isEmpty());
+        page.waitForResponse("**/info", () -> { });
+        assertThat(page.locator("#state")).hasText("live");
+        held.getFirst().resume();
+        assertThat(page.locator("#memory")).containsText("1 key in database 0");
+    }
+
+    /// The large key is one that a scan returns early. With 50 keys, the shares are those of the whole database.
+    @ParameterizedTest
+    @CsvSource({"50, 0", "5000, 1"})
+    void theOverviewSaysWhenOneSampledKeyDecidesAShare(int keys, int notes) {
+        pages.call("DEBUG POPULATE " + keys);
+        Bytes early = Excerpt.bytes(KeyPages.items(KeyPages.items(pages.call("SCAN 0")).getLast()).getFirst());
+        pages.call("DEL " + early);
+        pages.call("XADD " + early + " * f " + "x".repeat(2 << 20));
+        open("overview");
+        assertThat(page.locator("#memory")).containsText("As of");
+        assertThat(page.locator("#memory").getByText("One sampled stream key")).hasCount(notes);
     }
 
     @Test
@@ -281,7 +333,7 @@ class ConsoleFaultsBrowserTest {
             assertThat(page.locator("#warning")).containsText("BUSY", SLOWLY);
             page.locator("#command-xray").setChecked(isTraced);
             enter("#command-line", "SCRIPT KILL");
-            assertThat(page.locator(".entry").last()).hasText("[3]> SCRIPT KILLOK");
+            assertThat(page.locator(".entry").last()).hasText("[3]> SCRIPT KILLSent ahead of an earlier command.OK");
             assertThat(page.locator("#prompt")).hasText("[3]>");
         } finally {
             pages.call("SCRIPT KILL");

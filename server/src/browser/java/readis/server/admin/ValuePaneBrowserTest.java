@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import readis.protocol.Request;
 
 /// The console's pane for the selected key, with values that are too large to read at every poll or in one page.
 @Tag("ci")
@@ -129,11 +130,14 @@ class ValuePaneBrowserTest {
         assertThat(page.locator("#key-problem")).isEmpty();
     }
 
-    /// The first two writes keep the length, and the second also keeps the first item.
+    /// Only the last write changes the key's size.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             RPUSH k #  | LMOVE k k LEFT RIGHT
             ZADD k # # | ZADD k 5000 500
+            RPUSH k #  | EVAL "redis.call('LSET', 'k', 5, 'x') return redis.call('LSET', 'k', 1100, 'x')" 0
+            HSET k # v | EVAL "for i = 0, 1199 do redis.call('HSET', 'k', i, 'w') end" 0
+            SADD k m#  | EVAL "for i = 100, 199 do redis.call('SREM', 'k', 'm'..i) redis.call('SADD', 'k', 'n'..i) end" 0
             SADD k m#  | SREM k m500
             """)
     void aValueThatChangesBetweenItsPagesSaysSo(String command, String write) {
@@ -150,13 +154,63 @@ class ValuePaneBrowserTest {
         assertThat(page.locator("#key-problem")).isEmpty();
     }
 
+    /// A quote takes six bytes in a response, so only the last *Show more* needs two requests.
+    @Test
+    void aStringThatChangesBetweenItsPagesSaysSo() {
+        pages.call(Request.of("SET", "k", "\"".repeat(720_000)));
+        page = browser.open(pages, "keys/0/%22k%22", WIDE);
+        page.route(LATER_PAGE, route -> {
+            pages.call(Request.of("SET", "k", "'".repeat(720_000)));
+            page.route("**/info", _ -> { });
+            route.resume();
+        });
+        showMoreUntilAllIsShown();
+        assertThat(page.locator("#key-problem")).containsText("changed while it was read");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"B", "\u20ac"})
+    void aStringThatFitsAResponseIsReadByOneRequest(String letter) {
+        pages.call(Request.of("SET", "k", letter.repeat(12_000)));
+        page = browser.open(pages, "keys/0/%22k%22", WIDE);
+        showMoreUntilAllIsShown();
+        assertThat(page.locator("#key-value")).hasText(letter.repeat(12_000));
+        assertThat(browser.addresses()).noneMatch(LATER_PAGE.asPredicate());
+    }
+
+    /// The size and the items are read by two commands, between which another client can write.
+    @Test
+    void rowsThatDifferFromTheSizeAreMarked() {
+        pages.call("SADD k a b c");
+        open();
+        page.route(CONTENTS, route -> route.fulfill(new Route.FulfillOptions()
+                .setBody(route.fetch().text().replace("\"length\":3", "\"length\":4"))));
+        assertThat(page.locator("#key-problem")).containsText("changed while it was read");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LSET k 0 new", "LPUSH k new"})
+    void showTheRestKeepsTheFocusWhileAnotherItemChanges(String write) {
+        add(3, i -> "RPUSH k " + i + "x".repeat(1000));
+        open();
+        page.getByText("Show the rest").nth(1).focus();
+        pages.call(write);
+        assertThat(page.locator("#key-value .code").first()).hasText("new");
+        assertThat(page.locator("#key-value .code:has(:focus)")).containsText("1xxx");
+    }
+
     private void showAll() {
         open();
-        Locator rows = page.locator("#key-value tr");
+        showMoreUntilAllIsShown();
+    }
+
+    private void showMoreUntilAllIsShown() {
+        Locator value = page.locator("#key-value > *");
+        value.waitFor();
         while (page.locator("#value-more").isVisible()) {
-            int shown = rows.count();
+            int shown = value.textContent().length();
             page.locator("#value-more").click();
-            page.waitForCondition(() -> rows.count() > shown);
+            page.waitForCondition(() -> value.textContent().length() > shown);
         }
     }
 

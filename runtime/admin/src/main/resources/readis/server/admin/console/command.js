@@ -1,7 +1,7 @@
 // The command line. It shows replies as redis-cli does.
 
 import {run} from './api.js';
-import {byId, bytes, element, visible} from './dom.js';
+import {byId, bytes, element, nothing, visible} from './dom.js';
 import {drawWay, innerReply} from './xray.js';
 
 const MAX_LINES = 200;
@@ -10,13 +10,16 @@ const MAX_ITEMS = 1000;
 const MAX_CHARACTERS = 16384;
 const BEYOND_LIMIT = 'the console receives at most 4 MB, so use redis-cli for the rest';
 const SELECT = /^(?:xray\s+)?["']?select["']?\s/i;
-// A server that is busy with a script accepts these, but not XRAY.
-const STOPS_A_SCRIPT = /^(?:(?:script|function)\s+kill|shutdown)\b/i;
+// These end an earlier command's wait, so they are sent at once. They are not traced, because a busy server refuses XRAY.
+const ENDS_A_WAIT = /^(?:(?:script|function)\s+kill|client\s+(?:unpause|unblock)|shutdown)\b/i;
 const earlier = [];
 let place = 0;
 let database = 0;
 // While a SELECT awaits its reply: a promise of its database, or of null if it fails.
 let selecting = null;
+// Settles when all commands so far are over. The next one waits for that: on its own connection it could overtake them,
+// and six waiting requests would leave the browser no connection for the page's polls.
+let allAnswered = Promise.resolve();
 
 export function begin() {
   byId('command-form').addEventListener('submit', event => { event.preventDefault(); submit(); });
@@ -70,13 +73,19 @@ async function submit() {
   earlier.push(line);
   place = earlier.length;
   byId('command-line').value = '';
-  const waiting = element('p', {class: 'nothing'}, 'Waiting for the reply …');
+  const isUrgent = ENDS_A_WAIT.test(line);
+  const isBehind = byId('transcript').querySelector('.waiting') !== null;
+  const waiting = element('p', {class: 'nothing waiting'}, 'Waiting for an earlier command …');
+  const turn = (isUrgent ? Promise.resolve() : allAnswered).then(() => waiting.replaceChildren('Waiting for the reply …'));
   const prompt = element('span', {}, promptOf(database));
-  const entry = addEntry(element('p', {class: 'typed'}, prompt, ' ', visible(line)), waiting);
+  const entry = addEntry(element('p', {class: 'typed'}, prompt, ' ', visible(line)),
+    isUrgent && isBehind ? nothing('Sent ahead of an earlier command.') : [], waiting);
   try {
-    const isTraced = byId('command-xray').checked && !STOPS_A_SCRIPT.test(line);
+    const isTraced = byId('command-xray').checked && !isUrgent;
     const sent = isTraced ? `XRAY ${line}` : line;
-    const {reply} = await (SELECT.test(line) ? runSelect(sent) : runAfterSelect(sent, prompt));
+    const answer = isUrgent ? run(sent) : SELECT.test(line) ? runSelect(sent, turn) : runAfterSelect(sent, turn, prompt);
+    allAnswered = Promise.allSettled([allAnswered, answer]).then(() => null);
+    const {reply} = await answer;
     const isWay = isTraced && reply.type === 'map';
     entry.append(element('pre', {}, shown(isWay ? innerReply(reply) : reply, '')), isWay ? drawWay(reply) : '');
   } catch (failed) {
@@ -97,18 +106,18 @@ function addEntry(...children) {
 }
 
 // A successful SELECT moves the prompt, unless another database has been asked for in the meantime.
-function runSelect(sent) {
-  const answer = run(sent);
+function runSelect(sent, turn) {
+  const answer = turn.then(() => run(sent));
   const isOk = reply => (reply.type === 'map' ? innerReply(reply) : reply).type === 'status';
   const own = selecting = answer.then(({db, reply}) => isOk(reply) ? db : null, () => null);
   own.then(db => own === selecting && select(db ?? database));
   return answer;
 }
 
-// A command that is typed before the reply to a SELECT is meant for that database, so it waits.
-async function runAfterSelect(sent, prompt) {
+// A command that is typed before the reply to a SELECT is meant for that database.
+async function runAfterSelect(sent, turn, prompt) {
   const typed = earlier.length;
-  const db = await (selecting ?? database);
+  const [db] = await Promise.all([selecting ?? database, turn]);
   if (db === null) {
     throw new Error('Not sent, because the SELECT before it failed.');
   }

@@ -19,6 +19,7 @@ let started = false;
 let answeredAt = null;
 // The run of the server whose data the overview shows.
 let shownRun = null;
+let isSamplingMemory = false;
 
 const page = () => {
   const name = location.hash.slice(1).split('/')[0];
@@ -101,8 +102,10 @@ async function drawOverview(info) {
     await Promise.all([panel(['slow'], overview.drawSlow()), panel(['hot'], overview.drawHot()),
       info && panel(['topology'], overview.drawTopologyOf(info))]);
   }
-  if (turn % SELDOM === 0 || turn % OFTEN === 0 && overview.isMemoryOutdated(info)) {
-    await panel(['memory', 'largest'], overview.drawMemory(info));
+  if (!isSamplingMemory && (turn % SELDOM === 0 || turn % OFTEN === 0 && overview.isMemoryOutdated(info))) {
+    // A sample takes seconds on a busy server, so the polls do not wait for it.
+    isSamplingMemory = true;
+    report(panel(['memory', 'largest'], overview.drawMemory(info))).then(() => isSamplingMemory = false);
   }
 }
 

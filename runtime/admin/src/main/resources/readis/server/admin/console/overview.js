@@ -11,6 +11,8 @@ const SECONDS = 120;
 const LEAST_SECONDS = 30;
 const SAMPLE = 2000;
 const SAMPLE_STEP = 200;
+// A key with this share of a sample's memory changes the result greatly by being in the sample.
+const DECISIVE_SHARE = 0.1;
 
 // What the small gauges show: a title, what is kept of two reports of INFO that lie `seconds` apart, and how it is written.
 const GAUGES = [
@@ -125,11 +127,12 @@ export async function drawMemory(info) {
   } while (cursor !== '0' && ++steps < SAMPLE / SAMPLE_STEP);
   const of = cursor === '0' ? amount(seen, 'key') : `A sample of ${count(seen)}${all ? ` of ${count(all)}` : ''} keys`;
   const source = `${of} in database ${database}`;
-  showTypes(types, seen, source);
+  showTypes(types, seen, source, cursor === '0' ? [] : largest);
   showLargest(largest, database, source);
 }
 
-function showTypes(types, seen, source) {
+// `largest` is empty if the sample is the whole database.
+function showTypes(types, seen, source, largest) {
   const order = Object.entries(types).sort((a, b) => b[1].bytes - a[1].bytes);
   const sum = order.reduce((total, [, {bytes}]) => total + bytes, 0);
   show('memory', bar(order.map(([type, size]) => [type, size.bytes, `${type}: ${bytes(size.bytes)}`])),
@@ -137,6 +140,8 @@ function showTypes(types, seen, source) {
       element('td', {}, typeMark(type)), element('td', {class: 'number'}, `${(100 * size.bytes / (sum || 1)).toFixed(1)} %`),
       element('td', {class: 'number'}, `${(100 * size.keys / seen).toFixed(1)} %`),
       element('td', {class: 'number'}, bytes(size.bytes / size.keys)))), 'Memory by type'),
+    largest.filter(key => key.bytes > DECISIVE_SHARE * sum).map(key => element('p', {class: 'note'},
+      `One sampled ${key.type} key of ${bytes(key.bytes)} decides that type's share, which may not hold for the database.`)),
     element('p', {class: 'note'}, `${source}${before ? memoryUse(before) : ''}. As of ${clock()}.`));
 }
 

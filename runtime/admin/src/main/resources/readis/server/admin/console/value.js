@@ -7,6 +7,8 @@ import {amount, byId, bytes, clock, duration, element, escaped, linkTo, quoted, 
 // How much is shown at first: items of a collection, bytes of a string. "Show more" doubles it.
 const ITEMS = 100;
 const STRING_BYTES = 4096;
+// In bytes. A page of a string ends before a character that does not fit.
+const LONGEST_CHARACTER = 4;
 // The server's limits for one request.
 const MAX_ITEMS = 1000;
 const MAX_BYTES = 4 << 20;
@@ -14,13 +16,13 @@ const MAX_BYTES = 4 << 20;
 const MAX_EXTENDED = 16 << 20;
 // It extends items of up to twice the size of its own, and all of up to this many bytes.
 const MIN_EXTENDED_ITEM = 64 << 10;
-// A large value is read less often than every second, so that following it takes about 100 KB per second.
+// A large value is read less often than every second, so that its contents arrive at about 100 KB per second.
 const BYTES_PER_SECOND = 100_000;
 const NOT_FOUND = 404;
 // What every response says about the whole key, at little cost. If two responses disagree, the contents may differ too.
 const FACTS = ['run', 'type', 'encoding', 'length', 'memory'];
 const OUTDATED = 'The key\'s size, memory or encoding has changed, so these contents may be out of date.';
-const TORN = 'The value changed while it was read, so items may be missing or repeated.';
+const TORN = 'The value changed while it was read, so parts may be missing, repeated or out of date.';
 
 // The key in the pane, or null. `scale` multiplies how much is shown. `itemBytes` is where its items are cut, at least up to
 // the item with the index `lastExtended`. `shown` is the value that was drawn last.
@@ -145,30 +147,47 @@ function drawFailure(key, failed) {
 
 // Always reads from the start, because a kept cursor would skip items after another client has removed some.
 // `extended` counts the items that were read with `itemBytes`.
-async function read({name, database, scale, itemBytes, lastExtended}) {
+async function read({name, database, scale, itemBytes, lastExtended, shown}) {
   const address = `${addressOf(name, database)}&count=${Math.min(Math.ceil(scale * ITEMS), MAX_ITEMS)}`;
-  const value = {readAt: Date.now(), ...await getPage(`${address}&bytes=${itemBytes}`)};
+  const pages = [];
+  const readPage = async query => {
+    const page = await getPage(address + query);
+    pages.push({address: address + query, page});
+    return page;
+  };
+  const bytesLeft = offset => Math.min(Math.ceil(scale * STRING_BYTES) - offset, MAX_BYTES);
+  const value = {readAt: Date.now(), ...await readPage(`&bytes=${shown?.type === 'string' ? bytesLeft(0) : itemBytes}`)};
   const part = value.type === 'string' ? 'text' : 'items';
-  const wanted = scale * (part === 'text' ? STRING_BYTES : ITEMS);
   let characters = JSON.stringify(value[part]).length;
   value.extended = value[part].length;
   // A scan may have returned every item, and still have empty buckets to visit.
-  const wantsMore = () => value[part].length < wanted || value.items?.length === value.length;
-  while ((scale > 1 || part === 'items') && value.cursor !== '0' && wantsMore()) {
+  const wantsMore = () => part === 'text' ? bytesLeft(Number(value.cursor)) >= LONGEST_CHARACTER
+    : value.items.length < scale * ITEMS || value.items.length === value.length;
+  while (value.cursor !== '0' && wantsMore()) {
     const isExtended = value[part].length <= lastExtended || characters < MAX_EXTENDED;
-    const size = part === 'text' ? Math.min(wanted - value.text.length + 4, MAX_BYTES) : isExtended ? itemBytes : '';
-    const next = await getPage(`${address}&bytes=${size}&cursor=${escaped(value.cursor)}`);
-    value.isTorn ||= !agree(next, value) || next.before !== value.after;
+    const size = part === 'text' ? bytesLeft(Number(value.cursor)) : isExtended ? itemBytes : '';
+    const next = await readPage(`&bytes=${size}&cursor=${escaped(value.cursor)}`);
     if (next.type !== value.type) {
       break;
     }
     value[part] = value[part].concat(next[part]);
     value.cursor = next.cursor;
-    value.after = next.after;
     value.extended += isExtended ? next[part].length : 0;
     characters += JSON.stringify(next[part]).length;
   }
-  return value;
+  const isMiscounted = part === 'items' && value.cursor === '0' && value.items.length !== value.length;
+  return {...value, isTorn: isMiscounted || await hasChanged(pages.slice(0, -1))};
+}
+
+// Reads these pages again. If they are the same before and after a value's last page, they held together with it.
+async function hasChanged(pages) {
+  const withoutTtl = page => JSON.stringify({...page, ttl: null});
+  for (const {address, page} of pages) {
+    if (withoutTtl(await getPage(address)) !== withoutTtl(page)) {
+      return true;
+    }
+  }
+  return false;
 }
 
 function drawFacts(key, facts) {
@@ -187,12 +206,18 @@ function draw(key, value) {
   // An unchanged value is not redrawn, which would drop the focus and any selected text.
   const contents = JSON.stringify([value.type, value.text, value.items, key.itemBytes]);
   if (contents !== key.contents) {
+    const focused = document.activeElement;
+    const place = buttonsLike(focused).indexOf(focused);
     show('key-value', value.type === 'string' ? element('pre', {}, visible(value.text, true))
       : element('table', {'data-type': value.type}, element('tbody', {},
         value.items.map((item, index) => itemRow(value, item, index)))));
+    buttonsLike(focused)[place]?.focus({preventScroll: true});
   }
   Object.assign(key, {contents, shownScale: key.scale, dueAt: Date.now() + 1000 * contents.length / BYTES_PER_SECOND});
 }
+
+// The buttons "Show the rest" of the items that begin as this button's item does. Its row may have moved.
+const buttonsLike = ({value}) => [...byId('key-value').querySelectorAll('button')].filter(button => button.value === value);
 
 const tooLong = text => element('i', {class: 'cut'}, `(use redis-cli for ${text})`);
 
@@ -203,7 +228,7 @@ function withRest(text, index, {items, extended}) {
   }
   const needed = Math.min(text.length, MAX_BYTES);
   return [...visible(text), ' ', index < extended && needed <= selected.itemBytes ? tooLong('the rest')
-    : element('button', {type: 'button', click: () => {
+    : element('button', {type: 'button', value: text.text, click: () => {
       // Longer items make shorter pages, and the table must keep all its rows.
       selected.scale = Math.max(selected.scale, items.length / ITEMS);
       selected.itemBytes = Math.min(Math.max(selected.itemBytes, 2 * needed, MIN_EXTENDED_ITEM), MAX_BYTES);
