@@ -133,7 +133,9 @@ class ViewerBrowserTest {
         find("I voted for s");
         find("a> SET k 1");
         assertThat(page.locator(".node.master")).hasCount(2);
-        assertThat(page.locator(".lost .text")).hasText("a> SET k 1");
+        find("later lost");
+        assertThat(current.locator(".text")).hasText("a> SET k 1 ← acknowledged, later lost");
+        assertThat(page.locator(".lost")).hasCount(1);
         press("ArrowRight", "heal");
         assertThat(current.locator(".wall, .isolated")).hasCount(0);
         page.locator("#overview .LOST").click();

@@ -192,7 +192,7 @@ function markLostWrites(entries) {
   for (const loss of entries.filter(entry => entry.kind === 'LOST')) {
     const write = commands.findLast(({index, node, text}) =>
       index < loss.index && loss.text.startsWith(`${node} acknowledged ${text.slice(node.length + 2)} and lost it`));
-    if (write) write.isLost = true;
+    if (write && !write.isLost) Object.assign(write, {isLost: true, label: `${write.label} ← acknowledged, later lost`});
   }
 }
 
