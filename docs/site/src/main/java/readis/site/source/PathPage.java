@@ -61,7 +61,13 @@ final class PathPage {
         return "<h2>Steps</h2>\n<ul>\n" + run.map(_ -> "<li>" + Hrefs.link("#example", "The example")).orElse("")
                 + path.steps().stream().map(step -> "<li>" + Hrefs.link("#" + step.anchor(), step.title()))
                         .collect(joining("\n"))
-                + (path.breakIt().isEmpty() ? "" : "\n<li>" + Hrefs.link("#break-it", "Break it")) + "\n</ul>\n";
+                + sidebarItem(path.closing(), "#after-the-path", GuidedPath.CLOSING_HEADING)
+                + sidebarItem(path.laws(), "#laws", "The central laws")
+                + sidebarItem(path.breakIt(), "#break-it", "Break it") + "\n</ul>\n";
+    }
+
+    private static String sidebarItem(List<Node> section, String href, String title) {
+        return section.isEmpty() ? "" : "\n<li>" + Hrefs.link(href, title);
     }
 
     String html(Optional<GuidedPath> next) {
