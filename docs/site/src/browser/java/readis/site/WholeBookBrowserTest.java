@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,12 +89,15 @@ class WholeBookBrowserTest extends BrowserSuite {
         assertThat(hidden).isEmpty();
     }
 
+    /// With some fonts, kerning leaves a column slightly narrower than its longest word. The added style does so with any.
     @ParameterizedTest
     @ValueSource(strings = {"syllabuses.html", "codecrafters.html", "redis-source-map.html"})
     void onAPhoneATableScrollsInsteadOfBreakingWords(String address) {
         for (int width : PHONE_WIDTHS) {
             page.setViewportSize(width, PHONE_HEIGHT);
             open(address);
+            assertThat((List<?>) page.evaluate(BROKEN_WORDS)).isEmpty();
+            page.addStyleTag(new Page.AddStyleTagOptions().setContent("th, td { max-width: 3em; }"));
             assertThat((List<?>) page.evaluate(BROKEN_WORDS)).isEmpty();
         }
     }
@@ -115,7 +119,8 @@ class WholeBookBrowserTest extends BrowserSuite {
     @ParameterizedTest
     @CsvSource({"harmonic mean, 02-storage-counting.html#hyperloglog", "SENTINEL MASTERS, commands.html#sentinel-masters",
         "ONE_IN, SkipList.java.html#SkipList.ONE_IN", "the replica resumes reconnects, replication/core-idea.html#moment-2",
-        "add a command, CONTRIBUTING.html#add-a-command"})
+        "add a command, CONTRIBUTING.html#add-a-command", "shorter course, syllabuses.html#a-shorter-course",
+        "course of 14 weeks, syllabuses.html", "what do students hand in, grading.html#1-set-it"})
     void theFirstHitExplainsTheQuery(String query, String address) {
         assertThat(hitsFor(query).getFirst()).endsWith(address);
     }
@@ -123,7 +128,9 @@ class WholeBookBrowserTest extends BrowserSuite {
     /// A glossary's entry may come first, and is then followed by its section.
     @ParameterizedTest
     @CsvSource({"save data to disk, 07-persistence.html", "what if the master crashes, 08-replication",
-        "set a password, 10-security.html"})
+        "set a password, 10-security.html", "run several commands all at once, 04-transactions.html",
+        "several commands at once, 04-transactions.html", "key timeout, 03-expiration.html",
+        "many servers share keys, 09-cluster.html"})
     void everydayWordsFindTheChapterOnTheirSubject(String query, String chapter) {
         assertThat(hitsFor(query)).filteredOn(hit -> !hit.startsWith("glossary.html")).first().asString()
                 .startsWith(chapter);

@@ -14,8 +14,8 @@ const PRACTICE_PAGES = /^(exercises|stages|codecrafters|interview|syllabuses|wee
 // A chapter's closing sections, which assume that its concepts are known.
 const REVIEW = /^(Walk through the code|The laws|How Redis does it|Design note|In other systems)/;
 const PRACTICE_WEIGHT = 0.3;
-// The entry of a command that the query does not name.
-const COMMAND_WEIGHT = 0.5;
+// The entry of a command that the query does not name, and the pages of edge cases that a chapter or guide leaves out.
+const DETAIL_WEIGHT = 0.5;
 const LISTING_WEIGHT = 0.1;
 const CHAPTER_BOOST = 2;
 // Factors for a section that has the query's words in a row, has them in italics as a new term, or has them in its heading.
@@ -24,6 +24,8 @@ const DEFINITION_BOOST = 2;
 const HEADING_BOOST = 1.5;
 // The factor for the page whose subject fits the query best.
 const SUBJECT_BOOST = 3;
+// The factor for a module and its chapter, if the module's question has all the query's words. Fewer words give less.
+const QUESTION_BOOST = 8;
 const MOST_HITS = 20;
 
 const wordsOf = text => text.toLowerCase().split(SEPARATOR).filter(Boolean);
@@ -66,22 +68,28 @@ const looksLikeCode = query => /[a-z][A-Z]|[A-Z]_[A-Z]|[A-Z]\w*(\.|#|::)[A-Za-z]
 // Whether a section is the entry of the command that a query names. The headings of groups, such as "set", have small letters.
 const namesCommand = (query, { link, heading }) => link.startsWith("commands.html#") && heading === query.toUpperCase();
 
-function weightOf({ link, heading, isChapter, isEntry }) {
+function weightOf(section, phrase) {
+  const { link, heading, isChapter, isEntry } = section;
   if (isEntry) return CHAPTER_BOOST;
+  // A syllabus names every subject in passing, but several words in a row are more than that.
+  if (link.startsWith("syllabuses.html") && phrase.trim().includes(" ") && section.phrase.includes(phrase)) return 1;
   if (PRACTICE.test(heading) || PRACTICE_PAGES.test(link)) return PRACTICE_WEIGHT;
-  if (link.startsWith("commands.html#")) return COMMAND_WEIGHT;
+  if (link.startsWith("commands.html#") || link.includes("-details.html")) return DETAIL_WEIGHT;
   return isChapter && !REVIEW.test(heading) ? CHAPTER_BOOST : 1;
 }
 
 function boostOf(section, phrase) {
-  return weightOf(section) * (section.phrase.includes(phrase) ? PHRASE_BOOST : 1)
+  return weightOf(section, phrase) * (section.phrase.includes(phrase) ? PHRASE_BOOST : 1)
     * (section.defined.includes(phrase) ? DEFINITION_BOOST : 1) * (section.title.includes(phrase) ? HEADING_BOOST : 1);
 }
 
+const unnumbered = title => title.replace(/^[\d.]+ · /, "");
+
 // A page's opening has the page's whole title, and no heading.
 const sectionOf = ([link, page, title, text, listings, terms, isChapter]) => ({
-  link, page, subject: page, heading: link.includes("#") ? title : "", text, listings, isChapter,
-  defined: terms.map(phraseOf), title: phraseOf(title.replace(/^[\d.]+ · /, "")),
+  link, page, subject: unnumbered(page), heading: link.includes("#") ? title : "", text, listings, isChapter,
+  defined: terms.map(phraseOf), title: phraseOf(unnumbered(title)),
+  question: /README.html$/.test(link) && terms[0]?.endsWith("?") ? termsOf(terms[0]) : [],
   phrase: phraseOf(page + " " + title + " " + text),
 });
 
@@ -116,22 +124,35 @@ function lawsNamed(query, sections) {
   return [{ ...table, link: "laws.html#" + id, heading: id, text: table.text.slice(table.text.indexOf(id + " ")) }];
 }
 
-// A page's subject is stated by the glossary's entries that link to it, and by its opening. A chapter shares its title
-// with its module, whose opening asks the question that it answers. Matches there raise all the sections of that page.
-// A section whose heading is the query has that subject on any page.
-function favorSubject(matches, phrase) {
+// The factors for the modules whose question has most of the query's words. A chapter shares its title with its module.
+function boostsByQuestion(matches, terms) {
+  const sharedWith = question => terms.filter(term => question.includes(term)).length;
+  return new Map(matches.map(({ section }) => [section.subject, sharedWith(section.question)])
+    .filter(([, shared]) => shared > 1 && shared > terms.length / 2)
+    .map(([subject, shared]) => [subject, QUESTION_BOOST ** (shared / terms.length)]));
+}
+
+// The factors for the pages whose subject fits. A page's opening states it, as do the glossary's entries that link there.
+function boostsBySubject(matches) {
   const fits = new Map();
   matches.filter(({ section }) => section.isEntry || section.isOpening)
     .forEach(({ section, score }) => fits.set(section.subject, (fits.get(section.subject) ?? 0) + score));
   const best = Math.max(...fits.values());
-  const fitOf = ({ subject, title }) => title === phrase ? 1 : fits.has(subject) ? fits.get(subject) / best : 0;
-  return matches.map(({ section, score }) => ({ section, score: score * SUBJECT_BOOST ** fitOf(section) }));
+  return new Map([...fits].map(([subject, fit]) => [subject, SUBJECT_BOOST ** (fit / best)]));
+}
+
+// Raises all the sections of the pages that are about the query, and on any page a section whose heading is the query.
+function favorSubject(matches, terms, phrase) {
+  const byQuestion = boostsByQuestion(matches, terms);
+  const boosts = byQuestion.size > 0 ? byQuestion : boostsBySubject(matches);
+  const factorOf = ({ subject, title }) => Math.max(title === phrase ? SUBJECT_BOOST : 1, boosts.get(subject) ?? 1);
+  return matches.map(({ section, score }) => ({ section, score: score * factorOf(section) }));
 }
 
 // Takes the rows of search.js, and returns a function from a query to its best sections and glossary entries.
 function searcher(rows, glossary) {
   const entries = glossary.map(entryOf)
-    .map(entry => ({ ...entry, subject: rows.find(([link]) => link === entry.taughtIn)?.[1] ?? entry.link }));
+    .map(entry => ({ ...entry, subject: unnumbered(rows.find(([link]) => link === entry.taughtIn)?.[1] ?? entry.link) }));
   const sections = [...rows.map(sectionOf), ...entries];
   // A page without headings has no opening, so a passing mention there states no subject.
   sections.forEach((section, at) => section.isOpening = !section.heading && sections[at + 1]?.page === section.page);
@@ -160,7 +181,7 @@ function searcher(rows, glossary) {
     // A section counts once for each of the query's words that it has.
     const scored = index.query(clauses => clauses.term(terms)).map(({ ref, score, matchData }) =>
       ({ section: sections[ref], score: score * Object.keys(matchData.metadata).length * boostOf(sections[ref], phrase) }));
-    const matches = favorSubject(scored, phrase).sort((a, b) => b.score - a.score).map(({ section }) => section);
+    const matches = favorSubject(scored, terms, phrase).sort((a, b) => b.score - a.score).map(({ section }) => section);
     const named = entriesNamed(query, entries);
     // An entry is followed by the section that teaches its term.
     const ranked = [...lawsNamed(query, sections), ...named, ...matches].slice(0, MOST_HITS)
