@@ -14,7 +14,9 @@ const PRACTICE_PAGES = /^(exercises|stages|codecrafters|interview|syllabuses|wee
 // A chapter's closing sections, which assume that its concepts are known.
 const REVIEW = /^(Walk through the code|The laws|How Redis does it|Design note|In other systems)/;
 const PRACTICE_WEIGHT = 0.3;
-// The entry of a command that the query does not name, and the pages of edge cases that a chapter or guide leaves out.
+// The edge cases that a chapter or guide leaves out, and the changelog.
+const DETAIL_PAGES = /(-details|^upgrading)\.html/;
+// The weight of those, and of the entry of a command that the query does not name.
 const DETAIL_WEIGHT = 0.5;
 const LISTING_WEIGHT = 0.1;
 const CHAPTER_BOOST = 2;
@@ -74,7 +76,7 @@ function weightOf(section, phrase) {
   // A syllabus names every subject in passing, but several words in a row are more than that.
   if (link.startsWith("syllabuses.html") && phrase.trim().includes(" ") && section.phrase.includes(phrase)) return 1;
   if (PRACTICE.test(heading) || PRACTICE_PAGES.test(link)) return PRACTICE_WEIGHT;
-  if (link.startsWith("commands.html#") || link.includes("-details.html")) return DETAIL_WEIGHT;
+  if (link.startsWith("commands.html#") || DETAIL_PAGES.test(link)) return DETAIL_WEIGHT;
   return isChapter && !REVIEW.test(heading) ? CHAPTER_BOOST : 1;
 }
 
