@@ -145,12 +145,12 @@ public final class Tracking implements KeyspaceListener {
         }
     }
 
-    /// Whoever finds a key dead has not changed it.
     @Override
     public boolean listens() {
         return !readers.isEmpty() || !broadcasts.isEmpty();
     }
 
+    /// A client whose command finds a key expired has not changed it, so a broadcast records no author for an expiry.
     @Override
     public void on(KeyspaceEvent event) {
         if (event.kind().isChange()) {

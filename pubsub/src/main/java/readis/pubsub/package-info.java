@@ -14,6 +14,6 @@
 /// prefix since the server was last idle. What waits for a slow listener waits in its
 /// connection, and is limited there.
 ///
-/// **What is not here.** Sockets, and the limit at which a slow listener is cut: module `server` (law SRV-9). Which pattern
-/// matches what: [readis.protocol.Glob].
+/// **What is not here.** Sockets, and the limit at which a slow listener is cut: module `runtime/network` (law SRV-9).
+/// Which pattern matches what: [readis.protocol.Glob].
 package readis.pubsub;

@@ -10,5 +10,5 @@
 ///
 /// **Threads and time.** Owned by the command thread. The clock, randomness, client list and file access are injected.
 ///
-/// **What is not here.** Which clients are connected, and the file itself: module `server`. TLS.
+/// **What is not here.** Which clients are connected: `runtime/clients`. The file itself: `runtime/persistence`. TLS.
 package readis.security;

@@ -8,6 +8,6 @@
 ///
 /// **Threads and time.** Owned by the command thread. The module has no clock; the keyspace decides when a key has expired.
 ///
-/// **What is not here.** How modules are found and loaded: `server`. How tags get into files and to replicas: `persistence`
-/// and `replication` do that for all modules.
+/// **What is not here.** How modules are found and loaded: `runtime/modules`. How tags get into files and to replicas:
+/// `persistence` and `replication` do that for all modules.
 package readis.tagging;

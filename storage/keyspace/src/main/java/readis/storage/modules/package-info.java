@@ -12,5 +12,5 @@
 /// **Threads and time.** All methods are called on the command thread. A module with its own sockets or threads must return
 /// to the command thread before using this API. Time and randomness come from its context.
 ///
-/// **What is not here.** How jars are found, and MODULE LOAD: `server`.
+/// **What is not here.** How jars are found, and MODULE LOAD: `runtime/modules`.
 package readis.storage.modules;
