@@ -1,4 +1,4 @@
-# Readis with its own Java runtime: docker build -t readis .    See docs/containers.md.
+# Readis with its own Java runtime: docker build -t readis .    See docs/manual/containers.md.
 
 # Any image with Maven and JDK 25, and any image with glibc, bash, awk and useradd.
 ARG BUILD_IMAGE=maven:3.9-eclipse-temurin-25

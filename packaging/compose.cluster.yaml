@@ -1,4 +1,4 @@
-# A cluster of three masters and three replicas. See docs/containers.md.
+# A cluster of three masters and three replicas. See docs/manual/containers.md.
 #
 #     docker compose -f packaging/compose.cluster.yaml up --build --wait
 #

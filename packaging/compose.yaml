@@ -1,4 +1,4 @@
-# A master, two replicas, three sentinels, Prometheus and Grafana. See docs/containers.md.
+# A master, two replicas, three sentinels, Prometheus and Grafana. See docs/manual/containers.md.
 #
 #     docker compose -f packaging/compose.yaml up --build --wait
 name: readis

@@ -8,7 +8,7 @@ final class Builds {
     /// during a build, which then counts as an edit.
     private static final List<String> OTHER_SOURCES = List.of("pom.xml", ".mvn", "testing/summary", "target/disturbed");
     /// The checker's jar holds these.
-    private static final List<String> STAGES = List.of("docs/codecrafters.md", "docs/stages", "tools/check/starter");
+    private static final List<String> STAGES = List.of("docs/course/codecrafters.md", "docs/stages", "tools/check/starter");
 
     private Builds() {
     }

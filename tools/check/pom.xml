@@ -40,7 +40,7 @@
         <directory>../../docs</directory>
         <targetPath>readis/server/check</targetPath>
         <includes>
-          <include>codecrafters.md</include>
+          <include>course/codecrafters.md</include>
           <include>stages/*.md</include>
         </includes>
       </resource>

@@ -59,7 +59,8 @@ class BookTest {
 
     @TestFactory
     Stream<DynamicTest> everyLossIsQuotedExactly() {
-        LossQuotations quotations = new LossQuotations(Page.read(repository.docs().resolve("what-can-be-lost.md")));
+        LossQuotations quotations =
+                new LossQuotations(Page.read(repository.docs().resolve("reference/what-can-be-lost.md")));
         return pages(quotations::misquotedRows);
     }
 

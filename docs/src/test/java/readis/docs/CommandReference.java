@@ -16,7 +16,7 @@ import readis.protocol.command.CommandFlag;
 import readis.protocol.command.CommandTable;
 import readis.protocol.command.Syntax;
 
-/// The page `docs/commands.md`: the command table, written for people.
+/// The page `docs/manual/commands.md`: the command table, written for people.
 final class CommandReference {
 
     private final Map<String, List<Command>> groups = new TreeMap<>();
@@ -47,7 +47,7 @@ final class CommandReference {
                 The syntax and complexity of each command, followed by its flags and ACL categories, which begin with `@`.
                 A command with subcommands lists them with HELP, as in `CLIENT HELP`. `COMMAND DOCS` comes from the same
                 command table as this page, and adds the version of Redis that introduced each option. Only a
-                [sentinel](08-replication-sentinel.md) has the commands of the group `sentinel`.
+                [sentinel](../08-replication-sentinel.md) has the commands of the group `sentinel`.
                 """);
         groups.forEach((group, commands) -> {
             page.append("\n## ").append(group).append('\n');

@@ -34,7 +34,7 @@ class CommandReferenceTest {
 
     @Test
     void theBookListsTheCommands() {
-        GeneratedPage.check(Repository.here().docs().resolve("commands.md"), page);
+        GeneratedPage.check(Repository.here().docs().resolve("manual/commands.md"), page);
     }
 
     @Test
@@ -45,6 +45,6 @@ class CommandReferenceTest {
 
     @Test
     void theBookListsTheSettings() {
-        GeneratedPage.check(Repository.here().docs().resolve("settings.md"), settings);
+        GeneratedPage.check(Repository.here().docs().resolve("manual/settings.md"), settings);
     }
 }

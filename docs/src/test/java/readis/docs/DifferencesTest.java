@@ -53,12 +53,13 @@ class DifferencesTest {
 
     @Test
     void anUnknownDifferenceIsRefused() {
-        assertThatThrownBy(() -> differences.named("weather")).hasMessage("docs/differences.md has no row `weather`");
+        assertThatThrownBy(() -> differences.named("weather")).hasMessage("docs/manual/differences.md has no row `weather`");
     }
 
     @Test
     void aRowWithoutAReasonIsRefused(@TempDir Path folder) {
-        SmallRepository small = SmallRepository.in(folder).write("docs/differences.md", "| `a` | b | c | d | `E` |\n");
+        SmallRepository small = SmallRepository.in(folder)
+                .write("docs/manual/differences.md", "| `a` | b | c | d | `E` |\n");
         assertThatThrownBy(() -> Differences.read(small.repository())).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -114,7 +114,7 @@ final class LawIndex {
         return Stream.concat(repository.pages().stream(), sources).toList();
     }
 
-    /// The page `docs/laws.md`.
+    /// The page `docs/reference/laws.md`.
     String page() {
         StringBuilder page = new StringBuilder(GeneratedPage.NOTE + """
 
@@ -130,7 +130,7 @@ final class LawIndex {
                     .append("| law | statement | checked by | mutants rejected |\n|---|---|---|---|\n");
             laws.laws().stream().filter(law -> law.room().equals(room)).forEach(law -> page.append(row(law)));
             page.append("\n### %s: assumptions\n\n%s\n".formatted(
-                    room.title(), Assumptions.in(room.readme()).movedTo(repository.docs())));
+                    room.title(), Assumptions.in(room.readme()).movedTo(repository.docs().resolve("reference"))));
         }
         return page.toString();
     }
@@ -141,7 +141,7 @@ final class LawIndex {
     }
 
     private String linked(List<Laws.Citation> citations) {
-        return citations.stream().map(citation -> "[%s](../%s)".formatted(
+        return citations.stream().map(citation -> "[%s](../../%s)".formatted(
                 citation.test(), repository.name(citation.file()))).collect(Collectors.joining("<br>"));
     }
 }

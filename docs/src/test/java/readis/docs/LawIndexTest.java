@@ -44,6 +44,6 @@ class LawIndexTest {
 
     @Test
     void theBookListsTheLaws() {
-        GeneratedPage.check(repository.docs().resolve("laws.md"), index.page());
+        GeneratedPage.check(repository.docs().resolve("reference/laws.md"), index.page());
     }
 }

@@ -26,7 +26,7 @@ class ReadmeFiguresTest {
 
     private final Repository repository = Repository.here();
     private final String readme = Repository.read(repository.root().resolve("README.md"));
-    private final String benchmarks = Repository.read(repository.docs().resolve("benchmarks.md"));
+    private final String benchmarks = Repository.read(repository.docs().resolve("manual/benchmarks.md"));
 
     @Test
     void speed() {

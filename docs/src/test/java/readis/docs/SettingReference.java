@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import readis.protocol.command.Directive;
 import readis.server.Server;
 
-/// The page `docs/settings.md`: every directive of the server.
+/// The page `docs/manual/settings.md`: every directive of the server.
 final class SettingReference {
 
     private final List<Directive<?>> directives;

@@ -27,7 +27,7 @@ class SourceMapTest {
 
     @TestFactory
     Stream<DynamicTest> namesStandInTheFilesTheyLinkTo() {
-        return Stream.of("redis-source-map.md", "glossary.md", "codecrafters.md")
+        return Stream.of("reference/redis-source-map.md", "reference/glossary.md", "course/codecrafters.md")
                 .map(page -> DynamicTest.dynamicTest(page,
                         () -> assertThat(strangers(repository.docs().resolve(page))).isEmpty()));
     }
@@ -58,7 +58,7 @@ class SourceMapTest {
     @Test
     void everyRoomIsOnTheMap() {
         List<String> titles = repository.rooms().stream().map(Repository.Room::title).toList();
-        List<String> parts = Page.read(repository.docs().resolve("redis-source-map.md")).headings().stream()
+        List<String> parts = Page.read(repository.docs().resolve("reference/redis-source-map.md")).headings().stream()
                 .filter(heading -> heading.level() == 2).map(Heading::text)
                 .map(text -> text.replaceAll(":.*", "")).filter(titles::contains).distinct().toList();
         assertThat(parts).isEqualTo(titles);

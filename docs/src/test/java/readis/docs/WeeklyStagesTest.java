@@ -30,7 +30,7 @@ import readis.site.Project;
 class WeeklyStagesTest {
 
     private static final Path CONTENTS = Path.of("docs/README.md");
-    private static final Path SYLLABUSES = Path.of("docs/syllabuses.md");
+    private static final Path SYLLABUSES = Path.of("docs/course/syllabuses.md");
     private static final Pattern EXERCISE = Pattern.compile("\\b(\\d\\d[a-z])\\b(?:, tasks? (\\d)(?: (?:to|and) (\\d))?)?");
 
     @TempDir

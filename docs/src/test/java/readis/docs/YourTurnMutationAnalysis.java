@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import readis.server.check.OneStage;
 
 /// Runs each task's stage on every [YourTurnMutant] of its solution, and prints where each fails. It is a report, and runs
-/// only when it is named; `docs/test-strength.md` has the command.
+/// only when it is named; `docs/reference/test-strength.md` has the command.
 class YourTurnMutationAnalysis {
 
     /// A missing reply counts as a kill, so it must not be missing merely because the machine is busy.

@@ -52,7 +52,7 @@ class WholeBookBrowserTest extends BrowserSuite {
             async () => {
               const find = await loadIndex();
               return window.book
-                .filter(([link, , title]) => link.startsWith('commands.html#') && title === title.toUpperCase())
+                .filter(([link, , title]) => link.startsWith('manual/commands.html#') && title === title.toUpperCase())
                 .flatMap(([link, , title]) => [title, title.toLowerCase()].filter(query => find(query)[0].link !== link));
             }""";
 
@@ -91,7 +91,7 @@ class WholeBookBrowserTest extends BrowserSuite {
 
     /// With some fonts, kerning leaves a column slightly narrower than its longest word. The added style does so with any.
     @ParameterizedTest
-    @ValueSource(strings = {"syllabuses.html", "codecrafters.html", "redis-source-map.html"})
+    @ValueSource(strings = {"course/syllabuses.html", "course/codecrafters.html", "reference/redis-source-map.html"})
     void onAPhoneATableScrollsInsteadOfBreakingWords(String address) {
         for (int width : PHONE_WIDTHS) {
             page.setViewportSize(width, PHONE_HEIGHT);
@@ -113,14 +113,15 @@ class WholeBookBrowserTest extends BrowserSuite {
         "two masters at once, split-brain, 08-replication-sentinel.html#the-obvious-way",
         "why does redis need eviction, eviction, 03-expiration.html#eviction"})
     void aConceptFindsItsDefinitionAndThenItsSection(String query, String term, String section) {
-        assertThat(hitsFor(query)).startsWith("glossary.html#term-" + term, section);
+        assertThat(hitsFor(query)).startsWith("reference/glossary.html#term-" + term, section);
     }
 
     @ParameterizedTest
-    @CsvSource({"harmonic mean, 02-storage-counting.html#hyperloglog", "SENTINEL MASTERS, commands.html#sentinel-masters",
+    @CsvSource({"harmonic mean, 02-storage-counting.html#hyperloglog",
+        "SENTINEL MASTERS, manual/commands.html#sentinel-masters",
         "ONE_IN, SkipList.java.html#SkipList.ONE_IN", "the replica resumes reconnects, replication/core-idea.html#moment-2",
-        "add a command, CONTRIBUTING.html#add-a-command", "shorter course, syllabuses.html#a-shorter-course",
-        "course of 14 weeks, syllabuses.html", "what do students hand in, grading.html#1-set-it"})
+        "add a command, CONTRIBUTING.html#add-a-command", "shorter course, course/syllabuses.html#a-shorter-course",
+        "course of 14 weeks, course/syllabuses.html", "what do students hand in, course/grading.html#1-set-it"})
     void theFirstHitExplainsTheQuery(String query, String address) {
         assertThat(hitsFor(query).getFirst()).endsWith(address);
     }
@@ -132,7 +133,7 @@ class WholeBookBrowserTest extends BrowserSuite {
         "several commands at once, 04-transactions.html", "key timeout, 03-expiration.html",
         "many servers share keys, 09-cluster.html"})
     void everydayWordsFindTheChapterOnTheirSubject(String query, String chapter) {
-        assertThat(hitsFor(query)).filteredOn(hit -> !hit.startsWith("glossary.html")).first().asString()
+        assertThat(hitsFor(query)).filteredOn(hit -> !hit.startsWith("reference/glossary.html")).first().asString()
                 .startsWith(chapter);
     }
 
@@ -163,7 +164,7 @@ class WholeBookBrowserTest extends BrowserSuite {
 
     @Test
     void aNameThatOnlyLooksLikeALawFindsNoRow() {
-        assertThat(hitsFor("CRC-64")).doesNotContain("laws.html#CRC-64");
+        assertThat(hitsFor("CRC-64")).doesNotContain("reference/laws.html#CRC-64");
     }
 
     @Test

@@ -62,9 +62,9 @@ final class Contents {
         group("Start", List.of(FRONT_PAGE.toString()));
         group("Chapters", List.copyOf(chapterTitles.keySet()));
         group("Practice", List.of("exercises/" + README), "exercises");
-        group("Practice", List.of("docs/check.md"));
-        group("Practice", List.of("docs/grading.md"));
-        group("Practice", List.of("docs/codecrafters.md"), "docs/stages");
+        group("Practice", List.of("docs/course/check.md"));
+        group("Practice", List.of("docs/course/grading.md"));
+        group("Practice", List.of("docs/course/codecrafters.md"), "docs/stages");
         group("Guides", files(front, "guide"));
         group("Reference", files(front, "reference"));
         groupModules(front);

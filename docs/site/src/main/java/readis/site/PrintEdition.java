@@ -18,10 +18,10 @@ final class PrintEdition {
     /// At the top of the site, whose figures and styles it uses.
     static final Path ADDRESS = Path.of("print.html");
 
-    private static final Path LAWS = Path.of("docs/laws.md");
+    private static final Path LAWS = Path.of("docs/reference/laws.md");
     /// The pages that are printed besides the chapters.
-    private static final List<Path> OTHER_PAGES = List.of(Contents.FRONT_PAGE, Path.of("docs/syllabuses.md"),
-            Path.of("docs/interview.md"), LAWS, Path.of("docs/what-can-be-lost.md"), Terms.GLOSSARY);
+    private static final List<Path> OTHER_PAGES = List.of(Contents.FRONT_PAGE, Path.of("docs/course/syllabuses.md"),
+            Path.of("docs/course/interview.md"), LAWS, Path.of("docs/reference/what-can-be-lost.md"), Terms.GLOSSARY);
     /// A law's ID and its statement.
     private static final int PRINTED_LAW_COLUMNS = 2;
 

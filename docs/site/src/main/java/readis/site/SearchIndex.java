@@ -42,7 +42,11 @@ public final class SearchIndex {
 
     private static String row(BookPage glossary, Glossary.Entry entry) {
         return "[%s,%s,%s,%s],\n".formatted(quoted(link(glossary.address(), entry.anchor())), quoted(entry.names()),
-                quoted(entry.meaning()), quoted(entry.taughtIn().orElse("")));
+                quoted(entry.meaning()), quoted(entry.taughtIn().map(href -> fromTheTop(glossary, href)).orElse("")));
+    }
+
+    private static String fromTheTop(BookPage page, String href) {
+        return link(page.address().resolveSibling(href).normalize(), "");
     }
 
     private static String link(Path address, String anchor) {

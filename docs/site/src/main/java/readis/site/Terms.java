@@ -20,7 +20,7 @@ import org.commonmark.node.Link;
 /// lists: elsewhere it has its ordinary meaning. A *name* is found wherever it refers to the class that the glossary links.
 public final class Terms {
 
-    static final Path GLOSSARY = Path.of("docs/glossary.md");
+    static final Path GLOSSARY = Path.of("docs/reference/glossary.md");
     private static final Path OLD_FILES = Path.of(".ci/old-files");
     private static final String SOURCE_ROOT = ".*/src/(main|test)/java/";
 

@@ -10,7 +10,7 @@ const STOP_WORDS = new Set(("a an and are at be by can do does for from happen h
 const EVERYDAY_WORDS = "redis readis run use need mean explain about exactly really actually";
 // Sections that use a concept without explaining it: quizzes, tasks, lists of links, and the glossary's whole tables.
 const PRACTICE = /^(Check your understanding|Predict|Your turn|Task |Design problems|Break it|Exercises|Further reading)/;
-const PRACTICE_PAGES = /^(exercises|stages|codecrafters|interview|syllabuses|weeks|glossary)\b/;
+const PRACTICE_PAGES = /^(exercises|stages|weeks|course\/(codecrafters|interview|syllabuses)|reference\/glossary)\b/;
 // A chapter's closing sections, which assume that its concepts are known.
 const REVIEW = /^(Walk through the code|The laws|How Redis does it|Design note|In other systems)/;
 const PRACTICE_WEIGHT = 0.3;
@@ -68,15 +68,16 @@ function memberSearcher(files) {
 const looksLikeCode = query => /[a-z][A-Z]|[A-Z]_[A-Z]|[A-Z]\w*(\.|#|::)[A-Za-z]|\w\(/.test(query);
 
 // Whether a section is the entry of the command that a query names. The headings of groups, such as "set", have small letters.
-const namesCommand = (query, { link, heading }) => link.startsWith("commands.html#") && heading === query.toUpperCase();
+const namesCommand = (query, { link, heading }) =>
+  link.startsWith("manual/commands.html#") && heading === query.toUpperCase();
 
 function weightOf(section, phrase) {
   const { link, heading, isChapter, isEntry } = section;
   if (isEntry) return CHAPTER_BOOST;
   // A syllabus names every subject in passing, but several words in a row are more than that.
-  if (link.startsWith("syllabuses.html") && phrase.trim().includes(" ") && section.phrase.includes(phrase)) return 1;
+  if (link.startsWith("course/syllabuses.html") && phrase.trim().includes(" ") && section.phrase.includes(phrase)) return 1;
   if (PRACTICE.test(heading) || PRACTICE_PAGES.test(link)) return PRACTICE_WEIGHT;
-  if (link.startsWith("commands.html#") || DETAIL_PAGES.test(link)) return DETAIL_WEIGHT;
+  if (link.startsWith("manual/commands.html#") || DETAIL_PAGES.test(link)) return DETAIL_WEIGHT;
   return isChapter && !REVIEW.test(heading) ? CHAPTER_BOOST : 1;
 }
 
@@ -121,9 +122,10 @@ function lawsNamed(query, sections) {
   const id = `${module}-${number}`;
   // A table of laws begins with the first one, which CRC-64 does not have.
   const table = sections.find(({ link, text }) =>
-    link.startsWith("laws.html#") && text.includes(module + "-1 ") && text.includes(id + " "));
+    link.startsWith("reference/laws.html#") && text.includes(module + "-1 ") && text.includes(id + " "));
   if (!table) return [];
-  return [{ ...table, link: "laws.html#" + id, heading: id, text: table.text.slice(table.text.indexOf(id + " ")) }];
+  return [{ ...table, link: "reference/laws.html#" + id, heading: id,
+    text: table.text.slice(table.text.indexOf(id + " ")) }];
 }
 
 // The factors for the modules whose question has most of the query's words. A chapter shares its title with its module.

@@ -39,7 +39,7 @@ class ChapterFilesTest {
                 .hasContent(dict.selectFirst("pre").wholeText());
         assertThat(book.page(book.page("tables.html").select(".files a").attr("href")).select("pre").text())
                 .startsWith("class Dict {").doesNotContain("all");
-        assertThat(book.page("settings.html").select(".files")).isEmpty();
+        assertThat(book.page("manual/settings.html").select(".files")).isEmpty();
     }
 
     @Test

@@ -41,8 +41,9 @@ class SiteTest {
 
     @Test
     void aPageUnfoldsOnlyItsOwnPartOfTheContents() throws IOException {
-        assertThat(book.page("glossary.html").select(".part[open] > summary").eachText()).containsExactly("The book");
-        assertThat(book.page("settings.html").select(".part[open] > summary").eachText())
+        assertThat(book.page("reference/glossary.html").select(".part[open] > summary").eachText())
+                .containsExactly("The book");
+        assertThat(book.page("manual/settings.html").select(".part[open] > summary").eachText())
                 .containsExactly("Operator's manual");
     }
 
@@ -125,8 +126,9 @@ class SiteTest {
 
     @Test
     void thePrintEditionHasTheLossesAndTheLawsWithoutTheirTests() throws IOException {
-        book.add("docs/what-can-be-lost.md", "# Losses\n| setup | fault | loss |\n|---|---|---|\n| one | killed | all |\n");
-        book.add("docs/laws.md", """
+        book.add("docs/reference/what-can-be-lost.md",
+                "# Losses\n| setup | fault | loss |\n|---|---|---|\n| one | killed | all |\n");
+        book.add("docs/reference/laws.md", """
                 # Laws
 
                 | law | statement | checked by |

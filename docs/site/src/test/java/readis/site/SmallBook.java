@@ -42,7 +42,7 @@ record SmallBook(Path root) {
                 """.formatted(OLD_SOURCE));
         add("docs/logs.md", "# Logs\n## Growth\nBack to [tables](tables.md), or to [Redis](https://redis.io).\n"
                 + "## Expiration\nAfter a split brain, GET finds nothing.\n\n" + "More text.\n\n".repeat(60));
-        add("docs/settings.md", "# Settings\n## Limits\nA bucket has a limit.\n");
+        add("docs/manual/settings.md", "# Settings\n## Limits\nA bucket has a limit.\n");
     }
 
     private void addTables() throws IOException {
@@ -56,13 +56,13 @@ record SmallBook(Path root) {
 
                 | reference |
                 |---|
-                | [Glossary](glossary.md) |
+                | [Glossary](reference/glossary.md) |
 
                 | operator's reference |
                 |---|
-                | [Settings](settings.md) |
+                | [Settings](manual/settings.md) |
                 """);
-        add("docs/glossary.md", """
+        add("docs/reference/glossary.md", """
                 # Glossary
 
                 | word | term |
@@ -72,7 +72,7 @@ record SmallBook(Path root) {
 
                 | name | what |
                 |---|---|
-                | [`Stage`](../%s) | script runner |
+                | [`Stage`](../../%s) | script runner |
                 | `*Room` | a "subsystem" |
                 | `also()` | propagate |
                 """.formatted(OLD_SOURCE));

@@ -170,22 +170,22 @@ final class SmallSource {
     }
 
     private static void addIndexes(SmallBook book) throws IOException {
-        book.add("docs/laws.md", """
+        book.add("docs/reference/laws.md", """
                 # Laws
 
                 | law | statement | checked by |
                 |---|---|---|
-                | **STO-1** | A put counts. | [StoreProperties.aPutCounts](../%s) |
+                | **STO-1** | A put counts. | [StoreProperties.aPutCounts](../../%s) |
                 """.formatted(PROPERTIES));
-        book.add("docs/redis-source-map.md", """
+        book.add("docs/reference/redis-source-map.md", """
                 # Map
 
                 | file | in Redis | in Readis | note |
                 |---|---|---|---|
-                | `db.c` | `dbSize` | [`Store.size`](../%1$s) | |
-                | `acl.c` | `check`, `entry` | [`Gate.allows`](../%2$s), [`Gate.Entry`](../%2$s) | |
+                | `db.c` | `dbSize` | [`Store.size`](../../%1$s) | |
+                | `acl.c` | `check`, `entry` | [`Gate.allows`](../../%2$s), [`Gate.Entry`](../../%2$s) | |
                 """.formatted(STORE, GATE));
-        book.add("docs/commands.md", """
+        book.add("docs/manual/commands.md", """
                 # Commands
                 ### CONFIG GET
                 `CONFIG GET name`

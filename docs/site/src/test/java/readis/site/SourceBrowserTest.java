@@ -74,16 +74,16 @@ class SourceBrowserTest {
     @Test
     void aLinkAndItsNoteGoToTheOverloadThatItNames(@TempDir Path folder) throws IOException {
         SmallBook named = SmallSource.in(folder);
-        named.edit("docs/redis-source-map.md", "`Store.size`", "`Store.put(int)`");
+        named.edit("docs/reference/redis-source-map.md", "`Store.size`", "`Store.put(int)`");
         named.add("docs/short.md", "# Short\nRead [`Store`](../%s): `size`, `put(int)`.\n".formatted(STORE));
         named.edit(PROPERTIES, "class StoreProperties {", "class StoreProperties {\nvoid aPutCounts(int helper) { }");
         named.write();
-        assertThat(links(named.page("redis-source-map.html"), "td a"))
+        assertThat(links(named.page("reference/redis-source-map.html"), "td a"))
                 .contains("Store.put(int) Store.java.html#Store.put(int)");
         assertThat(links(named.page("short.html"), "main p a")).endsWith("put(int) Store.java.html#Store.put(int)");
         assertThat(named.page(page(STORE)).select(".note:contains(dbSize) + span").eachText())
                 .containsExactly("public void put(int count) {");
-        assertThat(named.page("laws.html").select("tr:has(#STO-1) a").attr("href")).endsWith(".aPutCounts()");
+        assertThat(named.page("reference/laws.html").select("tr:has(#STO-1) a").attr("href")).endsWith(".aPutCounts()");
     }
 
     @Test
@@ -118,13 +118,13 @@ class SourceBrowserTest {
         assertThat(linksInLine(STORE, "Holds a"))
                 .containsExactly("Gate Gate.java.html#Gate", "#put(String) #Store.put(String)");
         assertThat(linksInLine(STORE, "Keeps STO-1")).containsExactly("STO-1 laws.html#STO-1");
-        assertThat(links(book.page("laws.html"), "tr:has(#STO-1) a")).containsExactly(
+        assertThat(links(book.page("reference/laws.html"), "tr:has(#STO-1) a")).containsExactly(
                 "StoreProperties.aPutCounts StoreProperties.java.html#StoreProperties.aPutCounts()");
     }
 
     @Test
     void theNameOfALawsTestMayWrapBetweenItsWords() throws IOException {
-        assertThat(book.page("laws.html").expectFirst("tr:has(#STO-1) a").textNodes()).map(Object::toString)
+        assertThat(book.page("reference/laws.html").expectFirst("tr:has(#STO-1) a").textNodes()).map(Object::toString)
                 .containsExactly("Store", "Properties.", "a", "Put", "Counts");
     }
 
@@ -174,7 +174,7 @@ class SourceBrowserTest {
 
     @Test
     void commandsOfOneNameLinkTheirOwnHandlers() throws IOException {
-        assertThat(links(book.page("commands.html"), ".in-source a")).containsExactly(
+        assertThat(links(book.page("manual/commands.html"), ".in-source a")).containsExactly(
                 "Commands.java:9 Commands.java.html#L9",
                 "Commands.get Commands.java.html#Commands.get(Session,Request)", "Commands.java:7 Commands.java.html#L7");
     }
@@ -183,7 +183,7 @@ class SourceBrowserTest {
     void aGuidedPathShowsExactlyTheNamedMethodsBesideTheNote() throws IOException {
         Element step = book.page("store/core-idea.html").selectFirst(".step");
         assertThat(step.select(".notice p:first-child a").eachAttr("href"))
-                .containsExactly("../laws.html#STO-1", "../logs.html");
+                .containsExactly("../reference/laws.html#STO-1", "../logs.html");
         assertThat(step.select(".methods code > span:matches(^public|^///)").eachText()).containsExactly(
                 "/// Keeps STO-1, and knows nothing of SHA-1.", "public void put(String key) {",
                 "public void put(int count) {", "public int size() {");

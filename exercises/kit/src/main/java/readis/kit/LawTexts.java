@@ -19,12 +19,12 @@ final class LawTexts {
     private final Map<String, String> lawByVerdict = new HashMap<>();
 
     LawTexts(Path project) {
-        Path page = project.resolve("docs/laws.md");
+        Path page = project.resolve("docs/reference/laws.md");
         if (Files.exists(page)) {
             ROW.matcher(Sources.read(page)).results()
                     .forEach(row -> sentences.put(row.group(1), row.group(2).replace("**", "")));
         }
-        Path checks = project.resolve("docs/simulator.md");
+        Path checks = project.resolve("docs/reference/simulator.md");
         if (Files.exists(checks)) {
             CHECK.matcher(Sources.read(checks)).results().forEach(row ->
                     List.of(row.group(1).split(", ")).forEach(verdict -> lawByVerdict.putIfAbsent(verdict, row.group(2))));

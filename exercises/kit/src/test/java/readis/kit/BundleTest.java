@@ -55,7 +55,8 @@ class BundleTest {
         toy = ToyCourse.in(root.resolve("course"));
         Sources.write(root.resolve("course/exercises/README.md"), "# Exercises\n");
         Sources.write(root.resolve("course/exercises/grade"), Sources.read(Course.here().folder().resolve("grade")));
-        toy.write("README.md", "# 99z · Counting\n\n[Laws](../../docs/laws.md#sto) of [Dict](../../storage/Dict.java).\n");
+        toy.write("README.md",
+                "# 99z · Counting\n\n[Laws](../../docs/reference/laws.md#sto) of [Dict](../../storage/Dict.java).\n");
         toy.write("pom.xml", "<finalName>counter</finalName>");
         toy.write("HINTS.md", "# Hints\n");
         toy.write("AFTER.md", "# After\n");
@@ -76,7 +77,7 @@ class BundleTest {
         assertThat(exercise.resolve("answer")).doesNotExist();
         assertThat(there.resolve("docs/01-toys.md")).content()
                 .isEqualTo("# Toys\n\n*Exercise 99z asks you to write <code>Counter.one</code>.*\n\nIt counts.\n");
-        assertThat(exercise.resolve("README.md")).content().endsWith("[Laws](../../docs/laws.md#sto) of Dict.\n");
+        assertThat(exercise.resolve("README.md")).content().endsWith("[Laws](../../docs/reference/laws.md#sto) of Dict.\n");
         assertThat(there.resolve("exercises/README.md")).content().contains("cd exercises/99z-counting")
                 .contains("- [99z · Counting](99z-counting/README.md), about");
         assertThat(exercise.resolve("mutants/bug/toy/Counter.class")).exists();

@@ -34,7 +34,7 @@ class GraderTest {
                    expected: 2
                    but was: 3
                    | Assertions.assertThat(Counter.two()).isEqualTo(2);
-                 Read: docs/laws.md   Hints: HINTS.md#task-2
+                 Read: docs/reference/laws.md   Hints: HINTS.md#task-2
                 """);
     }
 

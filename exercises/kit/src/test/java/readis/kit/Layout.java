@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/// A student's repository of the [ToyCourse], and a model of the list of places in `docs/grading-details.md`.
+/// A student's repository of the [ToyCourse], and a model of the list of places in `docs/course/grading-details.md`.
 ///
 /// @param versions each has a different solution, with its own version of a class that the solution uses
 record Layout(boolean isClone, boolean isOnTiny, Set<Spot> versions, Set<Clutter> clutter) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import readis.report.sandbox.Sandbox;
 
-/// Runs the example under "Set a task of your own" in `docs/grading.md`.
+/// Runs the example under "Set a task of your own" in `docs/course/grading.md`.
 @Tag("ci")
 class OwnTaskTest {
 
@@ -32,7 +32,7 @@ class OwnTaskTest {
 
     @BeforeEach
     void followTheManual() {
-        String manual = Sources.read(course.root().resolve("docs/grading.md"));
+        String manual = Sources.read(course.root().resolve("docs/course/grading.md"));
         List<String> fences = FENCE.matcher(manual.substring(manual.indexOf("## Set a task of your own"))).results()
                 .map(fence -> fence.group(1)).toList();
         String reference = Sources.read(course.root().resolve("cluster/src/main/java/readis/cluster/HashSlot.java"));

@@ -39,7 +39,8 @@ class MetricsTest {
     private static final Pattern PASSING = Pattern.compile("-- (\\d+) s pass --");
     private static final Duration MOMENT = Duration.ofMillis(200);
     private static final String LARGE = "x".repeat(1 << 20);
-    /// What redis_exporter 1.45 exports for a master with an AOF, except the series that docs/admin.md lists as omitted.
+    /// What redis_exporter 1.45 exports for a master with an AOF, except the series that docs/manual/admin.md lists as
+    /// omitted.
     private static final Path EXPORTER_SERIES = Path.of("src/test/resources/exporter-series.txt");
 
     @TempDir

@@ -9,7 +9,7 @@ import readis.protocol.Reply;
 import readis.server.InMemoryServer;
 import readis.server.InMemoryServers;
 
-/// Readis's side of the rows of `docs/differences.md` about unusual commands to a replica.
+/// Readis's side of the rows of `docs/manual/differences.md` about unusual commands to a replica.
 class ReplicaDifferencesTest {
 
     private static final Duration TIME_TO_SETTLE = Duration.ofSeconds(3);

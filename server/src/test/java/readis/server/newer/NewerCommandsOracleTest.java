@@ -29,7 +29,7 @@ class NewerCommandsOracleTest {
     private static final int WRITES = 40;
     /// The position of the flags in a reply of COMMAND INFO.
     private static final int FLAGS_FIELD = 2;
-    /// The row `field-expiry-oom` of `docs/differences.md`.
+    /// The row `field-expiry-oom` of `docs/manual/differences.md`.
     private static final Set<String> KEEP_DENYOOM = Set.of("hexpire", "hpexpire", "hexpireat", "hpexpireat");
 
     @AutoClose

@@ -6,7 +6,7 @@ package readis.storage;
 /// else: mostly the processor waits for memory. It can wait for many things at a time, if it knows early which.
 /// The order of [Dict#scan] makes that easy: the buckets that follow one another are a sixteenth of the table apart.
 ///
-/// docs/benchmarks.md has what this gains.
+/// docs/manual/benchmarks.md has what this gains.
 final class Outlook {
 
     private static final int AHEAD = 16;

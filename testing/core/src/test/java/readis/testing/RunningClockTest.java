@@ -154,7 +154,7 @@ class RunningClockTest {
         assertThat(time.minusMillis(TRIES)).isBetween(before, Instant.now());
     }
 
-    /// The remedy of `docs/testing.md` for an application that computes its deadlines from the system clock.
+    /// The remedy of `docs/manual/testing.md` for an application that computes its deadlines from the system clock.
     @Test
     void afterAReturnToTheSystemTimeItsDeadlinesHoldAgain() {
         long deadline = Instant.now().plus(Duration.ofHours(1)).toEpochMilli();

@@ -14,7 +14,7 @@ final class Legend {
                 Nodes at the start:
                   %s
                 Columns: simulated time in seconds, the node (if any), and a step of the script or what happened.
-                The steps, such as 'load', and the vote counts are explained in docs/simulator.md.
+                The steps, such as 'load', and the vote counts are explained in docs/reference/simulator.md.
 
                 """.formatted(String.join("\n  ", roles(script)));
     }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 public record Script(long seed, Scenario scenario, List<List<String>> groups, List<String> second, boolean usesHostnames,
         List<String> settings, List<String> steps) {
 
-    /// Parses the language of docs/simulator.md.
+    /// Parses the language of docs/reference/simulator.md.
     ///
     /// @throws IllegalArgumentException with the line and the cause
     public static Script parse(String text) {

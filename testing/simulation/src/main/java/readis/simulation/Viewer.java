@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Writes a run as one HTML page that needs no other file. docs/viewer.md explains the page.
+/// Writes a run as one HTML page that needs no other file. docs/reference/viewer.md explains the page.
 public final class Viewer {
 
     /// What the page's scripts receive.

@@ -19,7 +19,7 @@ import readis.build.NeedsLua;
 /// Runs the scripts of the page "What can be lost". Their `expect` lines state what is lost and what is kept.
 class LossTableTest {
 
-    private static final Path PAGE = Path.of("../../docs/what-can-be-lost.md");
+    private static final Path PAGE = Path.of("../../docs/reference/what-can-be-lost.md");
     private static final Path SCRIPTS = Path.of("scripts/loss");
     private static final Pattern LINK = Pattern.compile("\\(\\.\\./testing/simulation/scripts/loss/([a-z-]+\\.txt)\\) \\|$");
     private static final int HEADER_LINES = 2;

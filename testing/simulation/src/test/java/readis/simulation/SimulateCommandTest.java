@@ -72,7 +72,7 @@ class SimulateCommandTest {
     void theLegendGoesToStandardError() throws IOException, InterruptedException {
         Files.writeString(folder.resolve("script"), "standalone a\na> PING");
         simulate(0, "script");
-        assertThat(folder.resolve("errors")).content().contains("a: master", "Columns:", "docs/simulator.md");
+        assertThat(folder.resolve("errors")).content().contains("a: master", "Columns:", "docs/reference/simulator.md");
         assertThat(folder.resolve("output")).content().contains("PONG").doesNotContain("a: master", "Columns:");
     }
 

@@ -10,7 +10,7 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.WireClient;
 
-/// The rows of `docs/differences.md` on ACLs and on which keys a command sees, shown on both servers.
+/// The rows of `docs/manual/differences.md` on ACLs and on which keys a command sees, shown on both servers.
 @Tag("ci")
 @Tag("slow")
 class AccessDifferencesOracleTest extends OnBothServers {

@@ -11,7 +11,7 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.WireClient;
 
-/// The rows of `docs/differences.md` on how clients are checked, counted and disconnected, shown on both servers.
+/// The rows of `docs/manual/differences.md` on how clients are checked, counted and disconnected, shown on both servers.
 @Tag("ci")
 @Tag("slow")
 class ClientDifferencesOracleTest extends OnBothServers {

@@ -39,7 +39,7 @@ class DescriptionsOracleTest extends OnBothServers {
         readis.server().table().all().filter(command -> !Differences.isNewerThanOracle(command))
                 .filter(Differences::hasGrown).forEach(command -> Stream.concat(
                         Stream.of(Differences.asOnThePage(command)), newerTokens(command.arguments(), false))
-                .forEach(name -> assertThat(listed).as("add %s to the row newer-options of docs/differences.md", name)
+                .forEach(name -> assertThat(listed).as("add %s to the row newer-options of docs/manual/differences.md", name)
                         .containsPattern("\\b" + name + "\\b")));
     }
 
@@ -52,7 +52,7 @@ class DescriptionsOracleTest extends OnBothServers {
 
     private void compare(Command command) {
         assertThat(oracleLacks(command)).withFailMessage("redis-server 7.2 lacks %s: add it to the row newer-commands of "
-                + "docs/differences.md", Differences.asOnThePage(command)).isFalse();
+                + "docs/manual/differences.md", Differences.asOnThePage(command)).isFalse();
         List<String> complaints = new ArrayList<>();
         differ("INFO", info(toRedis, command), info(toReadis, command), complaints);
         differ("DOCS", docs(toRedis, command), docs(toReadis, command), complaints);

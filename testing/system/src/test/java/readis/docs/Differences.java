@@ -11,7 +11,7 @@ import readis.protocol.Request;
 import readis.protocol.command.Argument;
 import readis.protocol.command.Command;
 
-/// The list `docs/differences.md`: where redis-server 7.2 and Readis may, and must, answer differently.
+/// The list `docs/manual/differences.md`: where redis-server 7.2 and Readis may, and must, answer differently.
 record Differences(List<Difference> all) {
 
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
@@ -38,7 +38,7 @@ record Differences(List<Difference> all) {
     }
 
     static Differences read(Repository repository) {
-        List<Difference> all = Repository.read(repository.docs().resolve("differences.md")).lines()
+        List<Difference> all = Repository.read(repository.docs().resolve("manual/differences.md")).lines()
                 .filter(line -> line.startsWith("| `")).map(Differences::row).toList();
         return new Differences(all);
     }
@@ -96,7 +96,7 @@ record Differences(List<Difference> all) {
     /// @throws AssertionError when the list does not have it
     Difference named(String id) {
         return all.stream().filter(difference -> difference.id().equals(id)).findFirst()
-                .orElseThrow(() -> new AssertionError("docs/differences.md has no row `" + id + "`"));
+                .orElseThrow(() -> new AssertionError("docs/manual/differences.md has no row `" + id + "`"));
     }
 
     /// The fields of the reply to `request` that may differ.

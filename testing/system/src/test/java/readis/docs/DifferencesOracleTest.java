@@ -25,7 +25,7 @@ import readis.protocol.command.Errors;
 import readis.server.Oracle;
 import readis.server.WireClient;
 
-/// Each difference of `docs/differences.md` that no comparison meets is shown here, on both servers: a row that is no
+/// Each difference of `docs/manual/differences.md` that no comparison meets is shown here, on both servers: a row that is no
 /// longer true fails.
 class DifferencesOracleTest extends OnBothServers {
 
@@ -44,9 +44,10 @@ class DifferencesOracleTest extends OnBothServers {
         List<Command> lacking = readis.server().table().all().filter(this::oracleLacks).toList();
         assertThat(lacking.stream().filter(command -> command.module().isEmpty() && !Differences.isListedAsNewer(command)))
                 .map(Differences::asOnThePage)
-                .as("redis-server 7.2 lacks these: add them to the row newer-commands of docs/differences.md").isEmpty();
+                .as("redis-server 7.2 lacks these: add them to the row newer-commands of docs/manual/differences.md")
+                .isEmpty();
         assertThat(differences.named("newer-commands").names())
-                .as("the row newer-commands of docs/differences.md must name only commands that Readis adds")
+                .as("the row newer-commands of docs/manual/differences.md must name only commands that Readis adds")
                 .isSubsetOf(lacking.stream().map(Differences::asOnThePage).toList());
         assertThat(readis.server().table().all().filter(Differences::isNewerThanOracle))
                 .as("commands that the comparisons leave out").isSubsetOf(lacking);
@@ -159,7 +160,7 @@ class DifferencesOracleTest extends OnBothServers {
         Set<String> inRedis = subcommands(toRedis.call(command + " HELP"));
         assertThat(inRedis).isNotEqualTo(told);
         assertThat(told).filteredOn(name -> !inRedis.contains(name)).map(name -> command + " " + name)
-                .as("redis-server 7.2 lacks these: add them to the row help-lists of docs/differences.md")
+                .as("redis-server 7.2 lacks these: add them to the row help-lists of docs/manual/differences.md")
                 .isSubsetOf(differences.named("help-lists").names());
     }
 

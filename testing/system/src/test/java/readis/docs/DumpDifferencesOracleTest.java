@@ -11,7 +11,7 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.WireClient;
 
-/// The differences of `docs/differences.md` that concern DUMP and RESTORE, shown on both servers.
+/// The differences of `docs/manual/differences.md` that concern DUMP and RESTORE, shown on both servers.
 class DumpDifferencesOracleTest extends OnBothServers {
 
     private static final int FOOTER = 10;

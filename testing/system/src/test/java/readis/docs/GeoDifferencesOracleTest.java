@@ -10,7 +10,7 @@ import readis.protocol.Doubles;
 import readis.protocol.Reply;
 import readis.server.WireClient;
 
-/// The differences of `docs/differences.md` that concern positions, shown on both servers.
+/// The differences of `docs/manual/differences.md` that concern positions, shown on both servers.
 class GeoDifferencesOracleTest extends OnBothServers {
 
     private static final int MEMBERS = 3000;

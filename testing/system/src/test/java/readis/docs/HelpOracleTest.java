@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/// Each HELP text of a standalone server is Redis's, unless `docs/differences.md` lists it.
+/// Each HELP text of a standalone server is Redis's, unless `docs/manual/differences.md` lists it.
 ///
 /// The other comparisons leave these texts out, so that a new line fails only here, with the remedy.
 class HelpOracleTest extends OnBothServers {
@@ -20,7 +20,8 @@ class HelpOracleTest extends OnBothServers {
 
     private void compare(String request) {
         assertThat(toReadis.call(request))
-                .as("if you changed the text on purpose, add %s to the row help-lists of docs/differences.md", request)
+                .as("if you changed the text on purpose, add %s to the row help-lists of docs/manual/differences.md",
+                        request)
                 .isEqualTo(toRedis.call(request));
     }
 }

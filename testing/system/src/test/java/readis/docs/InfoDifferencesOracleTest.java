@@ -15,7 +15,7 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.WireClient;
 
-/// The differences of `docs/differences.md` that concern INFO, shown on both servers.
+/// The differences of `docs/manual/differences.md` that concern INFO, shown on both servers.
 class InfoDifferencesOracleTest extends OnBothServers {
 
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
@@ -44,13 +44,13 @@ class InfoDifferencesOracleTest extends OnBothServers {
     /// The code spans under `heading` must be exactly the `fields` that are not among `others`.
     private void assertListed(String heading, Set<String> fields, Set<String> others) {
         differences.named("info-fields");
-        String page = Repository.read(Repository.here().docs().resolve("differences.md"));
+        String page = Repository.read(Repository.here().docs().resolve("manual/differences.md"));
         String section = page.replaceFirst("(?s).*\n### " + heading + "\n", "").replaceFirst("(?s)\n#.*", "");
         List<String> listed = CODE.matcher(section).results().map(found -> found.group(1)).toList();
         assertThat(fields).filteredOn(field -> !others.contains(field) && !listed.contains(field))
-                .as("add these, in backticks, to the table '%s' in docs/differences.md", heading).isEmpty();
+                .as("add these, in backticks, to the table '%s' in docs/manual/differences.md", heading).isEmpty();
         assertThat(listed).filteredOn(field -> others.contains(field) || !fields.contains(field))
-                .as("remove these from the table '%s' in docs/differences.md", heading).isEmpty();
+                .as("remove these from the table '%s' in docs/manual/differences.md", heading).isEmpty();
     }
 
     @Test

@@ -10,7 +10,7 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.WireClient;
 
-/// The differences of `docs/differences.md` that concern lists, shown on both servers.
+/// The differences of `docs/manual/differences.md` that concern lists, shown on both servers.
 class ListDifferencesOracleTest extends OnBothServers {
 
     @BeforeEach

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /// One line of a procedure in the operator's manual: a shell command, and its comment, which may be empty.
 record ManualStep(String command, String comment) {
 
-    private static final String PAGE = "use-as-your-redis.md";
+    private static final String PAGE = "manual/use-as-your-redis.md";
     private static final String CODE_INDENT = "    ";
 
     /// The indented code blocks between `heading` and the next heading.

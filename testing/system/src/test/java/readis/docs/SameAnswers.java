@@ -11,8 +11,8 @@ import readis.protocol.Request;
 /// Compares what redis-server and Readis answered to the same conversation, byte for byte.
 ///
 /// A walk over keys has no order of its own, and a key picked at random may be any. Beside those three things cannot be
-/// the same: what `docs/differences.md` lists, the number of the connection that HELLO tells, and what is left of a time
-/// to live, which depends on the moment. For the last the conversation's own duration is granted.
+/// the same: what `docs/manual/differences.md` lists, the number of the connection that HELLO tells, and what is left of a
+/// time to live, which depends on the moment. For the last the conversation's own duration is granted.
 ///
 /// @param elapsed how long the conversation took on both servers together, in ms
 record SameAnswers(Differences differences, long elapsed) implements Comparison {

@@ -8,7 +8,7 @@ import readis.protocol.Request;
 
 /// Compares what redis-server and Readis answered to the same conversation about streams.
 ///
-/// Beside the bytes it grants what `docs/differences.md` lists, and to times the duration of the conversation.
+/// Beside the bytes it grants what `docs/manual/differences.md` lists, and to times the duration of the conversation.
 ///
 /// @param elapsed how long the conversation took on both servers together, in ms
 record SameStreams(long elapsed) implements Comparison {

@@ -9,7 +9,7 @@ import readis.protocol.Reply;
 import readis.protocol.Request;
 import readis.server.WireClient;
 
-/// The differences of `docs/differences.md` that concern scripts, shown on both servers.
+/// The differences of `docs/manual/differences.md` that concern scripts, shown on both servers.
 class ScriptDifferencesOracleTest extends OnBothServers {
 
     private static Reply eval(WireClient client, String script) {

@@ -153,7 +153,8 @@ class SettingsOracleProperties {
                 Tuple.of(1, Arbitraries.just(directive.name().toUpperCase(java.util.Locale.ROOT))));
     }
 
-    /// Bad levels and lengths are answered differently, as `docs/differences.md` says, and nobody is to be idle too long.
+    /// Bad levels and lengths are answered differently, as `docs/manual/differences.md` says, and nobody is to be idle too
+    /// long.
     private static Arbitrary<String> values(Directive<?> directive) {
         return Arbitraries.of(switch (directive.name()) {
             case "loglevel" -> LEVELS;

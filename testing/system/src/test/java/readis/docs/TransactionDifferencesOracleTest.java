@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import readis.protocol.Reply;
 import readis.server.WireClient;
 
-/// The differences of `docs/differences.md` that concern transactions, shown on both servers.
+/// The differences of `docs/manual/differences.md` that concern transactions, shown on both servers.
 class TransactionDifferencesOracleTest extends OnBothServers {
 
     @Test

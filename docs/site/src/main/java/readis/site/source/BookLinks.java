@@ -18,8 +18,8 @@ import readis.site.Tables;
 /// quotes or maps to Redis. The page's links must still be those of its Markdown file.
 final class BookLinks {
 
-    private static final Path SOURCE_MAP = Path.of("docs/redis-source-map.md");
-    private static final Path COMMANDS = Path.of("docs/commands.md");
+    private static final Path SOURCE_MAP = Path.of("docs/reference/redis-source-map.md");
+    private static final Path COMMANDS = Path.of("docs/manual/commands.md");
     private static final String INSERTED = "<p class=\"in-source\">";
 
     private final SourceIndex index;

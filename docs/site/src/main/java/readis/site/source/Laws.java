@@ -21,7 +21,7 @@ import readis.site.Tables;
 /// Links a law's ID to its row in the index of laws, which has its statement and its tests.
 final class Laws {
 
-    static final Path PAGE = Path.of("docs/laws.md");
+    static final Path PAGE = Path.of("docs/reference/laws.md");
     private static final Pattern ID = Pattern.compile("\\b[A-Z]{3}-\\d+\\b");
     private static final Pattern WORD_START = Pattern.compile("(?<=\\.)|(?<=[a-z])(?=[A-Z])");
     private static final int FIRST_TEST_COLUMN = 2;

@@ -13,8 +13,8 @@ import readis.server.process.ParentProcess;
 
 /// Redis settings that are accepted but have no effect, so that an existing `redis.conf` works unchanged.
 ///
-/// A setting belongs here only if clients cannot observe the difference. Each carries its reason, which `docs/settings.md`
-/// shows. Values are validated as in Redis.
+/// A setting belongs here only if clients cannot observe the difference. Each carries its reason, which
+/// `docs/manual/settings.md` shows. Values are validated as in Redis.
 final class IgnoredSettings {
 
     private static final String COLLECTOR = "the garbage collector frees memory in the background";

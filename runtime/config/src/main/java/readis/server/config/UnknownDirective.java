@@ -16,7 +16,7 @@ final class UnknownDirective {
     private static final String BAD_DIRECTIVE = "Bad directive or wrong number of arguments";
     /// Never advises removing the line: nothing is known about what it protects.
     private static final String CAUTION =
-            "If it holds a credential or a restriction, replace it with an equivalent from docs/settings.md.";
+            "If it holds a credential or a restriction, replace it with an equivalent from docs/manual/settings.md.";
     private static final int MAX_EDIT_DISTANCE = 2;
 
     private UnknownDirective() {

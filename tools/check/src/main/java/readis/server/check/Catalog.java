@@ -14,15 +14,15 @@ import java.util.regex.Pattern;
 /// and the classes to read.
 final class Catalog {
 
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[(\\w+) ([^]]+)]\\(stages/([\\w-]+)\\.md#.*");
-    private static final Pattern CODE = Pattern.compile("\\[`([^`]+)`]\\(\\.\\./([^)]+)\\)");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[(\\w+) ([^]]+)]\\(\\.\\./stages/([\\w-]+)\\.md#.*");
+    private static final Pattern CODE = Pattern.compile("\\[`([^`]+)`]\\(\\.\\./\\.\\./([^)]+)\\)");
 
     private Catalog() {
     }
 
     static List<Stage> stages() {
         Map<String, String> pages = new HashMap<>();
-        return ROW.matcher(resource("codecrafters.md")).results()
+        return ROW.matcher(resource("course/codecrafters.md")).results()
                 .map(row -> stage(row, pages.computeIfAbsent("stages/" + row.group(3) + ".md", Catalog::resource))).toList();
     }
 

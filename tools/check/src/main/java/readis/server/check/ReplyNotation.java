@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import readis.protocol.Bytes;
 import readis.protocol.Reply;
 
-/// Parses an expected reply: redis-cli's output, plus the forms in `docs/check.md` for replies that may vary.
+/// Parses an expected reply: redis-cli's output, plus the forms in `docs/course/check.md` for replies that may vary.
 record ReplyNotation(Values values) {
 
     private static final Pattern TAGGED = Pattern.compile("\\(([a-z ]+)\\) ?(.*)");

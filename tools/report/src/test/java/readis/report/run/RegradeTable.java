@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The section "Rounds" of `docs/grading-details.md` as a model: what the results hold after these runs in one folder.
-/// Unlike the grader, it keeps no state, and derives each answer from the whole history.
+/// The section "Rounds" of `docs/course/grading-details.md` as a model: what the results hold after these runs in one
+/// folder. Unlike the grader, it keeps no state, and derives each answer from the whole history.
 record RegradeTable(List<Run> runs) {
 
     /// @param download distinguishes roster files that have the same cells

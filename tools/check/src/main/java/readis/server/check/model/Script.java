@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import readis.protocol.Bytes;
 import readis.protocol.InlineWords;
 
-/// The lines of a transcript, in the notation of `docs/check.md`.
+/// The lines of a transcript, in the notation of `docs/course/check.md`.
 final class Script {
 
     static final List<String> OK = List.of("OK");
