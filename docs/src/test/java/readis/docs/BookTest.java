@@ -2,14 +2,20 @@ package readis.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import readis.docs.Repository.Room;
 
@@ -22,6 +28,19 @@ class BookTest {
     @TestFactory
     Stream<DynamicTest> everyLinkLeadsSomewhere() {
         return pages(rules::brokenLinks);
+    }
+
+    /// Messages, comments and configuration files name a page by its path from the root. Tests also name made-up pages.
+    @Test
+    void everyPageThatAFileNamesIsThere() throws IOException {
+        Pattern page = Pattern.compile("(?<![\\w/-])docs/[\\w/-]+\\.md");
+        for (Path file : Repository.filesUnder(repository.root(), "")) {
+            if (Files.isRegularFile(file) && !repository.name(file).matches(".*src/(test|browser)/.*")) {
+                assertThat(page.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).results()
+                        .map(MatchResult::group).filter(named -> !Files.exists(repository.root().resolve(named))))
+                        .as("the missing pages that %s names", repository.name(file)).isEmpty();
+            }
+        }
     }
 
     @TestFactory

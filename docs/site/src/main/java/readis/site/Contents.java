@@ -15,8 +15,8 @@ import org.commonmark.node.Link;
 /// The pages in the order in which they are read, in groups. A page takes along those of its own folder: the list of stages
 /// their pages, the list of decisions the decisions.
 ///
-/// The groups form three parts, one per kind of reader. Their pages come from the tables of `docs/README.md`, which are told
-/// apart by the headers of their first columns.
+/// The groups form parts, which match the folders of `docs`. Their pages come from the tables of `docs/README.md`, which are
+/// told apart by the headers of their first columns.
 /// A chapter's title, with its number, is the text of its link there. [Spoilers] are in no group.
 final class Contents {
 
@@ -38,7 +38,7 @@ final class Contents {
     record Group(String name, List<Entry> entries) {
     }
 
-    /// The groups for one kind of reader.
+    /// The groups of one section of the front page.
     record Part(String name, List<Group> groups) {
 
         List<BookPage> sequence() {
@@ -62,21 +62,26 @@ final class Contents {
         group("Start", List.of(FRONT_PAGE.toString()));
         group("Chapters", List.copyOf(chapterTitles.keySet()));
         group("Practice", List.of("exercises/" + README), "exercises");
-        group("Practice", List.of("docs/course/check.md"));
-        group("Practice", List.of("docs/course/grading.md"));
-        group("Practice", List.of("docs/course/codecrafters.md"), "docs/stages");
-        group("Guides", files(front, "guide"));
-        group("Reference", files(front, "reference"));
         groupModules(front);
         group("Tools", List.of("tools/main/" + README), "tools");
+        part("The course");
+        files(front, "course page").forEach(file -> group("Guides", List.of(file), foldersOf(file)));
         part("Operator's manual");
         group("Guides", files(front, "operator's guide"));
         group("Reference", files(front, "operator's reference"));
-        part("Contributor's pages");
-        files(front, "contributor's page").forEach(file -> group("The project", List.of(file),
-                file.endsWith(README) ? new String[] {Path.of(file).getParent().toString()} : new String[0]));
-        group("The project", List.of(README));
+        part("Reference");
+        group("Guides", files(front, "guide"));
+        group("Lists and details", files(front, "reference"));
+        part("The project");
+        files(front, "project page").forEach(file -> group("Guides", List.of(file), foldersOf(file)));
+        group("Guides", List.of(README));
         group("More", left.keySet().stream().map(Path::toString).toList());
+    }
+
+    /// The folder whose pages `file` lists, if there is one.
+    private static String[] foldersOf(String file) {
+        return file.endsWith(README) ? new String[] {Path.of(file).getParent().toString()}
+                : file.endsWith("codecrafters.md") ? new String[] {"docs/stages"} : new String[0];
     }
 
     private void part(String name) {

@@ -27,7 +27,7 @@ class SiteTest {
     @Test
     void theContentsTakeOrderAndNumbersFromTheFrontPage() throws IOException {
         assertThat(book.page("index.html").select(".contents a").eachText())
-                .containsExactly("Book", "1 · Tables", "2 · Logs", "Glossary", "Settings");
+                .containsExactly("Book", "1 · Tables", "2 · Logs", "Settings", "Glossary");
     }
 
     @Test
@@ -42,7 +42,7 @@ class SiteTest {
     @Test
     void aPageUnfoldsOnlyItsOwnPartOfTheContents() throws IOException {
         assertThat(book.page("reference/glossary.html").select(".part[open] > summary").eachText())
-                .containsExactly("The book");
+                .containsExactly("Reference");
         assertThat(book.page("manual/settings.html").select(".part[open] > summary").eachText())
                 .containsExactly("Operator's manual");
     }
@@ -54,7 +54,7 @@ class SiteTest {
         Document exercise = book.page("exercises/01a-ping/README.html");
         assertThat(exercise.select("a[href*=AFTER], a[href*=answer]").eachText())
                 .containsExactly("AFTER.md (spoiler: the solution and the rubric)");
-        assertThat(book.page("exercises/01a-ping/HINTS.html").select(".onwards .next").text()).isEqualTo("Glossary →");
+        assertThat(book.page("exercises/01a-ping/HINTS.html").select(".onwards .next").text()).isEqualTo("Settings →");
         Document after = book.page("exercises/01a-ping/AFTER.html");
         assertThat(after.select(".spoiler a").eachAttr("href")).containsExactly("answer/changes.html");
         assertThat(after.select(".onwards a, .contents [aria-current]").eachText()).containsExactly("Ping", "Ping");
